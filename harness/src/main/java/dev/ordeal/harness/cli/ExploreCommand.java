@@ -92,7 +92,7 @@ final class ExploreCommand implements Callable<Integer> {
 
   @Option(
       names = "--shard",
-      paramLabel = "I/N",
+      paramLabel = "I/N|auto",
       converter = NightlyCommand.Shards.class,
       description = "Run only a share of the fresh seeds, for N machines with the same --seed.")
   private Shard shard;

@@ -9,6 +9,7 @@ import dev.ordeal.harness.nightly.NightTrial;
 import dev.ordeal.harness.nightly.Nightly;
 import dev.ordeal.harness.nightly.PerformanceRegression;
 import dev.ordeal.harness.nightly.Shard;
+import dev.ordeal.harness.nightly.ShardVariables;
 import dev.ordeal.harness.nightly.TrialOutcome;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
@@ -68,10 +69,12 @@ final class NightlyCommand implements Callable<Integer> {
 
   @Option(
       names = "--shard",
-      paramLabel = "I/N",
+      paramLabel = "I/N|auto",
       converter = Shards.class,
       defaultValue = "1/1",
-      description = "Run only part I of N, to split the trials over N machines (${DEFAULT-VALUE}).")
+      description =
+          "Run only part I of N, to split the trials over N machines (${DEFAULT-VALUE}); auto takes"
+              + " it from the variables of GitLab, CircleCI, Buildkite or Slurm.")
   private Shard shard;
 
   @Option(
@@ -310,7 +313,7 @@ final class NightlyCommand implements Callable<Integer> {
     @Override
     public Shard convert(String text) {
       try {
-        return Shard.parse(text);
+        return ShardVariables.parse(text, System.getenv());
       } catch (IllegalArgumentException e) {
         TypeConversionException failure = new TypeConversionException(e.getMessage());
         failure.initCause(e);
