@@ -45,7 +45,8 @@ class PlantedBugsTests {
 
   @ParameterizedTest
   @CsvSource({
-    "F01", "M02", "M06", "M10", "M12", "M16", "M30", "M31", "M32", "M35", "M45", "M52", "M53"
+    "F01", "M02", "M06", "M10", "M12", "M16", "M30", "M31", "M32", "M33", "M35", "M40", "M42",
+    "M45", "M52", "M53"
   })
   void finds(String bug) throws Exception {
     Target broken = new PaxosTarget().planted(bug);

@@ -1,10 +1,9 @@
 package dev.ordeal.harness.target;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.nio.file.StandardOpenOption;
 
 /**
  * The line in a node's log that says that a fault has deleted the node's data. Without this line,
@@ -20,16 +19,17 @@ public final class DeletedData {
   }
 
   /**
-   * Returns how often a log has the line.
+   * Appends the line to a log, once for each time that the node's data was deleted.
    *
-   * @throws IOException if the log cannot be read
+   * @throws IOException if the log cannot be written
    */
-  public static int times(String node, Path log) throws IOException {
-    if (!Files.exists(log)) {
-      return 0;
-    }
-    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
-      return (int) lines.filter(each -> each.contains(line(node))).count();
+  public static void append(String node, int times, Path log) throws IOException {
+    if (times > 0) {
+      Files.writeString(
+          log,
+          (line(node) + "\n").repeat(times),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
     }
   }
 }

@@ -72,6 +72,11 @@ final class AcceptPhase {
     acknowledged.raise(peer, Math.min(upTo, log.last()));
   }
 
+  /** Whether a member has accepted almost everything. */
+  boolean isNear(String member) {
+    return acknowledged.by(member) + Limits.WINDOW_SLOTS >= log.last();
+  }
+
   /** The last slot up to which a quorum has accepted every slot durably. */
   long acceptedByQuorum() {
     while (!undurable.isEmpty()

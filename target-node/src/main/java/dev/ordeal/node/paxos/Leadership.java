@@ -1,7 +1,6 @@
 package dev.ordeal.node.paxos;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -11,11 +10,15 @@ import java.util.List;
  * the barrier is chosen, everything that earlier leaders had chosen is applied here.
  *
  * <p>It also changes the members of the group, by an entry that ends the epoch. It proposes nothing
- * after that entry, and ends once it is chosen.
+ * after that entry, and ends once it is chosen. If only another member should lead, it stops
+ * proposing, and hands over once all its proposals are chosen.
  */
 final class Leadership {
 
-  /** A leader hands over to the member that should lead after this time, by default 5 s. */
+  /**
+   * A leader hands over to the member that should lead once that has been reachable for this time,
+   * by default 5 s. So a node that fails again and again does not lead.
+   */
   private static final int HANDOVER_HEARTBEATS = 100;
 
   private final Membership membership;
@@ -31,11 +34,8 @@ final class Leadership {
   private final ProbeRounds rounds;
   private final IndexReads reads;
 
-  /** In the order of the peers. */
-  private final long[] heardAt;
-
+  private final PeerContacts contacts;
   private final long barrier;
-  private final long startedAt;
   private long heartbeatAt;
 
   /** Whether a present or next member has said that it has no vote, and when it last did. */
@@ -48,6 +48,9 @@ final class Leadership {
 
   /** Whether the entry that ends the epoch is proposed. */
   private boolean isEnding;
+
+  /** The member to which this leader hands over, or null. Nothing is proposed from then on. */
+  private String successor;
 
   Leadership(
       Membership membership,
@@ -72,8 +75,7 @@ final class Leadership {
     this.calls = new CommandQueue(rules, out);
     this.rounds = new ProbeRounds(membership, timing, settings.reads(), rules);
     this.reads = new IndexReads(membership, rules, ballot, learner.store(), out, rounds);
-    this.heardAt = new long[membership.peers().size()];
-    Arrays.fill(heardAt, now);
+    this.contacts = new PeerContacts(membership, timing.guardNanos(), now);
     List<Entry> entries = won.entriesToPropose(log);
     // Later entries in this log belong to an earlier epoch, or follow the end of this one.
     log.cut(log.chosen() + entries.size());
@@ -82,7 +84,6 @@ final class Leadership {
       boolean canBegin = settings.allNodesAreNew() && !learner.store().hasVersions();
       entries.add(canBegin ? new Entry.BeginVersions() : new Entry.Noop());
     }
-    this.startedAt = now;
     this.barrier = log.chosen() + entries.size();
     this.heartbeatAt = heartbeats.after(now);
     acceptPhase.propose(log.chosen() + 1, entries);
@@ -123,7 +124,7 @@ final class Leadership {
 
   void onAccepted(String from, Message.Accepted accepted, long now) {
     if (accepted.ballot().equals(ballot)) {
-      heard(from, now);
+      contacts.heard(from, now);
       acceptPhase.onAccepted(from, accepted.upTo());
     }
   }
@@ -135,7 +136,7 @@ final class Leadership {
         silentAt = now;
         return;
       }
-      heard(from, now);
+      contacts.heard(from, now);
       rounds.onAcknowledged(from, ack.probe(), now);
       if (change != null) {
         change.onHeartbeatAck(from, ack.chosenUpTo(), now);
@@ -169,7 +170,7 @@ final class Leadership {
 
   /**
    * Prepares a change of members if these are not the current ones. If they are, but another one
-   * should lead, prepares a handover after a while.
+   * should lead, hands over to that one after a while.
    *
    * <p>While a member has no vote, only prepares the next epoch, with the same members: it will
    * vote there, or in the one after it.
@@ -179,20 +180,43 @@ final class Leadership {
   void want(List<String> wanted, long now) {
     boolean isSilent = hasSilent(now);
     List<String> members = isSilent ? members() : wanted;
-    boolean isMove =
-        members.size() != membership.members().size() || !membership.members().containsAll(members);
-    boolean isOld = now - startedAt >= HANDOVER_HEARTBEATS * timing.heartbeatNanos();
-    boolean isHandover = isOld && !members.get(0).equals(membership.self());
-    if (!isMove && !isHandover && !isSilent) {
+    if (hasMembers(members) && !isSilent) {
       change = null;
+      if (mayHandOverTo(members.get(0), now)) {
+        successor = members.get(0);
+      }
     } else if (change == null || !change.next().equals(members)) {
       change = new MembersChange(membership, members, rules, timing.guardNanos());
     }
   }
 
+  private boolean mayHandOverTo(String next, long now) {
+    return !isChanging()
+        && log.chosen() >= barrier
+        && acceptPhase.isNear(next)
+        && contacts.isSteady(next, HANDOVER_HEARTBEATS * timing.heartbeatNanos(), now);
+  }
+
+  /** Whether the successor can lead, because everything that this leader proposed is chosen. */
+  boolean isHandedOver() {
+    return successor != null && log.chosen() == log.last();
+  }
+
+  /** Tells the members that this leader has ended. The caller steps down at once. */
+  void announceSuccessor() {
+    Message handOver = new Message.HandOver(membership.group(), ballot, successor);
+    membership.peers().forEach(peer -> out.send(peer, handOver));
+  }
+
   /** Whether a member has said recently that it has no vote. */
   boolean hasSilent(long now) {
     return hasHeardSilent && now - silentAt <= timing.guardNanos();
+  }
+
+  /** Whether these are the members of the group, in any order. */
+  boolean hasMembers(List<String> names) {
+    List<String> members = membership.members();
+    return names.size() == members.size() && members.containsAll(names);
   }
 
   /** The members of the group, this leader first. */
@@ -202,9 +226,9 @@ final class Leadership {
     return members;
   }
 
-  /** Whether a change of members is being prepared or proposed. */
+  /** Whether a change of members or of the leader has begun. */
   boolean isChanging() {
-    return change != null || isEnding;
+    return change != null || isEnding || successor != null;
   }
 
   void tick(long now) {
@@ -214,23 +238,13 @@ final class Leadership {
       learner.trim(now);
       heartbeatAt = heartbeats.after(now);
       sendHeartbeats(now);
-      acceptPhase.repeat(peer -> now - heardAt[peer] <= timing.guardNanos());
-    }
-  }
-
-  private void heard(String from, long now) {
-    int peer = membership.peers().indexOf(from);
-    if (peer >= 0) {
-      heardAt[peer] = now;
+      acceptPhase.repeat(peer -> contacts.isReachable(peer, now));
     }
   }
 
   /** Whether too few members were heard within the maximum election timeout (check-quorum). */
   boolean hasLostQuorum(long now) {
-    int heard = 0;
-    for (long at : heardAt) {
-      heard += now - at <= timing.electionTimeoutNanosMax() ? 1 : 0;
-    }
+    int heard = contacts.heardWithin(timing.electionTimeoutNanosMax(), now);
     return heard + 1 < rules.quorum(membership.members().size());
   }
 
@@ -265,7 +279,10 @@ final class Leadership {
 
   private void proposeChange(long now) {
     boolean isReady =
-        change != null && log.chosen() >= barrier && change.isReady(log.chosen(), now);
+        change != null
+            && successor == null
+            && log.chosen() >= barrier
+            && change.isReady(log.chosen(), now);
     if (isReady && (!isEnding || rules.mayChangeMembersTwice())) {
       isEnding = true;
       acceptPhase.propose(log.last() + 1, List.of(new Entry.Configure(change.next())));
@@ -273,7 +290,7 @@ final class Leadership {
   }
 
   private void proposeQueued() {
-    if (calls.isQueueEmpty() || (isEnding && !rules.proposesAfterTheEnd())) {
+    if (calls.isQueueEmpty() || successor != null || (isEnding && !rules.proposesAfterTheEnd())) {
       return;
     }
     long firstSlot = log.last() + 1;

@@ -28,6 +28,7 @@ public sealed interface Message {
     NACK,
     HEARTBEAT,
     HEARTBEAT_ACK,
+    HAND_OVER,
     LEARN,
     LEARN_REPLY,
     ASK_SNAPSHOT,
@@ -195,6 +196,24 @@ public sealed interface Message {
     @Override
     public Kind kind() {
       return Kind.LEARN;
+    }
+  }
+
+  /**
+   * The leader of a ballot has ended its leadership, so that another member can lead at once. All
+   * its proposals are chosen, and it has no lease any more.
+   *
+   * @param next the member that should lead
+   */
+  record HandOver(int group, Ballot ballot, String next) implements Message {
+    public HandOver {
+      Objects.requireNonNull(ballot, "ballot");
+      Objects.requireNonNull(next, "next");
+    }
+
+    @Override
+    public Kind kind() {
+      return Kind.HAND_OVER;
     }
   }
 

@@ -31,6 +31,7 @@ final class MessageCheck {
       case PREPARE -> isBallotOf(from, ((Message.Prepare) message).ballot());
       case ACCEPT -> isBallotOf(from, ((Message.Accept) message).ballot());
       case HEARTBEAT -> isBallotOf(from, ((Message.Heartbeat) message).ballot());
+      case HAND_OVER -> isBallotOf(from, ((Message.HandOver) message).ballot());
       case READ_SLOT -> isBallotOf(from, ((Message.ReadSlot) message).ballot());
       case PROMISE -> isWithoutGap((Message.Promise) message);
       case PRE_VOTE_REPLY,

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Moves the groups to the members on which the ring places them, while clients continue.
+ * Moves the groups to the members on which the ring places them, and lets each node lead about
+ * equally many, while clients continue.
  *
  * <p>The members of the ring are a value in the store, see {@link RingMembers}. The leader of its
  * group tells all nodes every second. Each leader then changes the members of its groups, one more
@@ -31,13 +32,14 @@ final class Rebalancer {
   private Optional<Ring> ring = Optional.empty();
 
   /** The members that each group should have, the one that should lead first. */
-  private List<List<String>> wanted = List.of();
+  private List<List<String>> wanted;
 
   Rebalancer(NodeSettings settings, Placement placement, Ring first, Groups groups) {
     this.settings = settings;
     this.placement = placement;
     this.groups = groups;
     this.groupOfRing = first.partitionOf(RingMembers.KEY);
+    this.wanted = first.replicasByLeader();
   }
 
   /** The ring to which the groups move; empty if they stay where the settings place them. */
@@ -119,9 +121,18 @@ final class Rebalancer {
       }
       boolean mayMove = !led.isChanging() && !led.hasSilent(now);
       if (!mayMove || !hasBegun) {
-        led.want(ring.isPresent() ? wanted.get(each.group()) : led.members(), now);
+        led.want(wantedOf(each.group(), led), now);
         hasBegun |= led.isChanging() && mayMove;
       }
     }
+  }
+
+  /**
+   * The members that a group should have, the one that should lead first. They stay as long as this
+   * node does not know the ring to which they may have moved.
+   */
+  private List<String> wantedOf(int group, Leadership led) {
+    List<String> placed = wanted.get(group);
+    return ring.isPresent() || led.hasMembers(placed) ? placed : led.members();
   }
 }

@@ -26,7 +26,7 @@ final class Replica {
   private final Acceptor acceptor;
   private final Learner learner;
   private final FollowerReads followerReads;
-  private final EpochFilter filter;
+  private final BallotFilter filter;
   private final ElectionTimer timer;
   private final Election election;
   private final Ballot recovered;
@@ -63,7 +63,7 @@ final class Replica {
         new Learner(
             membership, settings.timing(), settings.retention(), rules, recovery, acceptor, out);
     membership.enter(learner.store().configuration());
-    this.filter = new EpochFilter(membership, rules);
+    this.filter = new BallotFilter(membership, acceptor, rules);
     this.followerReads = new FollowerReads(settings, membership, rules, learner, out);
     this.timer = new ElectionTimer(settings.timing(), random, rules.guardsAfterStart(), now);
     this.election = new Election(membership, heartbeats, rules, acceptor, log, learner, out, timer);
@@ -238,6 +238,7 @@ final class Replica {
           leadership.onHeartbeatAck(from, (Message.HeartbeatAck) message, now);
         }
       }
+      case HAND_OVER -> onHandOver((Message.HandOver) message, now);
       case LEARN -> onLearn(from, (Message.Learn) message, now);
       case ASK_SNAPSHOT -> learner.onAskSnapshot(from, (Message.AskSnapshot) message, now);
       case LEARN_REPLY -> {
@@ -313,6 +314,19 @@ final class Replica {
     }
   }
 
+  /**
+   * Votes for another node at once, because the leader that this one follows has ended. An older
+   * message changes nothing, since a later leader may have a lease.
+   */
+  private void onHandOver(Message.HandOver handOver, long now) {
+    if (leading().equals(handOver.ballot())) {
+      timer.forgetLeader(now);
+      if (handOver.next().equals(membership.self())) {
+        election.prepare(now);
+      }
+    }
+  }
+
   private void onNack(String from, Message.Nack nack, long now) {
     election.onNack(nack);
     if (leadership != null && nack.rejected().equals(leadership.ballot())) {
@@ -367,6 +381,10 @@ final class Replica {
     if (leadership != null) {
       leadership.advance(now);
       enterEpoch(now);
+      if (leadership != null && leadership.isHandedOver()) {
+        leadership.announceSuccessor();
+        stepDown(now);
+      }
     } else {
       followerReads.advance(leading(), now);
     }

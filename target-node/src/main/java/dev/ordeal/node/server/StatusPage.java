@@ -60,14 +60,15 @@ final class StatusPage {
 
   private Map<String, Object> ring(Ring ring) {
     Map<String, Object> placement = new LinkedHashMap<>();
-    for (int partition = 0; partition < ring.partitions(); partition++) {
-      placement.put(PartitionNames.name(partition), ring.replicasOf(partition));
+    for (List<String> replicas : ring.replicasByLeader()) {
+      placement.put(PartitionNames.name(placement.size()), replicas);
     }
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("members", ring.members());
     body.put("partitions", ring.partitions());
     body.put("replicas", config.replicas());
     body.put("virtualNodes", config.virtualNodes());
+    body.put("tags", config.tags());
     body.put("placement", placement);
     return body;
   }

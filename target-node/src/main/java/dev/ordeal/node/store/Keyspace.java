@@ -79,9 +79,10 @@ final class Keyspace {
     };
   }
 
+  /** The outcome does not repeat the value, because the store keeps the last one of each client. */
   private Outcome write(long slot, String key, String value) {
     change(key, new Versioned(value, hasVersions ? slot : 0));
-    return new Outcome.Ok(Optional.of(value), slot);
+    return new Outcome.Ok(Optional.empty(), slot);
   }
 
   private Outcome compareAndSet(long slot, Op.Cas cas) {

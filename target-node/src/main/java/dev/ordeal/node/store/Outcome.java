@@ -21,8 +21,8 @@ public sealed interface Outcome {
   /**
    * It took effect.
    *
-   * @param value the value that was read or written, or the result of a {@link Change}; empty for
-   *     an absent or deleted key. For a transaction, the list of its results
+   * @param value the value that was read, or the result of a {@link Change}; empty for an absent
+   *     key, and for all other operations. For a transaction, the list of its results
    * @param slot the log slot in which it took effect; for an index read, the last applied slot
    * @param version for a read, the version of the key; 0 if it is absent, or if keys have no
    *     versions yet

@@ -26,7 +26,7 @@ final class StateHash {
               hash.add(id.number());
             });
     hash.add(command.op());
-    hash.add(outcome);
+    hash.add(command.op(), outcome);
     return hash.state;
   }
 
@@ -49,10 +49,10 @@ final class StateHash {
     }
   }
 
-  private void add(Outcome outcome) {
+  private void add(Op op, Outcome outcome) {
     add(outcome.kind().name());
     if (outcome instanceof Outcome.Ok ok) {
-      add(ok.value());
+      add(valueOf(op, ok));
       add(ok.slot());
       if (ok.version() > 0) {
         add(ok.version());
@@ -60,6 +60,16 @@ final class StateHash {
     } else if (outcome instanceof Outcome.Fail fail) {
       add(fail.actual());
     }
+  }
+
+  /** In the first releases, the outcome of a write repeated the value. */
+  private static Optional<String> valueOf(Op op, Outcome.Ok ok) {
+    return switch (op.kind()) {
+      case WRITE -> Optional.of(((Op.Write) op).value());
+      case CAS -> Optional.of(((Op.Cas) op).value());
+      case CAS_VERSION -> ((Op.CasVersion) op).value();
+      case READ, DELETE, UPDATE, TRANSACTION -> ok.value();
+    };
   }
 
   private void add(Optional<String> text) {

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * violations. Thread-safe.
  */
 public final class TraceWriter {
+  /** Begins the line in the node's log that says that the trace was lost. */
+  public static final String DELETED = "cannot write the trace, deleting it:";
+
   static final String NEW_DISK = "newDisk";
 
   private static final Logger LOG = LoggerFactory.getLogger(TraceWriter.class);
@@ -202,7 +205,7 @@ public final class TraceWriter {
     try {
       file.write(lines.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      LOG.warn("cannot write trace {}, deleting it: {}", path, e.getMessage());
+      LOG.warn(DELETED + " {}: {}", path, e.getMessage());
       discard();
     }
   }

@@ -124,6 +124,7 @@ public final class MessageCodec {
       case READ_SLOT -> 21;
       case RING_NEWS -> 22;
       case EVENTUAL -> 23;
+      case HAND_OVER -> 24;
     };
   }
 }

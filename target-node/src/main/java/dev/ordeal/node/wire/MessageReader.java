@@ -29,6 +29,7 @@ final class MessageReader {
       case NACK -> new Message.Nack(group, ballot(in), ballot(in));
       case HEARTBEAT -> new Message.Heartbeat(group, ballot(in), in.number(), in.number());
       case HEARTBEAT_ACK -> new Message.HeartbeatAck(group, ballot(in), in.number(), in.number());
+      case HAND_OVER -> new Message.HandOver(group, ballot(in), in.text());
       case LEARN -> new Message.Learn(group, in.number());
       case LEARN_REPLY ->
           new Message.LearnReply(group, in.number(), in.list(CommandCodec::readEntry), in.number());

@@ -21,6 +21,11 @@ final class MessageWriter {
       case NACK -> nack(out, (Message.Nack) message);
       case HEARTBEAT -> heartbeat(out, (Message.Heartbeat) message);
       case HEARTBEAT_ACK -> heartbeatAck(out, (Message.HeartbeatAck) message);
+      case HAND_OVER -> {
+        Message.HandOver handOver = (Message.HandOver) message;
+        ballot(out, handOver.ballot());
+        out.text(handOver.next());
+      }
       case LEARN -> out.i64(((Message.Learn) message).fromSlot());
       case LEARN_REPLY -> learnReply(out, (Message.LearnReply) message);
       case ASK_SNAPSHOT -> {

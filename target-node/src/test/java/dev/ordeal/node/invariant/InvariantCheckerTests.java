@@ -90,7 +90,7 @@ class InvariantCheckerTests {
 
   private Outcome.Ok ask(int node, long call, String value, long slot) {
     observer(node).invoked(call, 0, Request.of(command(value)));
-    return new Outcome.Ok(Optional.of(value), slot);
+    return new Outcome.Ok(Optional.empty(), slot);
   }
 
   private void expectNoViolation() {
@@ -364,7 +364,7 @@ class InvariantCheckerTests {
     observer(1).invoked(7, 0, Request.of(cas));
     store(1, accepted(3, FIRST, new Entry.Apply(cas)));
     store(2, accepted(3, FIRST, new Entry.Apply(cas)));
-    observer(1).answered(new Output.Answer(7, new Outcome.Ok(Optional.of("5"), 3), 0));
+    observer(1).answered(new Output.Answer(7, new Outcome.Ok(Optional.empty(), 3), 0));
 
     expectViolation(
         ProtocolInvariant.I08,
@@ -565,7 +565,7 @@ class InvariantCheckerTests {
   @Test
   void i16_a_call_that_is_answered_twice() {
     chooseTwo();
-    observer(1).answered(new Output.Answer(2, new Outcome.Ok(Optional.of("2"), 2), 0));
+    observer(1).answered(new Output.Answer(2, new Outcome.Ok(Optional.empty(), 2), 0));
 
     expectViolation(
         ProtocolInvariant.I16,

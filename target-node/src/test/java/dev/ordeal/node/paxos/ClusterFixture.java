@@ -14,8 +14,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Some nodes with one partition, whose messages take 5 ms. A node's records are durable at once, so
- * a crash loses none of them.
+ * Some nodes, mostly with one partition, whose messages take 5 ms. A node's records are durable at
+ * once, so a crash loses none of them.
  */
 final class ClusterFixture {
   private static final long STEP_NANOS = 5_000_000;
@@ -26,20 +26,33 @@ final class ClusterFixture {
   private record Stored(long process, long ticket, LogRecord record) {}
 
   private final List<String> names;
+  private final int partitions;
   private final int replicas;
+  private final long seed;
   private final Retention retention;
   private final Map<String, List<Stored>> records = new TreeMap<>();
   private final Map<String, NodeCore> running = new TreeMap<>();
   private final Map<String, Long> processes = new TreeMap<>();
   private final Set<Set<String>> cut = new HashSet<>();
   private final Map<Long, Outcome> outcomes = new TreeMap<>();
+  private final Map<Long, Long> submittedAt = new TreeMap<>();
+  private final Map<Long, Long> millisToAnswer = new TreeMap<>();
   private List<Sent> onTheWay = new ArrayList<>();
   private long now;
   private long lastCall;
   private long starts;
 
   ClusterFixture(int replicas, Retention retention, List<String> names) {
+    this(1, replicas, retention, names, 0);
+  }
+
+  /**
+   * @param seed decides who wins the first elections
+   */
+  ClusterFixture(int partitions, int replicas, Retention retention, List<String> names, long seed) {
     this.names = names;
+    this.partitions = partitions;
+    this.seed = seed;
     this.replicas = replicas;
     this.retention = retention;
     names.forEach(this::start);
@@ -55,7 +68,7 @@ final class ClusterFixture {
             starts,
             names,
             names,
-            1,
+            partitions,
             replicas,
             16,
             Timing.DEFAULT,
@@ -71,7 +84,7 @@ final class ClusterFixture {
             Rules.PAXOS,
             Placement.CONSISTENT,
             records(node),
-            new SplittableRandom(starts),
+            new SplittableRandom(seed + starts),
             now));
     step(node, new Input.Tick());
   }
@@ -128,6 +141,7 @@ final class ClusterFixture {
         onTheWay.add(new Sent(node, send));
       } else if (each instanceof Output.Answer answer) {
         outcomes.put(answer.call(), answer.outcome());
+        millisToAnswer.put(answer.call(), (now - submittedAt.get(answer.call())) / 1_000_000);
       }
     }
     if (ticket > 0) {
@@ -135,14 +149,31 @@ final class ClusterFixture {
     }
   }
 
+  /** Submits an operation to a node, and returns its number for {@link #outcome}. */
+  long submit(String node, Op op) {
+    long call = ++lastCall;
+    submittedAt.put(call, now);
+    step(node, new Input.Submit(call, Request.of(Command.of(op)), now + 1_900_000_000));
+    return call;
+  }
+
+  /** The outcome of an operation, or null as long as there is none. */
+  Outcome outcome(long call) {
+    return outcomes.get(call);
+  }
+
+  /** How long the client of an answered operation has waited. */
+  long millisToAnswer(long call) {
+    return millisToAnswer.get(call);
+  }
+
   /** Submits an operation to a node and returns its outcome after two seconds at the latest. */
   Outcome call(String node, Op op) {
-    long call = ++lastCall;
-    step(node, new Input.Submit(call, Request.of(Command.of(op)), now + 1_900_000_000));
+    long call = submit(node, op);
     for (int i = 0; i < 200 && !outcomes.containsKey(call); i++) {
       runSeconds(0.01);
     }
-    return outcomes.get(call);
+    return outcome(call);
   }
 
   NodeStatus status(String node) {

@@ -2,10 +2,12 @@ package dev.ordeal.node.paxos;
 
 import static dev.ordeal.node.paxos.GroupFixture.accepted;
 import static dev.ordeal.node.paxos.GroupFixture.ballot;
+import static dev.ordeal.node.paxos.GroupFixture.chosen;
 import static dev.ordeal.node.paxos.GroupFixture.promised;
 import static dev.ordeal.node.paxos.GroupFixture.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.node.wire.BytesReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,39 @@ class ElectionTests {
     assertThat(fixture.sent("n3", Message.PreVoteReply.class))
         .containsExactly(new Message.PreVoteReply(0, ballot(9, "n3"), true, Ballot.ZERO));
     assertThat(fixture.promised()).isEqualTo(Ballot.ZERO);
+  }
+
+  @Test
+  void refuses_a_pre_vote_of_a_node_that_would_have_to_catch_up_first() {
+    int chosen = Limits.WINDOW_SLOTS + 1;
+    List<LogRecord> records = new ArrayList<>();
+    for (int slot = 1; slot <= chosen; slot++) {
+      records.add(accepted(slot, ballot(1, "n2"), "v"));
+    }
+    records.add(chosen(chosen));
+    GroupFixture fixture = new GroupFixture(3, records.toArray(LogRecord[]::new));
+    fixture.tickAfterMillis(301);
+
+    fixture.receive("n3", new Message.PreVote(0, ballot(9, "n3"), 0));
+    assertThat(fixture.sent("n3", Message.PreVoteReply.class).get(0).granted()).isFalse();
+
+    fixture.receive("n3", new Message.PreVote(0, ballot(9, "n3"), 1));
+    assertThat(fixture.sent("n3", Message.PreVoteReply.class).get(0).granted()).isTrue();
+  }
+
+  @Test
+  void ignores_a_round_after_which_no_other_could_follow() {
+    Ballot last = ballot(BytesReader.NUMBER_MAX, "n2");
+    GroupFixture fixture = new GroupFixture(3, promised(ballot(4, "n3")));
+    fixture.tickAfterMillis(301);
+
+    fixture.receive("n2", new Message.Prepare(0, last, 1));
+    fixture.receive("n2", new Message.Heartbeat(0, last, 0, 0));
+    fixture.receive("n2", new Message.Accept(0, last, 1, List.of(write("v")), 0));
+    fixture.receive("n2", new Message.Nack(0, ballot(4, "n1"), last));
+
+    assertThat(fixture.promised()).isEqualTo(ballot(4, "n3"));
+    assertThat(fixture.prepare()).isEqualTo(ballot(5, "n1"));
   }
 
   @Test

@@ -103,6 +103,12 @@ final class GroupFixture {
     return step(new Input.Tick());
   }
 
+  /** Tells the leader which members the group should have, the one that should lead first. */
+  GroupFixture want(List<String> members) {
+    replica.leadership().orElseThrow().want(members, now);
+    return this;
+  }
+
   /** Submits a request with a timeout of 2 s and returns its call id. */
   long submit(Request request) {
     step(new Input.Submit(++lastCall, request, now + 2_000_000_000L));

@@ -30,7 +30,7 @@ class LeadershipTests {
     assertThat(fixture.answers()).isEmpty();
 
     fixture.receive("n3", accepted(ballot, 2));
-    assertThat(fixture.outcomes()).containsExactly(new Outcome.Ok(Optional.of("v"), 2));
+    assertThat(fixture.outcomes()).containsExactly(new Outcome.Ok(Optional.empty(), 2));
   }
 
   @Test
@@ -229,6 +229,6 @@ class LeadershipTests {
     fixture.receive("n2", accepted(ballot, 3));
 
     assertThat(fixture.outcomes())
-        .containsExactly(new Outcome.Ok(Optional.of("v"), 2), new Outcome.Ok(Optional.of("v"), 3));
+        .containsExactly(new Outcome.Ok(Optional.empty(), 2), new Outcome.Ok(Optional.of("v"), 3));
   }
 }

@@ -300,7 +300,7 @@ class NodeCoreTests {
     assertThat(sent("n3", Message.ForwardReply.class))
         .containsExactly(
             new Message.ForwardReply(
-                0, 5, 1, Optional.of(new Outcome.Ok(Optional.of("v"), 2)), ballot));
+                0, 5, 1, Optional.of(new Outcome.Ok(Optional.empty(), 2)), ballot));
   }
 
   @Test

@@ -2,6 +2,12 @@ package dev.ordeal.node.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class HashTests {
@@ -22,6 +28,22 @@ class HashTests {
     assertThat(Hash.of("")).isEqualTo(Hash.mix(0xcbf29ce484222325L));
     assertThat(Hash.of("a")).isEqualTo(Hash.mix(0xaf63dc4c8601ec8cL));
     assertThat(Hash.of("foobar")).isEqualTo(Hash.mix(0x85944171f73967e8L));
+  }
+
+  /** Clients in other languages are written after the page. */
+  @Test
+  void places_the_keys_on_the_page_about_the_node_as_it_says() throws IOException {
+    Pattern line = Pattern.compile("(?m)^(\\S+) has the hash (\\w+) and is in p(\\d+) of (\\d+)$");
+    List<MatchResult> examples =
+        line.matcher(Files.readString(Path.of("../docs/target-node.md"))).results().toList();
+    assertThat(examples).hasSize(4);
+    for (MatchResult each : examples) {
+      String key = each.group(1);
+      String hashed = key.startsWith("{shop}") ? "shop" : key;
+      assertThat(Long.toHexString(Hash.of(hashed))).as(key).isEqualTo(each.group(2));
+      int partitions = Integer.parseInt(each.group(4));
+      assertThat(Ring.partitionOf(key, partitions, true)).as(key).hasToString(each.group(3));
+    }
   }
 
   @Test

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,28 @@ class NodeProcessTests {
       assertThat(node.terminate()).as("SIGTERM").isEqualTo(143);
       assertThat(node.output()).contains("NodeServer stopped");
     }
+  }
+
+  /** All values together need more than the heap. */
+  @Test
+  void a_node_restarts_with_a_small_heap_after_200_000_writes() throws Exception {
+    cluster = NodeProcess.cluster(directory, 1, 47, "writeback");
+    NodeProcess node = cluster.get(0).start("-Xmx192m");
+    Await.until("it serves", node.client()::ready);
+    for (int i = 0; i < 2_000; i++) {
+      String write = "{\"op\":\"write\",\"value\":\"%01000d\",\"key\":\"{a}".formatted(i);
+      String steps =
+          IntStream.range(0, 100)
+              .mapToObj(key -> write + key + "\"}")
+              .collect(Collectors.joining(",", "[", "]"));
+      assertThat(node.client().send("POST", "/v1/transactions", steps).status()).isEqualTo(200);
+    }
+
+    node.terminate();
+    node.start("-Xmx192m");
+
+    Await.until("it is back", node.client()::ready);
+    assertThat(value(node.client(), "%7Ba%7D7")).asString().endsWith("01999");
   }
 
   @Test

@@ -40,14 +40,14 @@ class PeerNetworkTests {
   private final int portOfProxy = PORTS.incrementAndGet();
   private final List<Integer> heardByA = new CopyOnWriteArrayList<>();
   private final List<Integer> heardByB = new CopyOnWriteArrayList<>();
-  private HoldingProxy proxy;
+  private TcpProxy proxy;
   private PeerNetwork a;
   private PeerNetwork b;
 
   @BeforeEach
   void start() throws IOException {
     b = network("b", portB, "a", portA, heardByB);
-    proxy = new HoldingProxy(Loopback.address(1, portOfProxy), Loopback.address(1, portB));
+    proxy = new TcpProxy(Loopback.address(1, portOfProxy), Loopback.address(1, portB));
     a = network("a", portA, "b", portOfProxy, heardByA);
     a.start();
     b.start();

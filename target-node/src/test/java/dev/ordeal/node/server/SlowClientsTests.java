@@ -70,11 +70,31 @@ class SlowClientsTests {
     assertThat(client.get("/v1/kv/large").status()).isEqualTo(200);
   }
 
-  /** The slow clients stay connected for at least five seconds; an answer must not take as long. */
+  /**
+   * A node that waits for each slow client needs five seconds for each, and so more than 20 minutes
+   * for all. The limit is far below that, but enough for a busy machine.
+   */
   private void assertAnsweredWhileTheyWait() throws Exception {
     for (String path : List.of("/health", "/status", "/metrics")) {
       CompletableFuture<Integer> status = CompletableFuture.supplyAsync(() -> status(path));
       assertThat(status.get(60, TimeUnit.SECONDS)).isEqualTo(200);
+    }
+  }
+
+  /** If both ports shared the limit, the oldest connection would be closed first. */
+  @Test
+  void the_admin_port_answers_on_an_old_connection_while_clients_flood_the_other_port()
+      throws Exception {
+    try (Socket admin = new Socket(address.getAddress(), address.getPort() + 2)) {
+      for (int i = 0; i < HttpConnections.CONNECTIONS_MAX + 400; i++) {
+        connect("GET /status HTTP/1.1\r\nHost: a\r\n\r\n".repeat(5));
+      }
+
+      String request = "GET /health HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n";
+      admin.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      assertThat(new String(admin.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+          .startsWith("HTTP/1.1 200 OK")
+          .contains("\"ready\":true");
     }
   }
 

@@ -31,16 +31,16 @@ class KeyValueStoreTests {
     KeyValueStore store = new KeyValueStore();
 
     assertThat(store.apply(1, Command.of(new Op.Read("k")))).isEqualTo(ok(null, 1));
-    assertThat(store.apply(2, Command.of(new Op.Write("k", "1")))).isEqualTo(ok("1", 2));
+    assertThat(store.apply(2, Command.of(new Op.Write("k", "1")))).isEqualTo(ok(null, 2));
     assertThat(store.apply(3, Command.of(new Op.Cas("k", Optional.of("2"), "3"))))
         .isEqualTo(mismatch("1"));
     assertThat(store.apply(4, Command.of(new Op.Cas("k", Optional.of("1"), "3"))))
-        .isEqualTo(ok("3", 4));
+        .isEqualTo(ok(null, 4));
     assertThat(store.apply(5, Command.of(new Op.Delete("k")))).isEqualTo(ok(null, 5));
     assertThat(store.apply(6, Command.of(new Op.Cas("k", Optional.of("3"), "4"))))
         .isEqualTo(mismatch(null));
     assertThat(store.apply(7, Command.of(new Op.Cas("k", Optional.empty(), "4"))))
-        .isEqualTo(ok("4", 7));
+        .isEqualTo(ok(null, 7));
     assertThat(store.read("k")).contains("4");
   }
 
@@ -67,7 +67,7 @@ class KeyValueStoreTests {
             boolean matches = Objects.equals(before, expected);
             Op cas = new Op.Cas(key, Optional.ofNullable(expected), value);
             assertThat(store.apply(slot, Command.of(cas)))
-                .isEqualTo(matches ? ok(value, slot) : mismatch(before));
+                .isEqualTo(matches ? ok(null, slot) : mismatch(before));
             if (matches) {
               model.put(key, value);
             }
@@ -91,7 +91,7 @@ class KeyValueStoreTests {
     store.apply(2, Command.of(new Op.Write("k", "other")));
     Outcome again = store.apply(3, as("c", 5, cas));
 
-    assertThat(again).isEqualTo(first).isEqualTo(ok("mine", 1));
+    assertThat(again).isEqualTo(first).isEqualTo(ok(null, 1));
     assertThat(store.read("k")).contains("other");
   }
 
@@ -130,8 +130,8 @@ class KeyValueStoreTests {
     Outcome known = store.apply(5, as("a", 1, new Op.Write("k", "a")));
     Outcome forgotten = store.apply(6, as("b", 1, new Op.Write("k", "b")));
 
-    assertThat(known).isEqualTo(ok("a", 1));
-    assertThat(forgotten).isEqualTo(ok("b", 6));
+    assertThat(known).isEqualTo(ok(null, 1));
+    assertThat(forgotten).isEqualTo(ok(null, 6));
   }
 
   /** Clients retry in any order, and the store is often restored from an image. */
@@ -147,7 +147,7 @@ class KeyValueStoreTests {
         long session = 1 + slot / 20 + random.nextInt(8);
         RequestId id = RequestId.ofSession(session, random.nextInt(4));
         Outcome outcome = store.apply(slot, Command.of(id, new Op.Write("k", "" + slot)));
-        if (outcome.equals(ok("" + slot, slot))) {
+        if (outcome.equals(ok(null, slot))) {
           assertThat(executed.add(id)).as("seed %s, slot %s: %s", seed, slot, id).isTrue();
         } else if (!executed.contains(id)) {
           expired++;
@@ -172,7 +172,7 @@ class KeyValueStoreTests {
     Outcome opened = store.apply(4, Command.of(RequestId.ofSession(8, 1), write));
 
     assertThat(expired).isEqualTo(new Outcome.Unknown(Outcome.UnknownReason.STALE_REQUEST));
-    assertThat(opened).isEqualTo(ok("v", 4));
+    assertThat(opened).isEqualTo(ok(null, 4));
   }
 
   @Test
@@ -200,6 +200,20 @@ class KeyValueStoreTests {
     store.apply(3, Command.of(new Op.Cas("k", Optional.of("2"), "3")));
 
     assertThat(store.hash()).isEqualTo(-4065516596170275223L);
+  }
+
+  /** Ten thousand clients that each wrote a large value would else need gigabytes. */
+  @Test
+  void keeps_no_value_that_was_overwritten() {
+    KeyValueStore store = new KeyValueStore();
+    String large = "x".repeat(1000);
+    store.apply(1, as("a", 1, new Op.Write("k", large)));
+    store.apply(2, as("b", 1, new Op.Cas("k", Optional.of(large), large)));
+    store.apply(3, Command.of(new Op.Write("k", "small")));
+
+    long size = store.image(1 << 20).parts().stream().mapToLong(StoreImage.Part::size).sum();
+
+    assertThat(size).isLessThan(200);
   }
 
   private static long hashOf(Command... log) {

@@ -45,7 +45,7 @@ class TransactionTests {
     assertThat(read("k")).isEqualTo(new Outcome.Ok(Optional.of("1"), 2, 2));
     assertThat(apply(new Op.CasVersion("k", 0, Optional.of("2")))).isEqualTo(failure("2"));
     assertThat(apply(new Op.CasVersion("k", 2, Optional.of("2"))))
-        .isEqualTo(new Outcome.Ok(Optional.of("2"), 4));
+        .isEqualTo(new Outcome.Ok(Optional.empty(), 4));
     apply(new Op.Write("k", "1"));
     assertThat(apply(new Op.CasVersion("k", 2, Optional.of("3"))))
         .as("the value is the old one, the version is not")
@@ -53,7 +53,7 @@ class TransactionTests {
     apply(new Op.Delete("k"));
     assertThat(apply(new Op.CasVersion("k", 5, Optional.of("3")))).isEqualTo(failure("0"));
     assertThat(apply(new Op.CasVersion("k", 0, Optional.of("3"))))
-        .isEqualTo(new Outcome.Ok(Optional.of("3"), 9));
+        .isEqualTo(new Outcome.Ok(Optional.empty(), 9));
   }
 
   @Test

@@ -86,6 +86,7 @@ final class RandomValues {
       case NACK -> new Message.Nack(group, ballot(), ballot());
       case HEARTBEAT -> new Message.Heartbeat(group, ballot(), number(), number());
       case HEARTBEAT_ACK -> new Message.HeartbeatAck(group, ballot(), number(), number());
+      case HAND_OVER -> new Message.HandOver(group, ballot(), text());
       case LEARN -> new Message.Learn(group, number());
       case LEARN_REPLY -> new Message.LearnReply(group, number(), list(this::entry), number());
       case ASK_SNAPSHOT -> new Message.AskSnapshot(group, number(), random.nextInt(9));

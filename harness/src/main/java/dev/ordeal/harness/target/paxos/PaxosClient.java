@@ -28,9 +28,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
- * A client of one node, which sends one HTTP request for each operation.
+ * A client that sends one HTTP request for each operation, usually always to the same node.
  *
  * <p>The answer's field {@code outcome} decides the completion, not the HTTP status. An operation
  * without an answer completes as {@code info}. It completes as {@code fail} only if the connection
@@ -49,13 +50,16 @@ final class PaxosClient implements Client {
 
   private final HttpClient http;
   private final String client;
-  private final String base;
+  private final Function<String, HostPort> nodes;
   private long requests;
 
-  PaxosClient(HttpClient http, int process, HostPort node) {
+  /**
+   * @param nodes returns the node to ask for a key
+   */
+  PaxosClient(HttpClient http, int process, Function<String, HostPort> nodes) {
     this.http = http;
     this.client = "process-" + process;
-    this.base = "http://" + node + "/v1/";
+    this.nodes = nodes;
   }
 
   @Override
@@ -76,6 +80,7 @@ final class PaxosClient implements Client {
   private HttpRequest request(Operation operation) throws JsonProcessingException {
     String key = operation.key() == null ? SINGLE_KEY : operation.key();
     boolean isEventual = EventualMapping.isEventual(operation);
+    String base = "http://" + nodes.apply(key) + "/v1/";
     String uri =
         base
             + (isEventual ? "eventual/" : "kv/")

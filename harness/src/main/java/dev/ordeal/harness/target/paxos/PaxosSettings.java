@@ -76,6 +76,15 @@ record PaxosSettings(Settings settings) {
       new Setting<>(
           "trace", ValueType.flag(), true, "Whether real nodes log what their invariants need");
 
+  private static final String RING = "ring";
+
+  private static final Setting<String> CLIENT =
+      new Setting<>(
+          "client",
+          ValueType.oneOf("node", RING),
+          "node",
+          "Whom the clients of real nodes ask: each its own node, or the leader of the key");
+
   private static final String PROGRAM = "program";
 
   private static final Setting<String> SIMULATE =
@@ -87,7 +96,9 @@ record PaxosSettings(Settings settings) {
 
   /** The default layout. */
   PaxosSettings() {
-    this(Settings.of(PARTITIONS, REPLICAS, PLANT, FORMAT, READS, DRIFT, STAMPS, TRACE, SIMULATE));
+    this(
+        Settings.of(
+            PARTITIONS, REPLICAS, PLANT, FORMAT, READS, DRIFT, STAMPS, TRACE, CLIENT, SIMULATE));
   }
 
   private static String bug(String id) {
@@ -135,6 +146,11 @@ record PaxosSettings(Settings settings) {
 
   boolean trace() {
     return settings.get(TRACE);
+  }
+
+  /** Returns whether clients know the ring, and ask the leader of each key. */
+  boolean clientsKnowRing() {
+    return settings.get(CLIENT).equals(RING);
   }
 
   /** Returns whether the simulation runs the whole program, not only the protocol core. */

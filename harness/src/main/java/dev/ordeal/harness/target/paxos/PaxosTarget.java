@@ -242,7 +242,18 @@ public final class PaxosTarget implements Target {
 
   @Override
   public Client client(int process, ClientView view) {
-    return new PaxosClient(Http.CLIENT, process, view.address(CLIENT));
+    HostPort own = view.address(CLIENT);
+    return new PaxosClient(
+        Http.CLIENT, process, layout.clientsKnowRing() ? leaderFinder(view)::nodeFor : key -> own);
+  }
+
+  /** Creates the leader finder of a client that knows the ring. */
+  LeaderFinder leaderFinder(ClientView view) {
+    return new LeaderFinder(
+        view.nodes(),
+        layout.partitions(),
+        node -> view.address(node, CLIENT),
+        node -> ask(new ClientView(node, view.workload(), view.addresses()), "/status"));
   }
 
   @Override

@@ -7,6 +7,9 @@ import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.paxos.sim.SimulatedPaxos;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Evidence;
@@ -15,8 +18,11 @@ import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -47,6 +53,46 @@ class PaxosClusterTests {
       pausesAndResumes(deployment);
     }
     assertThat(environment.leftovers()).noneMatch(left -> left.words().contains("t-paxos"));
+  }
+
+  /** A node that does not lead would pass the requests on, so the answers alone prove nothing. */
+  @Test
+  void a_client_that_knows_the_ring_asks_each_new_leader_itself() throws Exception {
+    PaxosTarget target = (PaxosTarget) new PaxosTarget().with(Map.of("client", "ring"));
+    try (Deployment deployment =
+        new LocalEnvironment().launch(target, new ClusterPlan("t-ring", NODES))) {
+      Await.until("ready", () -> Await.result(deployment.ready()));
+      for (int i = 0; i < KEYS; i++) {
+        assertThat(ask(deployment, "n1", "write", "k" + i, i).type()).isEqualTo(EventType.OK);
+      }
+      Map<String, HostPort> nodes = deployment.addresses("client");
+      Map<String, Map<String, HostPort>> ports = new TreeMap<>();
+      nodes.forEach((node, address) -> ports.put(node, Map.of("client", address)));
+      LeaderFinder finder = target.leaderFinder(new ClientView("n1", "register", ports));
+      findsLeaders(deployment, finder);
+
+      installed(deployment.cluster().kill(Set.of("n1")));
+      findsLeaders(deployment, finder);
+      for (int i = 0; i < KEYS; i++) {
+        assertReads(deployment, "n1", "k" + i, i);
+      }
+    }
+  }
+
+  private static void findsLeaders(Deployment deployment, LeaderFinder finder) {
+    Await.until(
+        "the client asks the leader of each key",
+        () -> {
+          Map<String, String> leaders = Await.result(deployment.cluster().leaders());
+          Map<String, HostPort> nodes = deployment.addresses("client");
+          return IntStream.range(0, KEYS)
+              .mapToObj(i -> "k" + i)
+              .allMatch(
+                  key -> {
+                    String leader = leaders.get("p" + SimulatedPaxos.partitionOf(key, 8));
+                    return finder.nodeFor(key).equals(nodes.get(leader));
+                  });
+        });
   }
 
   private void servesOnEveryNode(Deployment deployment) throws Exception {

@@ -170,6 +170,6 @@ class PaxosTargetTests {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "unknown setting 'shards' (available: partitions, replicas, plant, format, reads,"
-                + " drift, stamps, trace, simulate)");
+                + " drift, stamps, trace, client, simulate)");
   }
 }

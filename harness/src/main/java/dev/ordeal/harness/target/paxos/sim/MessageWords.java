@@ -68,6 +68,13 @@ final class MessageWords {
         yield routine(
             "yes", "Follows ballot %s, answer to probe %s".formatted(ack.ballot(), ack.probe()));
       }
+      case HAND_OVER -> {
+        Message.HandOver handOver = (Message.HandOver) message;
+        yield essential(
+            "hand over to " + handOver.next(),
+            "Has ended ballot %s, so that %s can lead"
+                .formatted(handOver.ballot(), handOver.next()));
+      }
       case FORWARD -> {
         Op op = ((Message.Forward) message).request().command().op();
         yield new MessageText(

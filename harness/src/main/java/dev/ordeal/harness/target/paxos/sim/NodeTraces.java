@@ -4,7 +4,9 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.node.trace.TraceCheck;
+import dev.ordeal.node.trace.TraceWriter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,10 +39,12 @@ public final class NodeTraces {
     if (Files.isDirectory(logs)) {
       try (DirectoryStream<Path> nodes = Files.newDirectoryStream(logs)) {
         for (Path node : nodes) {
-          if (Files.exists(node.resolve(NAME))) {
+          Path log = node.resolve(Deployment.NODE_LOG);
+          // A node that has deleted its trace begins another one when it restarts.
+          if (Files.exists(node.resolve(NAME)) && linesWith(TraceWriter.DELETED, log) == 0) {
             String name = node.getFileName().toString();
             traces.put(name, node.resolve(NAME));
-            wipes.put(name, DeletedData.times(name, node.resolve(Deployment.NODE_LOG)));
+            wipes.put(name, linesWith(DeletedData.line(name), log));
           }
         }
       }
@@ -54,5 +59,15 @@ public final class NodeTraces {
         traces.keySet(),
         check.violations().size());
     return check.violations().stream().map(SimulatedPaxos::violation).toList();
+  }
+
+  /** Counts the lines of a log that contain a text. A log that does not exist has none. */
+  private static int linesWith(String text, Path log) throws IOException {
+    if (!Files.exists(log)) {
+      return 0;
+    }
+    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+      return (int) lines.filter(each -> each.contains(text)).count();
+    }
   }
 }

@@ -166,6 +166,11 @@ public final class SimulatedPaxos implements SimulatedTarget {
     return IntStream.range(0, partitions).mapToObj(ring::replicasOf).toList();
   }
 
+  /** Returns the partition of a key. */
+  public static int partitionOf(String key, int partitions) {
+    return Ring.partitionOf(key, partitions, true);
+  }
+
   @Override
   public BitSet footprint() {
     return footprint.marks();
@@ -201,7 +206,7 @@ public final class SimulatedPaxos implements SimulatedTarget {
   public Optional<MessageText> describe(Object message, String key) {
     String asked = key == null ? OperationMapping.SINGLE_KEY : key;
     return message instanceof Message ofGroup
-            && ofGroup.group() == Ring.partitionOf(asked, layout.partitions(), true)
+            && ofGroup.group() == partitionOf(asked, layout.partitions())
         ? Optional.of(new MessageWords(asked).of(ofGroup))
         : Optional.empty();
   }

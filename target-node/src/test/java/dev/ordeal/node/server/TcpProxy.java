@@ -4,23 +4,28 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A TCP proxy that can hold back bytes in both directions, but still accepts connections. */
-final class HoldingProxy implements Closeable {
+/**
+ * A TCP proxy that gives its connections to some servers in turn, without those that refuse them.
+ * It can hold back bytes in both directions, but still accepts connections then.
+ */
+final class TcpProxy implements Closeable {
 
   private final ServerSocket listener;
-  private final InetSocketAddress target;
+  private final List<InetSocketAddress> targets;
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+  private int next;
   private boolean holding;
 
-  HoldingProxy(InetSocketAddress at, InetSocketAddress target) throws IOException {
+  TcpProxy(InetSocketAddress at, InetSocketAddress... targets) throws IOException {
     this.listener = new ServerSocket(at.getPort(), 50, at.getAddress());
-    this.target = target;
+    this.targets = List.of(targets);
     NodeThreads.start("proxy", this::accept);
   }
 
@@ -51,7 +56,7 @@ final class HoldingProxy implements Closeable {
     try {
       while (true) {
         Socket near = listener.accept();
-        Socket far = new Socket(target.getAddress(), target.getPort());
+        Socket far = connect();
         sockets.add(near);
         sockets.add(far);
         NodeThreads.start("proxy-there", () -> pump(near, far));
@@ -59,6 +64,21 @@ final class HoldingProxy implements Closeable {
       }
     } catch (IOException e) {
       // The proxy was closed, or the target is down.
+    }
+  }
+
+  /** Connects to the next server that accepts the connection; fails if none does. */
+  private Socket connect() throws IOException {
+    for (int tries = 1; ; tries++) {
+      InetSocketAddress target = targets.get(next);
+      next = (next + 1) % targets.size();
+      try {
+        return new Socket(target.getAddress(), target.getPort());
+      } catch (ConnectException e) {
+        if (tries == targets.size()) {
+          throw e;
+        }
+      }
     }
   }
 
