@@ -7,11 +7,14 @@ import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the JVM if a thread of a program works without end inside the JDK. Nothing else could stop
- * it, and the trial would hang.
+ * Ends the JVM if a thread of a program works without end inside the JDK, or blocks the thread that
+ * runs the simulation. Nothing else could stop it, and the trial would hang.
  */
 final class StepWatchdog implements AutoCloseable {
-  /** For how many seconds of processor time a thread may work without a wait. */
+  /**
+   * For how many seconds of processor time a thread may work without a wait, and how many times in
+   * a row the watchdog may find it blocked.
+   */
   private static final String PROPERTY = "ordeal.longest-step";
 
   private static final long MOST_SECONDS = 60;
@@ -20,7 +23,8 @@ final class StepWatchdog implements AutoCloseable {
 
   private final ThreadLoop loop;
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-  private final long mostNanos = TimeUnit.SECONDS.toNanos(Long.getLong(PROPERTY, MOST_SECONDS));
+  private final long mostSeconds = Long.getLong(PROPERTY, MOST_SECONDS);
+  private final long mostNanos = TimeUnit.SECONDS.toNanos(mostSeconds);
   private final Thread watcher = new Thread(this::watch, "ordeal-step-watchdog");
 
   StepWatchdog(ThreadLoop loop) {
@@ -32,6 +36,7 @@ final class StepWatchdog implements AutoCloseable {
   private void watch() {
     int steps = 0;
     long begun = 0;
+    int blocked = 0;
     try {
       while (true) {
         Thread.sleep(LOOK_MILLIS);
@@ -41,8 +46,16 @@ final class StepWatchdog implements AutoCloseable {
         if (current == null || loop.trace().steps() != steps) {
           steps = loop.trace().steps();
           begun = worked;
-        } else if (worked - begun > mostNanos) {
-          end(current);
+          blocked = 0;
+          continue;
+        }
+        // A thread that only waits for a processor or a disk is runnable, so a busy machine is no
+        // harm.
+        blocked = loop.runner().getState() == Thread.State.RUNNABLE ? 0 : blocked + 1;
+        if (worked - begun > mostNanos) {
+          end(current, "works without end");
+        } else if (blocked > mostSeconds) {
+          end(current, "waits for another thread in a class initialiser or a native method");
         }
       }
     } catch (InterruptedException e) {
@@ -50,9 +63,10 @@ final class StepWatchdog implements AutoCloseable {
     }
   }
 
-  private void end(SimulatedThread thread) {
+  private static void end(SimulatedThread thread, String problem) {
     StringBuilder message = new StringBuilder();
-    message.append("ordeal: simulated thread ").append(thread).append(" works without end:\n");
+    message.append("ordeal: simulated thread ").append(thread).append(' ');
+    message.append(problem).append(":\n");
     for (StackTraceElement frame : thread.virtual().getStackTrace()) {
       message.append("    at ").append(frame).append('\n');
     }

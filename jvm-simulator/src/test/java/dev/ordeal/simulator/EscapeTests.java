@@ -34,8 +34,47 @@ class EscapeTests {
   }
 
   @Test
+  void udp_channels_and_pipes_are_refused_even_if_the_program_goes_on() throws Exception {
+    assertThat(Script.run("start n1 Sockets datagram", "wait 100"))
+        .contains("problem: n1: the program uses UDP");
+    assertThat(Script.run("start n1 Sockets datagram-family", "wait 100"))
+        .contains("problem: n1: the program uses UDP");
+    assertThat(Script.run("start n1 Sockets pipe", "wait 100"))
+        .contains("problem: n1: the program uses a Pipe of java.nio");
+  }
+
+  @Test
+  void unix_domain_sockets_are_refused() throws Exception {
+    assertThat(Script.run("start n1 Sockets unix", "wait 100"))
+        .contains("problem: n1: the program uses a Unix domain socket")
+        .doesNotContain("n1: opened");
+    assertThat(Script.run("start n1 Sockets unix-server", "wait 100"))
+        .contains("problem: n1: the program uses a Unix domain socket")
+        .doesNotContain("n1: opened");
+  }
+
+  @Test
   void a_channel_may_name_its_protocol_family() throws Exception {
     assertThat(Script.run("start n1 Sockets family", "wait 100"))
         .containsExactly("n1 ended with 0");
+  }
+
+  @Test
+  void native_network_libraries_are_hidden() throws Exception {
+    String name = "netty_transport_native_epoll_x86_64 would leave the simulated network";
+    String file = "/nowhere/libnetty_transport_native_epoll_x86_64.so";
+    assertThat(Script.run("start n1 Transport", "wait 100"))
+        .containsExactly(
+            "n1 ended with 0",
+            "n1: " + name,
+            "n1: " + file + " would leave the simulated network",
+            "n1: " + name,
+            "n1: " + file + " would leave the simulated network");
+  }
+
+  @Test
+  void a_service_that_watches_folders_is_refused() throws Exception {
+    assertThat(Script.run("start n1 Disk watch", "wait 100"))
+        .contains("problem: n1: the program uses a WatchService");
   }
 }

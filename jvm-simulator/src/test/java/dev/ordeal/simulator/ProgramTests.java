@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs programs that are hard to simulate, all in one JVM and one after the other. */
 class ProgramTests {
@@ -26,6 +28,7 @@ class ProgramTests {
           "random",
           "exit",
           "throw",
+          "print",
           "virtual",
           "initialiser",
           "polling initialiser",
@@ -58,7 +61,7 @@ class ProgramTests {
                 simulation.stop();
               });
           simulation.run(Long.MAX_VALUE);
-          Files.readAllLines(log).forEach(System.out::println);
+          Files.readAllLines(log).forEach(line -> System.out.println("log: " + line));
           System.out.println("exit " + code[0] + " at " + simulation.now() / 1_000_000 + " ms");
           System.out.println("trace " + simulation.trace().hash());
           simulation.problems().forEach(problem -> System.out.println("problem: " + problem));
@@ -124,6 +127,11 @@ class ProgramTests {
   }
 
   @Test
+  void stack_traces_are_printed_to_the_log_of_the_process() {
+    assertThat(output("print")).contains("log: 0.000000 java.lang.IllegalStateException: printed");
+  }
+
+  @Test
   void a_program_may_use_virtual_threads() {
     assertThat(output("virtual")).contains("runs", "exit 0");
   }
@@ -165,5 +173,38 @@ class ProgramTests {
     assertThat(SimulatorTester.run(255, Script.class, options, script))
         .contains("ordeal: simulated thread n1 main works without end:")
         .anyMatch(line -> line.contains("programs.Endless.main"));
+  }
+
+  @Test
+  void programs_can_call_the_same_native_library() throws Exception {
+    assertThat(
+            Script.run(
+                "start n1 Library",
+                "start n2 Library",
+                "wait 1000",
+                "start n1 Library",
+                "wait 1000"))
+        .filteredOn(line -> line.contains(": "))
+        .containsExactly("n1: found true", "n1: found true", "n2: found true");
+  }
+
+  @Test
+  void waits_for_a_time_in_a_class_initialiser_take_virtual_time() throws Exception {
+    assertThat(Script.run("start n1 Initialisers", "wait 10000"))
+        .contains("n1: park 1, sleep 1, condition 1, monitor 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"locking", "waiting"})
+  void a_monitor_in_a_class_initialiser_that_blocks_the_jvm_ends_it_and_is_named(String how)
+      throws Exception {
+    List<String> options = List.of("-Dordeal.longest-step=2");
+    String[] script = {"start n1 Traps " + how + "-initialiser", "wait 2000"};
+
+    assertThat(SimulatorTester.run(255, Script.class, options, script))
+        .contains(
+            "ordeal: simulated thread n1 main waits for another thread"
+                + " in a class initialiser or a native method:")
+        .anyMatch(line -> line.contains("Initialiser.value"));
   }
 }

@@ -71,6 +71,7 @@ final class Script {
       case "full" -> host.disk().trouble().setFull(true);
       case "slow" -> host.disk().trouble().setSlow(200 * MILLION, 300 * MILLION);
       case "unable" -> host.disk().trouble().setFailing(true);
+      case "put" -> Files.write(directory.resolve(host.name()).resolve(words.get(2)), new byte[1]);
       case "cut" -> host.network().setCut(host(words.get(2)).network(), true);
       case "heal" -> host.network().setCut(host(words.get(2)).network(), false);
       default -> throw new IllegalArgumentException(words.get(0));

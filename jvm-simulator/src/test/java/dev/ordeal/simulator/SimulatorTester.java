@@ -3,9 +3,13 @@ package dev.ordeal.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Runs a class of the tests in a JVM that can simulate. */
 final class SimulatorTester {
@@ -20,12 +24,16 @@ final class SimulatorTester {
   /** Returns the lines that the class printed before it ended with an exit code. */
   static List<String> run(int exitCode, Class<?> main, List<String> options, String... arguments)
       throws Exception {
-    Path output = Files.createTempFile("ordeal-output-", ".txt");
+    Path folder = Files.createTempDirectory("ordeal-simulator-");
     try {
+      Path output = folder.resolve("output.txt");
+      List<String> all = new ArrayList<>(options);
+      // Simulations leave their files there.
+      all.add("-Djava.io.tmpdir=" + folder);
       int code =
           jvm()
               .start(
-                  options,
+                  all,
                   main,
                   List.of(arguments),
                   streams -> streams.redirectErrorStream(true).redirectOutput(output.toFile()))
@@ -34,12 +42,22 @@ final class SimulatorTester {
       assertThat(code).as("%s", lines).isEqualTo(exitCode);
       return lines;
     } finally {
-      Files.delete(output);
+      delete(folder);
+    }
+  }
+
+  private static void delete(Path folder) throws IOException {
+    List<Path> files;
+    try (Stream<Path> walk = Files.walk(folder)) {
+      files = walk.sorted(Comparator.reverseOrder()).toList();
+    }
+    for (Path file : files) {
+      Files.delete(file);
     }
   }
 
   /** Aborts the test where there is no JDK 25, unless the machine must have one. */
-  private static SimulatorJvm jvm() {
+  static SimulatorJvm jvm() {
     try {
       return SimulatorJvm.find();
     } catch (IllegalStateException e) {

@@ -42,6 +42,7 @@ public final class Agent {
       ClassHooks.prepare();
       JdkServices.install();
       Simulation.setPrepared();
+      endWithParent();
       // The JVM has opened the jar by now, and nobody else needs it.
       Files.delete(Path.of(arguments));
     } catch (Throwable e) {
@@ -54,6 +55,14 @@ public final class Agent {
     }
   }
 
+  /** Ends this JVM after the process that started it, even if that was killed. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for that.
+  private static void endWithParent() {
+    ProcessHandle.current()
+        .parent()
+        .ifPresent(parent -> parent.onExit().thenRun(() -> System.exit(EXIT_FAILED)));
+  }
+
   /** Lets the hooks reach the few private parts of the JDK that they need. */
   private static void openJdk(Instrumentation instrumentation) {
     Set<Module> us = Set.of(Simulation.class.getModule());
@@ -64,6 +73,7 @@ public final class Agent {
             "java.net",
             "java.io",
             "sun.nio.ch",
+            "sun.nio.fs",
             "jdk.internal.misc",
             "jdk.internal.vm")) {
       opened.put(name, us);

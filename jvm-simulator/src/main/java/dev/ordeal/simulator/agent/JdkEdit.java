@@ -36,7 +36,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
     REPLACE_IF_SIMULATED,
     /** Replaces the first argument by what the hook returns for it. */
     REPLACE_ARGUMENT,
-    /** At the end: passes what the method returns through the hook. */
+    /** At the end: passes what the method returns through the hook, and then its own arguments. */
     PASS_RETURN,
     /** At an instruction: passes its result through the hook. */
     PASS_RESULT,
@@ -48,8 +48,14 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
 
   private static final String THREAD = "java/lang/Thread";
   private static final String VIRTUAL = "java/lang/VirtualThread";
+  private static final String CHANNELS = "sun/nio/ch/SelectorProviderImpl";
   private static final String CONCURRENT = "java/util/concurrent/";
   private static final String ASYNCHRONOUS_FILE = "sun/nio/ch/SimpleAsynchronousFileChannelImpl";
+  private static final String FILE_ATTRIBUTES = "sun/nio/fs/UnixFileAttributes";
+  private static final String FILE_CALLS = "sun/nio/fs/UnixNativeDispatcher";
+  private static final String FILE_COPIES = "sun/nio/ch/FileDispatcherImpl";
+  private static final String FILE_WRITES = "sun/nio/ch/UnixFileDispatcherImpl";
+  private static final String OLDER_FILES = "java/io/UnixFileSystem";
   private static final String PROVIDER = "sun/nio/fs/UnixFileSystemProvider";
   private static final String QUEUE = "java/lang/ref/ReferenceQueue";
   private static final String RESOLVER = "java/net/InetAddress$PlatformResolver";
@@ -67,11 +73,12 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(THREAD, "getStackTrace", REPLACE_IF_SIMULATED, "ThreadHooks.getStackTrace"),
           first(THREAD, "setContextClassLoader", CALL_FIRST, "ThreadHooks.setContextClassLoader"),
           at(THREAD, "<init>", "isDaemon", REPLACE, "ThreadHooks.isDaemon"),
+          first(CONCURRENT + "locks/LockSupport", "unpark", REPLACE_ARGUMENT, "ThreadHooks.toWake"),
           first(
-              CONCURRENT + "locks/LockSupport",
-              "unpark",
+              "java/lang/Throwable",
+              "printStackTrace(Ljava/io/PrintStream;)V",
               REPLACE_ARGUMENT,
-              "ThreadHooks.counterpart"),
+              "SystemHooks.traceTo"),
 
           // Virtual threads run on our scheduler, which also gives them back their monitors.
           first(
@@ -86,6 +93,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_ARGUMENT_AND_RESULT,
               "ThreadHooks.task"),
           at(VIRTUAL, "parkOnCarrierThread", "park", REPLACE, "ThreadHooks.parkPinned"),
+          first("java/lang/Object", "wait(J)V", CALL_FIRST, "ThreadHooks.waiting"),
+          first("java/lang/Object", "wait(J)V", PASS_RETURN, "ThreadHooks.waited"),
           first(VIRTUAL, "unblockVirtualThreads", RETURN_IF_TRUE, "ThreadHooks.isUnblockerIdle"),
 
           // Each process has its own common pool, whose threads end with it.
@@ -239,7 +248,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "FileHooks.openedFile"),
           first("sun/nio/ch/FileChannelImpl", "write", CALL_FIRST, "FileHooks.checkSpace"),
           first("java/io/FileOutputStream", "write", CALL_FIRST, "FileHooks.writing"),
-          first("java/io/RandomAccessFile", "write", CALL_FIRST, "FileHooks.checkSpace"),
+          first("java/io/RandomAccessFile", "write", CALL_FIRST, "FileHooks.writingAnywhere"),
           first("java/io/FileOutputStream", "open", CALL_FIRST, "FileHooks.openOutput"),
           first(PROVIDER, "newByteChannel", CALL_FIRST, "FileHooks.openPath"),
           first(PROVIDER, "newFileChannel", CALL_FIRST, "FileHooks.openPath"),
@@ -251,6 +260,41 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "newDirectoryStream",
               PASS_RESULT,
               "FileHooks.sortedFiles"),
+
+          // Files show when a program has changed them, by the clock of its host.
+          first(FILE_ATTRIBUTES, "get", PASS_RETURN, "FileTimeHooks.read"),
+          first(FILE_ATTRIBUTES, "getIfExists", PASS_RETURN, "FileTimeHooks.read"),
+          at(
+              FILE_ATTRIBUTES,
+              "creationTime",
+              "birthtime_available",
+              PASS_RESULT,
+              "FileTimeHooks.knowsBirth"),
+          first(OLDER_FILES, "getLastModifiedTime", PASS_RETURN, "FileTimeHooks.lastModified"),
+          first(FILE_WRITES, "write", CALL_FIRST, "FileTimeHooks.changing"),
+          first(FILE_WRITES, "pwrite", CALL_FIRST, "FileTimeHooks.changing"),
+          first(FILE_WRITES, "writev", CALL_FIRST, "FileTimeHooks.changing"),
+          first(FILE_WRITES, "truncate", CALL_FIRST, "FileTimeHooks.changing"),
+          first(FILE_COPIES, "transferTo", CALL_FIRST, "FileTimeHooks.copyingTo"),
+          first(FILE_COPIES, "transferFrom", CALL_FIRST, "FileTimeHooks.copyingFrom"),
+          first(
+              "java/io/RandomAccessFile", "setLength", CALL_FIRST, "FileTimeHooks.changingLength"),
+          first(FILE_CALLS, "open", PASS_RETURN, "FileTimeHooks.opened"),
+          first("java/io/FileOutputStream", "open", PASS_RETURN, "FileTimeHooks.openedStream"),
+          first("java/io/RandomAccessFile", "open", PASS_RETURN, "FileTimeHooks.openedRandom"),
+          first(OLDER_FILES, "setLastModifiedTime", PASS_RETURN, "FileTimeHooks.setLastModified"),
+          first(FILE_CALLS, "futimens", CALL_FIRST, "FileTimeHooks.setTimes"),
+          first(FILE_CALLS, "utimensat", CALL_FIRST, "FileTimeHooks.setTimesByName"),
+          first(FILE_CALLS, "mkdir", PASS_RETURN, "FolderHooks.made"),
+          first(FILE_CALLS, "symlink", PASS_RETURN, "FolderHooks.linked"),
+          first(FILE_CALLS, "link", PASS_RETURN, "FolderHooks.named"),
+          first(FILE_CALLS, "unlink", PASS_RETURN, "FolderHooks.deleted"),
+          first(FILE_CALLS, "rmdir", PASS_RETURN, "FolderHooks.deleted"),
+          first(FILE_CALLS, "rename", PASS_RETURN, "FolderHooks.renamed"),
+          first(OLDER_FILES, "createFileExclusively", PASS_RETURN, "FolderHooks.madeFile"),
+          first(OLDER_FILES, "createDirectory", PASS_RETURN, "FolderHooks.madeFolder"),
+          first(OLDER_FILES, "delete", PASS_RETURN, "FolderHooks.deletedFile"),
+          first(OLDER_FILES, "rename", PASS_RETURN, "FolderHooks.renamedFile"),
 
           // Classes keep hash codes of their own, or the JDK's tables of classes become very slow.
           at(
@@ -298,6 +342,19 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "createDelegate",
               CALL_FIRST,
               "Refusals.openDatagramSocket"),
+          first(CHANNELS, "openDatagramChannel", CALL_FIRST, "Refusals.openDatagramSocket"),
+          first(CHANNELS, "openPipe", CALL_FIRST, "Refusals.openPipe"),
+          first(
+              "sun/nio/fs/LinuxFileSystem", "newWatchService", CALL_FIRST, "Refusals.watchFolders"),
+          first("java/lang/Runtime", "loadLibrary0", CALL_FIRST, "Refusals.loadLibrary"),
+          first("java/lang/Runtime", "load0", CALL_FIRST, "Refusals.loadLibrary"),
+          at(
+              "jdk/internal/loader/NativeLibraries",
+              "loadLibrary",
+              "getCanonicalPath",
+              PASS_RESULT,
+              "LibraryHooks.fileFor"),
+          first("sun/nio/ch/UnixDomainSockets", "socket", CALL_FIRST, "Refusals.openUnixSocket"),
           first(
               "java/lang/ProcessBuilder",
               "start()Ljava/lang/Process;",

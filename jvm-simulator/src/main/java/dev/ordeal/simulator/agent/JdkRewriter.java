@@ -4,6 +4,7 @@ import static org.objectweb.asm.Opcodes.ASM9;
 
 import dev.ordeal.simulator.hook.Replaces;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -175,8 +176,12 @@ final class JdkRewriter {
 
     /** Loads as many of the method's arguments as the hook takes. */
     private void pass(HookMethod hook) {
-      int index = hook.name().startsWith("lookup") ? firstArgument() : 0;
-      for (Type argument : hook.arguments()) {
+      pass(hook.arguments(), hook.name().startsWith("lookup") ? firstArgument() : 0);
+    }
+
+    private void pass(Type[] arguments, int first) {
+      int index = first;
+      for (Type argument : arguments) {
         mv.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), index);
         index += argument.getSize();
       }
@@ -198,14 +203,25 @@ final class JdkRewriter {
 
     @Override
     public void visitInsn(int opcode) {
-      if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.ARETURN) {
+      if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
         for (JdkEdit edit : edits) {
           if (edit.kind() == JdkEdit.Kind.PASS_RETURN) {
-            use(edit).call(mv);
+            passReturn(use(edit));
           }
         }
       }
       super.visitInsn(opcode);
+    }
+
+    private void passReturn(HookMethod hook) {
+      Type result = Type.getReturnType(descriptor);
+      Type[] all = hook.arguments();
+      pass(Arrays.copyOfRange(all, result.getSort() == Type.VOID ? 0 : 1, all.length), 0);
+      hook.call(mv);
+      // A hook cannot name a private type of the JDK.
+      if (!result.equals(Type.getReturnType(hook.descriptor()))) {
+        mv.visitTypeInsn(Opcodes.CHECKCAST, result.getInternalName());
+      }
     }
 
     // ---- instructions

@@ -4,16 +4,13 @@ import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.File;
 import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,16 +22,12 @@ import java.util.Set;
 
 /** Files: a process keeps no locks after its end, and a host knows what was forced to its disk. */
 public final class FileHooks {
-  /** The flag of Linux for files whose writes are forced at once. */
-  private static final int O_DSYNC = 0x1000;
-
   /** The flag of {@link RandomAccessFile} for files that are written. */
-  private static final int READ_WRITE = 2;
+  static final int READ_WRITE = 2;
 
-  /** Reads private fields of the JDK; looked up on first use, since few programs need them. */
-  private static final class Fields {
+  /** Reads a private field of the JDK; looked up on first use, since few programs need it. */
+  private static final class Field {
     private static final VarHandle DESCRIPTOR;
-    private static final VarHandle NUMBER;
 
     static {
       try {
@@ -42,9 +35,6 @@ public final class FileHooks {
         DESCRIPTOR =
             MethodHandles.privateLookupIn(channel, MethodHandles.lookup())
                 .findVarHandle(channel, "fd", FileDescriptor.class);
-        NUMBER =
-            MethodHandles.privateLookupIn(FileDescriptor.class, MethodHandles.lookup())
-                .findVarHandle(FileDescriptor.class, "fd", int.class);
       } catch (ReflectiveOperationException e) {
         throw new ExceptionInInitializerError(e);
       }
@@ -55,7 +45,7 @@ public final class FileHooks {
 
   /** Forces a channel's file; returns false if the caller is not simulated. */
   public static boolean forceChannel(FileChannel channel) throws IOException {
-    return Running.process() != null && force((FileDescriptor) Fields.DESCRIPTOR.get(channel));
+    return Running.process() != null && force((FileDescriptor) Field.DESCRIPTOR.get(channel));
   }
 
   /** Forces a file; returns false if the caller is not simulated. */
@@ -64,13 +54,8 @@ public final class FileHooks {
     if (process == null || !descriptor.valid()) {
       return false;
     }
-    process.disk().force(fileOf(descriptor));
+    process.disk().force(OpenFile.of(descriptor).name());
     return true;
-  }
-
-  private static Path fileOf(FileDescriptor descriptor) throws IOException {
-    int number = (int) Fields.NUMBER.get(descriptor);
-    return Files.readSymbolicLink(Path.of("/proc/self/fd/" + number));
   }
 
   /** Forces the file that is mapped at an address; returns false if the caller is not simulated. */
@@ -82,6 +67,7 @@ public final class FileHooks {
     if (file == null) {
       return false;
     }
+    FileTimeHooks.changed(file);
     process.disk().force(file);
     return true;
   }
@@ -128,7 +114,7 @@ public final class FileHooks {
       throws IOException {
     SimulatedProcess process = Running.process();
     if (process != null && sync) {
-      process.disk().writeThrough(fileOf(descriptor));
+      process.disk().writeThrough(OpenFile.of(descriptor).name());
     }
   }
 
@@ -162,18 +148,8 @@ public final class FileHooks {
   /** Learns of a file that {@link java.io.RandomAccessFile} has opened. */
   public static void openedFile(FileDescriptor descriptor) throws IOException {
     SimulatedProcess process = Running.process();
-    if (process != null && isWrittenThrough(descriptor)) {
-      process.disk().writeThrough(fileOf(descriptor));
-    }
-  }
-
-  private static boolean isWrittenThrough(FileDescriptor descriptor) throws IOException {
-    String info = "/proc/self/fdinfo/" + (int) Fields.NUMBER.get(descriptor);
-    try (InputStream in = new FileInputStream(info)) {
-      return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
-          .lines()
-          .filter(line -> line.startsWith("flags:"))
-          .anyMatch(line -> (Long.parseLong(line.substring(6).strip(), 8) & O_DSYNC) != 0);
+    if (process != null && OpenFile.of(descriptor).isWrittenThrough()) {
+      process.disk().writeThrough(OpenFile.of(descriptor).name());
     }
   }
 
@@ -189,11 +165,18 @@ public final class FileHooks {
     return process == null ? shared : process.disk().temporary().toFile();
   }
 
-  /** The same as {@link #checkSpace}, except for the standard output of a program. */
+  /** Learns that a program writes to a stream. Its standard output is not on the disk. */
   public static void writing(FileOutputStream stream) throws IOException {
     if (!(stream instanceof OutputFile)) {
       checkSpace();
+      FileTimeHooks.changing(stream, stream.getFD());
     }
+  }
+
+  /** Learns that a program writes to a {@link RandomAccessFile}. */
+  public static void writingAnywhere(RandomAccessFile file) throws IOException {
+    checkSpace();
+    FileTimeHooks.changing(file, file.getFD());
   }
 
   /** Lets a write fail if the disk is full. */

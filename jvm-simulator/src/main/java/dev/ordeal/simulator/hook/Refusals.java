@@ -39,6 +39,20 @@ public final class Refusals {
     }
   }
 
+  /** Refuses pipes of {@code java.nio}, on which a simulated selector could not wait. */
+  public static void openPipe() {
+    if (Running.loop() != null) {
+      throw refused("the program uses a Pipe of java.nio");
+    }
+  }
+
+  /** Refuses Unix domain sockets, which would be real files and connections. */
+  public static void openUnixSocket() {
+    if (Running.loop() != null) {
+      throw refused("the program uses a Unix domain socket");
+    }
+  }
+
   /** Refuses asynchronous channels of sockets, which would use the real network. */
   public static void openAsynchronousSocket() {
     if (Running.loop() != null) {
@@ -46,21 +60,15 @@ public final class Refusals {
     }
   }
 
+  /** Refuses to watch folders, since the JDK waits for the operating system then. */
+  public static void watchFolders() {
+    if (Running.loop() != null) {
+      throw refused("the program uses a WatchService");
+    }
+  }
+
   /** Hides native network libraries, so that a program falls back to {@code java.nio}. */
-  @Replaces(type = "java/lang/System")
-  public static void loadLibrary(String name) {
-    checkLibrary(name);
-    System.loadLibrary(name);
-  }
-
-  /** Hides native network libraries. */
-  @Replaces(type = "java/lang/System")
-  public static void load(String file) {
-    checkLibrary(file);
-    System.load(file);
-  }
-
-  private static void checkLibrary(String name) {
+  public static void loadLibrary(Runtime jvm, Class<?> caller, String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     boolean isNetwork =
         lower.contains("epoll") || lower.contains("uring") || lower.contains("kqueue");

@@ -37,6 +37,11 @@ public final class SystemHooks {
     return process == null ? real : process.err();
   }
 
+  /** Returns where to print a stack trace: to the process itself, not to this JVM. */
+  public static PrintStream traceTo(Throwable thrown, PrintStream given) {
+    return given == System.err ? err(given) : given;
+  }
+
   /** Replaces the standard output of the process. */
   @Replaces(type = "java/lang/System")
   public static void setOut(PrintStream out) {

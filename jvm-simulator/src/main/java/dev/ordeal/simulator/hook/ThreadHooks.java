@@ -11,6 +11,7 @@ import java.lang.ref.Cleaner;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Threads: every platform thread of a program is run by a virtual thread, its counterpart. */
@@ -62,6 +63,18 @@ public final class ThreadHooks {
     ThreadLoop loop = CurrentLoop.get();
     SimulatedThread simulated = loop == null || !loop.isInside() ? null : loop.find(thread);
     return simulated == null ? thread : simulated.virtual();
+  }
+
+  /** Returns the thread to wake in place of another one. Only simulated threads may wake others. */
+  public static Thread toWake(Thread thread) {
+    ThreadLoop loop = CurrentLoop.get();
+    if (loop != null && thread != null && !loop.isInside()) {
+      SimulatedThread simulated = loop.find(thread);
+      if (simulated != null) {
+        loop.wokenFromOutside(simulated);
+      }
+    }
+    return counterpart(thread);
   }
 
   /** {@link Thread#interrupt}. */
@@ -142,6 +155,25 @@ public final class ThreadHooks {
     String name = Thread.currentThread().getName();
     throw Refusals.refused(
         "thread " + name + " waits for another thread in a class initialiser or a native method");
+  }
+
+  /** A thread begins to wait for a notification. */
+  public static void waiting() {
+    SimulatedThread thread = Running.thread();
+    if (thread != null) {
+      thread.setWaitBegun(thread.owner().steps());
+    }
+  }
+
+  /**
+   * A thread has waited for a notification. If no thread of the process ran meanwhile, it waited
+   * where it cannot leave the carrier, and took real time. So let the virtual time pass too.
+   */
+  public static void waited(Object monitor, long millis) {
+    SimulatedThread thread = Running.thread();
+    if (thread != null && thread.waitBegun() == thread.owner().steps()) {
+      Running.loop().pass(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
   }
 
   /** Runs an action once, and only when it is asked to. */

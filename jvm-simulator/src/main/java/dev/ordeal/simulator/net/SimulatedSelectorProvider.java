@@ -72,29 +72,21 @@ public final class SimulatedSelectorProvider extends SelectorProvider {
     return Sockets.isSimulated() ? new SimulatedSelector(this) : Real.PROVIDER.openSelector();
   }
 
+  /** Asks the JDK's provider, which the agent has changed to refuse simulated threads. */
   @Override
   public Pipe openPipe() throws IOException {
-    if (!Sockets.isSimulated()) {
-      return Real.PROVIDER.openPipe();
-    }
-    throw new UnsupportedOperationException("the simulation has no java.nio.channels.Pipe");
+    return Real.PROVIDER.openPipe();
   }
 
+  /** See {@link #openPipe}. */
   @Override
   public DatagramChannel openDatagramChannel() throws IOException {
-    refuseUdp();
     return Real.PROVIDER.openDatagramChannel();
   }
 
+  /** See {@link #openPipe}. */
   @Override
   public DatagramChannel openDatagramChannel(ProtocolFamily family) throws IOException {
-    refuseUdp();
     return Real.PROVIDER.openDatagramChannel(family);
-  }
-
-  private static void refuseUdp() {
-    if (Sockets.isSimulated()) {
-      throw new UnsupportedOperationException("the simulated network has no UDP");
-    }
   }
 }

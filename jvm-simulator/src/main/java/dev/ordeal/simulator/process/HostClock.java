@@ -9,6 +9,10 @@ public final class HostClock {
   private static final long EPOCH_SECONDS = 1_767_225_600L;
 
   private static final long NANOS = 1_000_000_000L;
+
+  /** The same in nanoseconds since 1970. */
+  static final long BEGINNING_NANOS = EPOCH_SECONDS * NANOS;
+
   private static final long MILLION = 1_000_000L;
 
   private long shown;

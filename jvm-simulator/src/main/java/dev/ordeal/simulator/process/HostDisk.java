@@ -41,6 +41,7 @@ public final class HostDisk {
   private final Path directory;
   private final Path links;
   private final DiskTrouble trouble;
+  private final FileTimes times = new FileTimes();
   private final Map<Object, Forced> forced = new HashMap<>();
 
   /** The content of files when they could not be forced. */
@@ -64,7 +65,7 @@ public final class HostDisk {
   /**
    * Creates a disk that holds a directory of the real file system.
    *
-   * @param links a directory of the same file system, for this class alone
+   * @param links a directory of the same file system, for what programs do not see
    */
   public HostDisk(Path directory, Path links, SplittableRandom random) {
     this.directory = directory;
@@ -86,6 +87,12 @@ public final class HostDisk {
     }
   }
 
+  /** Copies a native library to where programs do not see it. */
+  Path copyLibrary(Path library) throws IOException {
+    Files.createDirectories(links);
+    return Files.copy(library, links.resolve("library-" + count++));
+  }
+
   /** Remembers a native library that forces files, which this class does not notice. */
   public void setNativeStorage(String library) {
     nativeStorage = library;
@@ -99,6 +106,11 @@ public final class HostDisk {
   /** Returns what is wrong with it. */
   public DiskTrouble trouble() {
     return trouble;
+  }
+
+  /** Returns when its files were changed. */
+  public FileTimes times() {
+    return times;
   }
 
   /** Forces a file, which takes virtual time. Call it in a simulated thread. */

@@ -6,6 +6,7 @@ import dev.ordeal.simulator.thread.ThreadOwner;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.channels.FileLock;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private final List<Thread> shutdownHooks = new ArrayList<>();
   private final List<FileLock> locks = new ArrayList<>();
   private final Map<String, Integer> counts = new HashMap<>();
+  private final Map<String, Path> libraries = new HashMap<>();
   private PrintStream out;
   private PrintStream err;
   private ForkJoinPool commonPool;
@@ -73,7 +75,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     this.out = output;
     this.err = output;
     this.whenEnded = whenEnded;
-    this.startMillis = clock.nanosSince(0, loop.now()) / 1_000_000;
+    this.startMillis = wallNanos() / 1_000_000;
     this.startNanos = clock.nanoTime(loop.now());
   }
 
@@ -95,6 +97,11 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   @Override
   protected long delayOf(long nanos) {
     return clock.delayOf(nanos);
+  }
+
+  /** Returns the time of its host's wall clock, in nanoseconds since 1970. */
+  public long wallNanos() {
+    return clock.nanosSince(0, loop.now());
   }
 
   /** Returns when it started by the wall clock of its host, in milliseconds since 1970. */
@@ -162,6 +169,14 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
               });
     }
     return filePool;
+  }
+
+  /** Returns its own copy of a native library. */
+  public String ownLibrary(String file) throws IOException {
+    if (!libraries.containsKey(file)) {
+      libraries.put(file, disk.copyLibrary(Path.of(file)));
+    }
+    return libraries.get(file).toString();
   }
 
   /** Returns its own server of management beans, empty at first. */

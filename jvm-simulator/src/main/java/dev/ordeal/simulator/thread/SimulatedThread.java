@@ -12,6 +12,7 @@ public final class SimulatedThread implements Runnable {
   private final boolean daemon;
   private final Map<Draw, Integer> draws = new EnumMap<>(Draw.class);
   private double priority;
+  private long waitBegun;
   private boolean discarded;
   private boolean listed;
 
@@ -80,6 +81,16 @@ public final class SimulatedThread implements Runnable {
 
   void setPriority(double newPriority) {
     priority = newPriority;
+  }
+
+  /** Returns how many steps its owner had made when it last began to wait for a notification. */
+  public long waitBegun() {
+    return waitBegun;
+  }
+
+  /** Remembers how many steps its owner has made, as a wait for a notification begins. */
+  public void setWaitBegun(long steps) {
+    waitBegun = steps;
   }
 
   @Override

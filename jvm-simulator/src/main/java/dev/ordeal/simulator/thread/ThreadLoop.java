@@ -244,17 +244,21 @@ public final class ThreadLoop {
     problems.accept(problem);
   }
 
+  /** Tells that a thread outside of the simulation wakes one of its threads. */
+  public void wokenFromOutside(SimulatedThread thread) {
+    problems.accept(
+        "thread "
+            + Thread.currentThread().getName()
+            + " of the JVM woke "
+            + thread
+            + ", so the run is not repeatable from its seed");
+  }
+
   private void submitted(SimulatedThread thread) {
     if (isInside()) {
       makeReady(thread);
     } else {
-      String outside = Thread.currentThread().getName();
-      problems.accept(
-          "thread "
-              + outside
-              + " of the JVM woke "
-              + thread
-              + ", so the run is not repeatable from its seed");
+      wokenFromOutside(thread);
       arrived.add(() -> makeReady(thread));
     }
   }

@@ -8,10 +8,14 @@ import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousSocketChannel;
+import java.nio.channels.Channel;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.Callable;
 
 /** Uses sockets in ways that are easy to simulate wrongly. The first argument says which. */
 @SuppressWarnings("AddressSelection") // A simulated host has one address.
@@ -27,6 +31,11 @@ public final class Sockets {
       case "ask" -> ask(arguments[1]);
       case "reach" -> System.out.println(InetAddress.getByName(arguments[1]).isReachable(1_000));
       case "asynchronous" -> AsynchronousSocketChannel.open().close();
+      case "datagram" -> openOrGoOn(DatagramChannel::open);
+      case "datagram-family" -> openOrGoOn(() -> DatagramChannel.open(StandardProtocolFamily.INET));
+      case "pipe" -> openOrGoOn(() -> Pipe.open().source());
+      case "unix" -> openOrGoOn(() -> SocketChannel.open(StandardProtocolFamily.UNIX));
+      case "unix-server" -> openOrGoOn(() -> ServerSocketChannel.open(StandardProtocolFamily.UNIX));
       case "timeout" -> {
         ServerSocket server = ServerSocketChannel.open().socket();
         server.bind(new InetSocketAddress(PORT));
@@ -45,6 +54,16 @@ public final class Sockets {
         endRead(false);
       }
       default -> throw new IllegalArgumentException(arguments[0]);
+    }
+  }
+
+  /** Opens a channel, and goes on without it if that fails. */
+  private static void openOrGoOn(Callable<Channel> open) {
+    try {
+      open.call().close();
+      System.out.println("opened");
+    } catch (Exception e) {
+      System.out.println("goes on");
     }
   }
 

@@ -71,6 +71,33 @@ public final class Traps {
     }
   }
 
+  /** Enters a monitor while the class is initialised. */
+  private static final class LockingInitialiser {
+    static final int VALUE = value();
+
+    private static int value() {
+      synchronized (LOCK) {
+        return shared;
+      }
+    }
+  }
+
+  /** Waits for a notification while the class is initialised. */
+  private static final class WaitingInitialiser {
+    static final int VALUE = value();
+
+    private static int value() {
+      synchronized (LOCK) {
+        try {
+          LOCK.wait();
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+        return shared;
+      }
+    }
+  }
+
   private static final class Fibonacci extends RecursiveTask<Integer> {
     private static final long serialVersionUID = 1;
     private final int number;
@@ -95,6 +122,12 @@ public final class Traps {
     switch (arguments[0]) {
       case "initialiser" -> System.out.println(JoiningInitialiser.VALUE);
       case "polling initialiser" -> System.out.println(PollingInitialiser.VALUE);
+      case "locking-initialiser" -> {
+        new Thread(Traps::sleepUnderLock).start();
+        Thread.sleep(100);
+        System.out.println(LockingInitialiser.VALUE);
+      }
+      case "waiting-initialiser" -> System.out.println(WaitingInitialiser.VALUE);
       case "spin" -> spin();
       case "clock" -> awaitClock();
       case "pools" -> pools();
@@ -105,6 +138,7 @@ public final class Traps {
       case "udp" -> new DatagramSocket().close();
       case "exit" -> exit();
       case "throw" -> throw new IllegalStateException("thrown on purpose");
+      case "print" -> new IllegalStateException("printed on purpose").printStackTrace();
       case "virtual" -> virtualThread();
       default -> throw new IllegalArgumentException(arguments[0]);
     }
@@ -182,6 +216,16 @@ public final class Traps {
         }
       }
       Thread.yield();
+    }
+  }
+
+  private static void sleepUnderLock() {
+    synchronized (LOCK) {
+      try {
+        Thread.sleep(1_000);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.machine.Machine;
 import dev.ordeal.harness.environment.machine.MachineDisk;
+import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.simulator.Host;
@@ -33,6 +34,7 @@ final class JvmMachine implements Machine {
   private final Program program;
   private final List<String> endings = new ArrayList<>();
   private int starts;
+  private int erased;
   private boolean halted;
   private String lastWords = "none";
   private boolean ready;
@@ -179,10 +181,22 @@ final class JvmMachine implements Machine {
   public String powerOff() {
     killed = starts;
     lastWords = "the power fails";
+    keepLogFiles();
     List<String> lost = host.powerOff();
     return lost.isEmpty()
         ? "all files were forced to disk"
         : "these files lose what was not forced to disk: " + String.join(", ", lost);
+  }
+
+  /** Spares the logs that the program writes itself: the harness reads them after the trial. */
+  private void keepLogFiles() {
+    try {
+      for (String file : launch.logFiles()) {
+        host.disk().writeThrough(directory.resolve(file));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the logs of " + name(), e);
+    }
   }
 
   void syncDisk() {
@@ -191,6 +205,7 @@ final class JvmMachine implements Machine {
 
   @Override
   public int erase() {
+    erased++;
     try {
       return WorkDirectory.eraseData(directory.resolve(WorkDirectory.DATA));
     } catch (IOException e) {
@@ -257,6 +272,7 @@ final class JvmMachine implements Machine {
         Files.copy(log, to.resolve(log.getFileName()));
       }
     }
+    DeletedData.append(name(), erased, to.resolve(Deployment.NODE_LOG));
     Files.writeString(to.resolve(THREADS), host.threadDump());
   }
 }

@@ -1,0 +1,27 @@
+package dev.ordeal.simulator.programs;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Loads a native library that all hosts share, and looks for one of its functions. */
+public final class Library {
+  private Library() {}
+
+  /** Prints whether the program's own classes can call it. */
+  public static void main(String[] arguments) throws Exception {
+    Path library = Path.of(arguments[0]).resolveSibling("shared.so");
+    if (!Files.exists(library)) {
+      Files.copy(Path.of(System.getProperty("java.home"), "lib/libprefs.so"), library);
+    }
+    System.load(library.toString());
+    System.load(library.toString());
+    // This class is compiled for Java 17, which cannot look for functions.
+    Class<?> type = Class.forName("java.lang.foreign.SymbolLookup");
+    Object functions = type.getMethod("loaderLookup").invoke(null);
+    Object function =
+        type.getMethod("find", String.class)
+            .invoke(functions, "Java_java_util_prefs_FileSystemPreferences_chmod");
+    System.out.println("found " + ((Optional<?>) function).isPresent());
+  }
+}
