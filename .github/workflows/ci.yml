@@ -32,6 +32,7 @@ jobs:
           cache: maven
       - name: Build and test
         env:
+          ORDEAL_REQUIRE_JDK25: "true"
           ORDEAL_REQUIRE_LANGUAGES: "true"
         run: mvn -B -ntp verify
       - name: A short trial of what was built

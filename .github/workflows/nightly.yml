@@ -185,7 +185,7 @@ jobs:
   # Trials over three machines, which are made of this one.
   machines:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     permissions:
       contents: read
     steps:
@@ -198,7 +198,7 @@ jobs:
           java-version: 17
           cache: maven
       - name: Kill and heal a machine, cut links between machines, and lose one
-        run: sudo --preserve-env env "PATH=$PATH" .ci/several-machines
+        run: sudo --preserve-env env "PATH=$PATH" .ci/several-machines 100
 
   # One page, one JUnit file and one exit code for all of them; a shard that died fails the night.
   whole:

@@ -144,6 +144,10 @@ class TrialTests {
         .contains(
             "the fault 'disk' needs 'disk-flip', which the environment 'sim' cannot do; choose from"
                 + " disk:slow, disk:full, disk:eio");
+    assertThat(Trial.refusal(trial.on(new LocalEnvironment()).nemesis("clock").plan()))
+        .contains(
+            "the fault 'clock' needs 'clock', which the environment 'local' cannot do; choose from"
+                + " clock:wall");
   }
 
   @Test

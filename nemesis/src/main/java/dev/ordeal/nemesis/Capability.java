@@ -40,7 +40,7 @@ public enum Capability {
   DISK_TRUNCATE,
   /** Let clocks jump ahead, drift, and stand still in turns: {@link Cluster#skew}. */
   CLOCK,
-  /** Set the time of day wrong, without any other effect on clocks. */
+  /** Set the time of day wrong, without any other effect on clocks: {@link Cluster#skew}. */
   WALL_CLOCK,
   /**
    * Cut a machine's power, so that it loses what was not forced to disk: {@link Cluster#powerOff}.

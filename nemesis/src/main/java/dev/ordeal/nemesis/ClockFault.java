@@ -1,12 +1,12 @@
 package dev.ordeal.nemesis;
 
 import dev.ordeal.nemesis.Skew.Kind;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * Skews monotonic clocks: they jump ahead, drift or stall, but never go back. If named, it also
@@ -68,11 +68,9 @@ public record ClockFault(List<Kind> kinds) implements Fault {
 
   @Override
   public Set<Capability> needs() {
-    Set<Capability> needs = EnumSet.of(Capability.CLOCK);
-    if (kinds.contains(Kind.WALL)) {
-      needs.add(Capability.WALL_CLOCK);
-    }
-    return needs;
+    return kinds.stream()
+        .map(kind -> kind == Kind.WALL ? Capability.WALL_CLOCK : Capability.CLOCK)
+        .collect(Collectors.toSet());
   }
 
   @Override

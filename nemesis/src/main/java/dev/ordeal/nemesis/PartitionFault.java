@@ -37,6 +37,8 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
     LEADER,
     /** One node still hears all others but is heard by none. */
     MUTE,
+    /** Two sides that do not hear each other, and one node that still hears both. */
+    BRIDGE,
     /** A bare majority against the rest, which has the leader. */
     LEADER_MINORITY,
     /**
@@ -122,6 +124,7 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
           context.nodes().size() < 4
               ? split(Shape.HALVES, NodeSelector.MAJORITY.select(context, random), context)
               : ring(Shuffle.of(context.nodes(), random));
+      case BRIDGE -> bridge(Shuffle.of(context.nodes(), random));
       case MUTE -> mute(NodeSelector.ONE.select(context, random).get(0), context);
       case MACHINE -> split(shape, NodeSelector.MACHINE.select(context, random), context);
       case MACHINE_LINK ->
@@ -170,6 +173,21 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
 
   private static FaultInjection ring(List<String> order) {
     return new Cut("ring: " + String.join(" - ", order), Grudge.majoritiesRing(order));
+  }
+
+  /** The node in the middle hears all others. */
+  private static FaultInjection bridge(List<String> order) {
+    int middle = order.size() / 2;
+    List<String> left = order.subList(0, middle);
+    List<String> right = order.subList(middle + 1, order.size());
+    return new Cut(
+        "%s: %s | %s, and %s hears both"
+            .formatted(
+                Shape.BRIDGE.word(),
+                String.join(" ", left),
+                String.join(" ", right),
+                order.get(middle)),
+        Grudge.between(List.of(left, right)));
   }
 
   private static FaultInjection mute(String node, FaultContext context) {

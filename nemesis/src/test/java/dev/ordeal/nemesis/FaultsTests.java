@@ -3,6 +3,7 @@ package dev.ordeal.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -89,6 +90,25 @@ class FaultsTests {
                     1)
                 .what())
         .isEqualTo("leader-minority: n1 n3 | n2");
+  }
+
+  @Test
+  void one_node_hears_both_sides_of_a_bridge_and_they_do_not_hear_each_other() {
+    Set<String> bridges = new TreeSet<>();
+    for (int seed = 0; seed < 50; seed++) {
+      FaultInjection cut = aimed("partition:bridge", AIM, seed);
+      Map<?, ?> deaf = (Map<?, ?>) cut.details().get("deaf");
+      List<String> hearsAll = new ArrayList<>(FIVE);
+      hearsAll.removeAll(deaf.keySet());
+      assertThat(hearsAll).hasSize(1);
+      assertThat(deaf.values()).allMatch(senders -> ((List<?>) senders).size() == 2);
+      assertThat(deaf.toString()).doesNotContain(hearsAll.get(0));
+      bridges.add(hearsAll.get(0));
+    }
+    assertThat(bridges).containsExactlyElementsOf(FIVE);
+    assertThat(aimed("partition:bridge", new FaultContext(List.of("n1", "n2", "n3"), Map.of()), 1))
+        .extracting(FaultInjection::what)
+        .isEqualTo("bridge: n2 | n1, and n3 hears both");
   }
 
   @Test
@@ -262,7 +282,7 @@ class FaultsTests {
     }
 
     assertThat(ways).containsExactly(-1, 1);
-    assertThat(wall.needs()).contains(Capability.WALL_CLOCK);
+    assertThat(wall.needs()).containsExactly(Capability.WALL_CLOCK);
     assertThat(Faults.BUILT_IN.family("clock").needs()).doesNotContain(Capability.WALL_CLOCK);
   }
 

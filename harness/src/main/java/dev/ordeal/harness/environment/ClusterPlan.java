@@ -58,8 +58,18 @@ public record ClusterPlan(
     return faults.contains(Capability.DISK_SLOW);
   }
 
+  /** Returns whether a fault deletes the data of nodes. */
+  public boolean deletesData() {
+    return faults.contains(Capability.WIPE);
+  }
+
   /** Returns whether a fault needs each real node to have a disk of its own. */
   public boolean needsDisks() {
     return faults.stream().anyMatch(OF_DISKS::contains);
+  }
+
+  /** Returns whether a fault sets the time of day of real nodes wrong. */
+  public boolean setsClocks() {
+    return faults.contains(Capability.WALL_CLOCK);
   }
 }

@@ -165,6 +165,15 @@ public interface Deployment extends AutoCloseable {
   Client client(int process, String node);
 
   /**
+   * Stops the nodes, which then only wait for {@link #close}. Call it before {@link #collectLogs},
+   * or one log can tell of something that came after the end of another. Simulated nodes stand
+   * still anyway, and nodes that Ordeal did not start go on.
+   *
+   * @throws IOException if they cannot be stopped
+   */
+  default void freeze() throws IOException {}
+
+  /**
    * Copies each node's logs to {@code directory/<node>/}.
    *
    * @throws IOException if they cannot be read or written

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LiveMembers {
   private static final Logger LOG = LoggerFactory.getLogger(LiveMembers.class);
+  private static final String INTERRUPTED = "interrupted: the cluster is being closed";
   private static final Duration ANSWER = Duration.ofSeconds(3);
   private static final Duration AGREED = Duration.ofSeconds(15);
   private static final Duration MOVED = Duration.ofSeconds(30);
@@ -61,8 +62,13 @@ public final class LiveMembers {
   }
 
   /** Notes that the data of nodes will be deleted, or tells why the cluster could not recover. */
-  public Optional<String> wipe(Set<String> nodes) throws InterruptedException {
-    return present.wipe(nodes, ready(), reported());
+  public Optional<String> wipe(Set<String> nodes) {
+    try {
+      return present.wipe(nodes, ready(), reported());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of(INTERRUPTED);
+    }
   }
 
   private Set<String> ready() throws InterruptedException {
@@ -82,7 +88,7 @@ public final class LiveMembers {
       return awaitChange(changed, isMember);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Evidence.same(changed, Status.REFUSED, "interrupted: the cluster is being closed");
+      return Evidence.same(changed, Status.REFUSED, INTERRUPTED);
     }
   }
 

@@ -42,12 +42,8 @@ final class LaunchedCluster implements AutoCloseable {
   /** Returns what could not be done. */
   private List<String> remove() {
     List<String> problems = new ArrayList<>();
-    try {
-      deployment.collectLogs(logs);
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot collect the nodes' logs", e);
-      problems.add("cannot collect the nodes' logs: " + e.getMessage());
-    }
+    attempt("cannot stop the nodes to collect their logs", deployment::freeze, problems);
+    attempt("cannot collect the nodes' logs", () -> deployment.collectLogs(logs), problems);
     try {
       deployment.close();
     } catch (EnvironmentException | RuntimeException e) {
@@ -55,5 +51,18 @@ final class LaunchedCluster implements AutoCloseable {
       problems.add(e.getMessage() + "; run " + cleanCommand + " to remove the rest");
     }
     return problems;
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  private static void attempt(String failure, Step step, List<String> problems) {
+    try {
+      step.run();
+    } catch (IOException | RuntimeException e) {
+      LOG.warn(failure, e);
+      problems.add(failure + ": " + e.getMessage());
+    }
   }
 }

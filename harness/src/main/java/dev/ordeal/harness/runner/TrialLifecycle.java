@@ -23,6 +23,7 @@ import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.ClockFault;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.ProgramFault;
@@ -243,8 +244,12 @@ public final class TrialLifecycle {
   }
 
   private static String otherVariants(Fault fault, Set<Capability> capabilities) {
-    List<String> possible =
-        fault instanceof DiskFault disk ? disk.possible(capabilities) : List.of();
+    List<String> possible = List.of();
+    if (fault instanceof DiskFault disk) {
+      possible = disk.possible(capabilities);
+    } else if (fault instanceof ClockFault && capabilities.contains(Capability.WALL_CLOCK)) {
+      possible = List.of("clock:wall");
+    }
     return possible.isEmpty() ? "" : "; choose from " + String.join(", ", possible);
   }
 

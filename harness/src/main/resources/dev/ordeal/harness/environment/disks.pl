@@ -11,6 +11,7 @@
 #                            frozen, so that no process acknowledges a write that is lost
 #   recover NODE             mounts the disk again, once its last user has gone. Prints "lost" if a file
 #                            that "lose" had written is gone too, or else "kept"
+#   erase NODE               deletes all files for good, and prints how many there were
 #   fill NODE                takes all free space of the file system, also after "recover"
 #   free NODE                gives it back
 #   fail NODE                makes the file system fail, so that it refuses writes until "recover"
@@ -144,6 +145,16 @@ sub recover {
         select undef, undef, undef, 0.1;
     }
     die join(', ', "the disk of $node is still in use", map { "by process $_" } users($node)) . "\n";
+}
+
+# Forces the deletion, or the files would be back after a power failure.
+sub erase {
+    my ($node) = @_;
+    my $directory = "$DIRECTORY/$node";
+    my $files = length run('find', $directory, '-type', 'f', '-printf', '.');
+    run('find', $directory, '-mindepth', 1, '-delete');
+    run('sync', '-f', $directory);
+    print "$files\n";
 }
 
 # Returns the other processes that have a node's disk mounted.
@@ -291,6 +302,7 @@ my %verbs = (
     sync    => sub { run('sync', '-f', "$DIRECTORY/$rest[0]") },
     lose    => \&lose,
     recover => \&recover,
+    erase   => \&erase,
     fill    => \&fill,
     free    => \&free,
     fail    => \&fail,

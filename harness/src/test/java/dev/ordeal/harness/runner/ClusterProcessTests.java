@@ -12,6 +12,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trials of Java programs in the simulation, from a JVM that cannot simulate them. */
 class ClusterProcessTests {
@@ -48,6 +51,33 @@ class ClusterProcessTests {
     assertThat(first.trace()).isPresent().isEqualTo(second.trace());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "partition",
+        "kill",
+        "pause",
+        "delay",
+        "loss",
+        "power",
+        "wipe",
+        "clock:jump",
+        "clock:wall",
+        "disk:slow",
+        "disk:full",
+        "disk:eio"
+      })
+  void each_fault_was_there_and_is_gone(String fault) throws Exception {
+    TrialResult result = Trial.run(plan(fault), TrialListener.NONE);
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(Availability.of(result.history()).faults())
+        .isNotEmpty()
+        .map(each -> each.fault())
+        .allSatisfy(seen -> assertThat(seen.installing().installed()).as("%s", seen).isTrue())
+        .allSatisfy(seen -> assertThat(seen.healing().installed()).as("%s", seen).isTrue());
+  }
+
   @Test
   void given_operations_and_faults_are_refused() {
     TrialPlan plan = plan("none");
@@ -63,6 +93,7 @@ class ClusterProcessTests {
         .on(sim())
         .nodes(3)
         .nemesis(nemesis)
+        .interval(Duration.ofSeconds(2))
         .timeLimit(Duration.ofSeconds(10))
         .rate(20)
         .seed(1)

@@ -34,9 +34,10 @@ class LaunchedClusterTests {
 
     new LaunchedCluster(gone, logs, "./ordeal clean --engines a", listener).close();
 
-    assertThat(calls).containsExactly("collectLogs", "close");
+    assertThat(calls).containsExactly("freeze", "collectLogs", "close");
     assertThat(said)
         .containsExactly(
+            "cannot stop the nodes to collect their logs: no such socket",
             "cannot collect the nodes' logs: no such socket",
             "no such socket; run ./ordeal clean --engines a to remove the rest");
   }
@@ -52,7 +53,7 @@ class LaunchedClusterTests {
     new LaunchedCluster(deployment, logs, "", TrialListener.NONE).close();
 
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(calls).containsExactly("collectLogs false", "close false");
+    assertThat(calls).containsExactly("freeze false", "collectLogs false", "close false");
   }
 
   private static Deployment deployment(Consumer<String> called) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
+import dev.ordeal.harness.LocalDiskFaults;
 import dev.ordeal.harness.cli.Ordeal;
 import java.io.File;
 import java.io.IOException;
@@ -75,13 +76,37 @@ class PrometheusTests {
 
   @Test
   void a_trial_answers_every_query_of_the_dashboard_and_its_fault_raises_alerts() throws Exception {
+    awaitDuringTrial(
+        dashboardQueries(),
+        Set.of("LeaderLost", "NodeNotReady"),
+        List.of("--nemesis", "kill:majority@5s+9m"));
+  }
+
+  @Test
+  void a_slow_disk_raises_an_alert() throws Exception {
+    LocalDiskFaults.assumePossible();
+    awaitDuringTrial(List.of(), Set.of("DiskSlow"), List.of("--nemesis", "disk:slow@5s+9m"));
+  }
+
+  /** With the planted bug M16, a replica skips the slots that it has missed. */
+  @Test
+  void diverged_replicas_raise_an_alert() throws Exception {
+    awaitDuringTrial(
+        List.of(),
+        Set.of("ReplicasDiverged"),
+        List.of("--set", "plant=M16", "--nemesis", "partition:one", "--interval", "2s"));
+  }
+
+  /** Runs a trial until Prometheus has data for these queries, and these alerts have fired. */
+  private void awaitDuringTrial(List<String> queries, Set<String> alerts, List<String> options)
+      throws Exception {
     Path store = Files.createDirectory(directory.resolve("runs"));
-    List<String> unanswered = new ArrayList<>(dashboardQueries());
-    Set<String> expected = new TreeSet<>(Set.of("LeaderLost", "NodeNotReady"));
+    List<String> unanswered = new ArrayList<>(queries);
+    Set<String> expected = new TreeSet<>(alerts);
     int port = freePort();
     try (RunStoreServer serving = RunStoreServer.start(store, 0)) {
       startPrometheus(port, serving.address().getAuthority());
-      Process trial = startTrial(store);
+      Process trial = startTrial(store, options);
 
       Await.until(
           "all queries have data and the alerts fire",
@@ -98,8 +123,8 @@ class PrometheusTests {
     }
   }
 
-  /** Starts a trial that lasts until it is ended, as does its fault. */
-  private Process startTrial(Path store) throws IOException {
+  /** Starts a trial that lasts until it is ended. */
+  private Process startTrial(Path store, List<String> options) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -108,7 +133,8 @@ class PrometheusTests {
                 System.getProperty("java.class.path"),
                 Ordeal.class.getName()));
     command.addAll(List.of("test", "--on", "local", "--nodes", "3", "--time-limit", "10m"));
-    command.addAll(List.of("--nemesis", "kill:majority@5s+9m", "--store", store.toString()));
+    command.addAll(List.of("--store", store.toString()));
+    command.addAll(options);
     return start("trial", command);
   }
 

@@ -12,6 +12,7 @@ import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Redis with replicas, and a Sentinel on each node that replaces a master that seems to be down.
  *
- * @param settings when a write counts as acknowledged
+ * @param settings when a write counts as acknowledged, and how long clients may hold a lock
  */
 public record RedisTarget(Settings settings) implements Target {
   static final String REDIS = "redis";
@@ -46,9 +47,16 @@ public record RedisTarget(Settings settings) implements Target {
           Writes.MASTER,
           "Confirm a write when the master has it, or wait for a majority or for all (WAIT)");
 
-  /** With writes that the master confirms alone, which is Redis' default. */
+  private static final Setting<Duration> LEASE =
+      new Setting<>(
+          "lease",
+          ValueType.duration(),
+          Duration.ofMinutes(1),
+          "How long a client may hold a lock");
+
+  /** With writes that the master confirms alone, Redis' default, and leases of a minute. */
   public RedisTarget() {
-    this(Settings.of(WRITES));
+    this(Settings.of(WRITES, LEASE));
   }
 
   @Override
@@ -63,12 +71,12 @@ public record RedisTarget(Settings settings) implements Target {
 
   @Override
   public String description() {
-    return "Redis with Sentinel, from Debian's packages; runs the workload set";
+    return "Redis with Sentinel, from Debian's packages; runs the workloads set and lock";
   }
 
   @Override
   public Set<String> functions() {
-    return Set.of("add", "read");
+    return Set.of("add", "read", "acquire", "release");
   }
 
   @Override
@@ -136,7 +144,10 @@ public record RedisTarget(Settings settings) implements Target {
             view.nodes().size() / 2 + 1);
   }
 
-  /** Published by Kyle Kingsbury as "Jepsen: Redis", 2013. */
+  /**
+   * Published by Kyle Kingsbury as "Jepsen: Redis", 2013, and by Martin Kleppmann as "How to do
+   * distributed locking", 2016.
+   */
   @Override
   public List<PublishedFinding> findings() {
     return List.of(
@@ -151,7 +162,22 @@ public record RedisTarget(Settings settings) implements Target {
                     "workload", "set",
                     "nodes", "3",
                     "nemesis", "partition:leader@5s+8s",
-                    "time-limit", "16s"))));
+                    "time-limit", "16s"))),
+        new PublishedFinding(
+            "redis-lock",
+            "a lock ends too early if the master's clock jumps ahead",
+            "lease",
+            "4s",
+            "1m",
+            new PublishedFinding.RealNodes(
+                Map.of(
+                    "workload", "lock",
+                    "hold", "2s",
+                    "nodes", "3",
+                    "nemesis", "clock:wall",
+                    "interval", "3s",
+                    "seed", "1",
+                    "time-limit", "30s"))));
   }
 
   @Override
@@ -193,6 +219,6 @@ public record RedisTarget(Settings settings) implements Target {
           case MAJORITY -> (others + 1) / 2;
           case ALL -> others;
         };
-    return new RedisClient(view, replicas);
+    return new RedisClient(view, replicas, settings.get(LEASE));
   }
 }

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
@@ -28,6 +29,7 @@ final class ClusterLauncher {
   private final ClusterPlan plan;
   private final ContainerFactory containers;
   private final Map<String, NodeDisk> disks;
+  private final Map<String, NodeClock> nodeClocks;
 
   ClusterLauncher(
       Machines machines,
@@ -35,13 +37,15 @@ final class ClusterLauncher {
       Target target,
       ClusterPlan plan,
       ContainerFactory containers,
-      Map<String, NodeDisk> disks) {
+      Map<String, NodeDisk> disks,
+      Map<String, NodeClock> nodeClocks) {
     this.machines = machines;
     this.workers = workers;
     this.target = target;
     this.plan = plan;
     this.containers = containers;
     this.disks = disks;
+    this.nodeClocks = nodeClocks;
   }
 
   /**
@@ -52,6 +56,10 @@ final class ClusterLauncher {
    */
   Deployment deploy(List<NodeAccess.Route> routes) throws EnvironmentException {
     Map<String, NodeNetwork> networks = containers.networks();
+    for (Map.Entry<Engine, List<String>> machine : machines.byEngine().entrySet()) {
+      NodeNetwork any = networks.get(machine.getValue().get(0));
+      KernelCheck.require(plan.faults(), machine.getKey(), any);
+    }
     // One sender for all, since each counts its probes.
     ProbeSender probes = new ProbeSender(plan.cluster(), networks, workers);
     MachineClocks clocks =
@@ -80,6 +88,7 @@ final class ClusterLauncher {
       clients.ifPresent(ClientRelays::close);
       throw e;
     }
+    DataDeletion deletion = new DataDeletion(disks, launches);
     DockerDeployment.Parts parts =
         new DockerDeployment.Parts(
             containers.labels(),
@@ -88,6 +97,7 @@ final class ClusterLauncher {
             processes,
             launches,
             disks,
+            deletion,
             exits,
             machines,
             new EngineWatch(machines, networks, workers),
@@ -98,7 +108,17 @@ final class ClusterLauncher {
     return new DockerDeployment(
         target,
         parts,
-        new DockerCluster(target, machines, views, processes, disks, links, impaired, workers));
+        new DockerCluster(
+            target,
+            machines,
+            views,
+            processes,
+            disks,
+            nodeClocks,
+            deletion,
+            links,
+            impaired,
+            workers));
   }
 
   /**

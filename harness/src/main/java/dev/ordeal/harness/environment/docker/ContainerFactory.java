@@ -13,14 +13,13 @@ import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.OtherUser;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -209,9 +208,16 @@ final class ContainerFactory {
             // Logs must be readable when the trial ends, whatever the engine's default driver.
             .withLogConfig(new LogConfig(LogConfig.LoggingType.JSON_FILE));
     limit(config, launch.container());
+    List<Bind> volumes = new ArrayList<>();
     if (disk != null) {
-      config.withBinds(new Bind(disk.volume(), new Volume(DockerNodeView.DATA)));
+      volumes.add(new Bind(disk.volume(), new Volume(DockerNodeView.DATA)));
     }
+    if (plan.setsClocks()) {
+      volumes.add(ClockFactory.volume(plan));
+      NodeClock.variables(ClockFactory.DIRECTORY, node)
+          .forEach((name, value) -> environment.add(name + "=" + value));
+    }
+    config.withBinds(volumes);
     String container =
         client
             .createContainerCmd(image)
@@ -225,13 +231,9 @@ final class ContainerFactory {
     TarArchive archive = new TarArchive();
     String root = DockerNodeView.ROOT.substring(1);
     archive.directory(root).directory(root + "/data").directory(root + "/config");
-    addFiles(archive, root + "/config/", launch.files());
-    addFiles(archive, root + "/data/", launch.dataFiles());
-    client
-        .copyArchiveToContainerCmd(container)
-        .withRemotePath("/")
-        .withTarInputStream(new ByteArrayInputStream(archive.bytes()))
-        .exec();
+    archive.files(DockerNodeView.CONFIG, launch.files());
+    archive.files(DockerNodeView.DATA, launch.dataFiles());
+    archive.copyTo(client, container);
     return container;
   }
 
@@ -243,13 +245,6 @@ final class ContainerFactory {
     if (limits.cpus() > 0) {
       config.withNanoCPUs((long) (limits.cpus() * 1e9));
     }
-  }
-
-  private static void addFiles(TarArchive archive, String directory, Map<String, String> files) {
-    new TreeMap<>(files)
-        .forEach(
-            (name, content) ->
-                archive.file(directory + name, content.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Returns the ports that clients connect to; {@link DockerEnvironment#check} needs one. */

@@ -74,7 +74,7 @@ final class DiskFactory {
       String said = container == null ? "" : new NodeLogs(client).lastLine(container);
       throw new EnvironmentException(
           engine.named(
-              "faults of disks and power need a Linux host with ext4 and loop devices, and an engine that runs as root: "
+              "faults of disks, data and power need a Linux host with ext4 and loop devices, and an engine that runs as root: "
                   + (said.isBlank() ? EngineError.of(e) : said)),
           e);
     }

@@ -57,8 +57,8 @@ final class DockerCleanup {
     List<String> left = new ArrayList<>();
     try {
       DockerEngine.requireAnswer(client, DockerEngine.PATIENCE);
-      // The process goes before the containers whose network and disk it uses.
-      for (String role : List.of(Labels.PROCESS, Labels.NETWORK, Labels.DISKS)) {
+      // The process goes before the containers whose network, disk and clock it uses.
+      for (String role : List.of(Labels.PROCESS, Labels.NETWORK, Labels.DISKS, Labels.CLOCKS)) {
         List<Container> some =
             containers(labels).stream()
                 .filter(container -> role.equals(container.getLabels().get(Labels.ROLE)))

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker;
 import dev.ordeal.harness.environment.Answers;
 import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.LiveMembers;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
@@ -13,6 +14,7 @@ import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.nemesis.Skew;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,13 +47,15 @@ final class DockerCluster implements Cluster {
           Capability.SHUTDOWN,
           Capability.PROGRAM,
           Capability.LEAVE,
+          Capability.WIPE,
           Capability.PAUSE,
           Capability.DELAY,
           Capability.LOSS,
           Capability.POWER,
           Capability.DISK_SLOW,
           Capability.DISK_FULL,
-          Capability.DISK_EIO);
+          Capability.DISK_EIO,
+          Capability.WALL_CLOCK);
 
   private static final Set<Capability> OF_SEVERAL_MACHINES =
       Stream.concat(CAPABILITIES.stream(), Stream.of(Capability.MACHINES))
@@ -66,6 +70,8 @@ final class DockerCluster implements Cluster {
   private final LiveMembers members;
   private final Map<String, NodeContainer> processes;
   private final Map<String, NodeDisk> disks;
+  private final Map<String, NodeClock> clocks;
+  private final DataDeletion deletion;
   private final CutLinks links;
   private final ImpairedLinks impaired;
   private final Set<Capability> capabilities;
@@ -83,6 +89,8 @@ final class DockerCluster implements Cluster {
       Map<String, ClientView> views,
       Map<String, NodeContainer> processes,
       Map<String, NodeDisk> disks,
+      Map<String, NodeClock> clocks,
+      DataDeletion deletion,
       CutLinks links,
       ImpairedLinks impaired,
       Executor workers) {
@@ -93,7 +101,9 @@ final class DockerCluster implements Cluster {
         views,
         processes,
         disks,
+        clocks,
         capabilities(machines.areSeveral()),
+        deletion,
         links,
         impaired,
         workers);
@@ -114,7 +124,9 @@ final class DockerCluster implements Cluster {
         views,
         processes,
         Map.of(),
+        Map.of(),
         capabilities,
+        null,
         null,
         null,
         workers);
@@ -127,7 +139,9 @@ final class DockerCluster implements Cluster {
       Map<String, ClientView> views,
       Map<String, NodeContainer> processes,
       Map<String, NodeDisk> disks,
+      Map<String, NodeClock> clocks,
       Set<Capability> capabilities,
+      DataDeletion deletion,
       CutLinks links,
       ImpairedLinks impaired,
       Executor workers) {
@@ -139,6 +153,8 @@ final class DockerCluster implements Cluster {
     this.members = new LiveMembers(target, nodes, views::get);
     this.processes = processes;
     this.disks = disks;
+    this.clocks = clocks;
+    this.deletion = deletion;
     this.links = links;
     this.impaired = impaired;
     this.workers = workers;
@@ -235,6 +251,16 @@ final class DockerCluster implements Cluster {
 
   @Override
   public CompletionStage<Evidence> join(Set<String> chosen) {
+    // A program that learns late that its node was removed may end while it joins.
+    return joinOnce(chosen)
+        .thenCompose(
+            joined ->
+                joined.status() == Status.INSTALLED
+                    ? CompletableFuture.completedFuture(joined)
+                    : joinOnce(chosen));
+  }
+
+  private CompletionStage<Evidence> joinOnce(Set<String> chosen) {
     // A program may have ended when its node was removed. It listens once that is a member.
     CompletionStage<Evidence> started =
         each(
@@ -245,6 +271,20 @@ final class DockerCluster implements Cluster {
                     : new Effect(Status.INSTALLED, "has not exited"));
     return observed(List.copyOf(chosen), memberExecutor.submit(() -> members.join(chosen)))
         .thenCombine(started, (joined, start) -> joined);
+  }
+
+  @Override
+  public CompletionStage<Evidence> wipe(Set<String> chosen) {
+    return disks.isEmpty()
+        ? Cluster.super.wipe(chosen)
+        : memberExecutor
+            .submit(() -> members.wipe(chosen))
+            .thenCompose(
+                refusal ->
+                    refusal.isEmpty()
+                        ? each(chosen, deletion::of)
+                        : CompletableFuture.completedFuture(
+                            Evidence.same(chosen, Status.REFUSED, refusal.get())));
   }
 
   @Override
@@ -309,6 +349,26 @@ final class DockerCluster implements Cluster {
     return disks.isEmpty() || !CAPABILITIES.contains(kind.capability())
         ? Cluster.super.restore(kind, chosen)
         : each(chosen, process -> new DiskTrouble(process, disks.get(process.node())).end(kind));
+  }
+
+  @Override
+  public CompletionStage<Evidence> skew(Skew skew) {
+    return clocks.isEmpty() || skew.kind() != Skew.Kind.WALL
+        ? Cluster.super.skew(skew)
+        : setClocks(skew, skew.nanos());
+  }
+
+  @Override
+  public CompletionStage<Evidence> steady(Skew skew) {
+    return clocks.isEmpty() || skew.kind() != Skew.Kind.WALL
+        ? Cluster.super.steady(skew)
+        : setClocks(skew, 0);
+  }
+
+  private CompletionStage<Evidence> setClocks(Skew skew, long nanos) {
+    return each(
+        Set.copyOf(skew.nodes()),
+        process -> clocks.get(process.node()).set(nanos, process.isActive()));
   }
 
   private CompletionStage<Evidence> each(Set<String> chosen, Function<NodeContainer, Effect> verb) {

@@ -53,6 +53,7 @@ final class DockerDeployment implements Deployment {
       Map<String, NodeContainer> processes,
       Map<String, Launch> launches,
       Map<String, NodeDisk> disks,
+      DataDeletion deletion,
       ExitWatcher exits,
       Machines machines,
       EngineWatch engines,
@@ -150,12 +151,19 @@ final class DockerDeployment implements Deployment {
   }
 
   @Override
+  public void freeze() {
+    cluster.pause(parts.processes().keySet()).toCompletableFuture().join();
+  }
+
+  @Override
   public void collectLogs(Path directory) throws IOException {
     List<String> missing = new ArrayList<>();
     for (NodeContainer process : parts.processes().values()) {
       List<String> files = parts.launches().get(process.node()).logFiles();
       try {
-        process.logs().copy(process.container(), files, directory.resolve(process.node()));
+        Path logs = directory.resolve(process.node());
+        process.logs().copy(process.container(), files, logs);
+        parts.deletion().note(process.node(), logs.resolve(NODE_LOG));
       } catch (IOException e) {
         // Someone may have removed this container; keep the logs of the others.
         missing.add(process.node() + ": " + e.getMessage());

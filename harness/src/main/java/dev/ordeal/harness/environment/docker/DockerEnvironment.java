@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.NodeView;
@@ -115,10 +116,15 @@ public final class DockerEnvironment implements Environment {
     Images images = new Images(machines, workers, progress);
     try {
       Map<String, NodeDisk> disks =
-          plan.needsDisks() ? new DiskFactory(machines, plan, labels, images).create() : Map.of();
+          plan.needsDisks() || plan.deletesData()
+              ? new DiskFactory(machines, plan, labels, images).create()
+              : Map.of();
+      Map<String, NodeClock> clocks =
+          plan.setsClocks() ? new ClockFactory(machines, plan, labels, images).create() : Map.of();
       ContainerFactory containers =
           new ContainerFactory(machines, workers, target, plan, labels, images);
-      return new ClusterLauncher(machines, workers, target, plan, containers, disks).deploy(routes);
+      return new ClusterLauncher(machines, workers, target, plan, containers, disks, clocks)
+          .deploy(routes);
     } catch (EnvironmentException | RuntimeException e) {
       throw Uninterrupted.get(
           () -> {

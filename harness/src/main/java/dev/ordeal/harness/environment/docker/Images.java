@@ -31,6 +31,9 @@ final class Images {
   private static final int HASH_DIGITS = 12;
   private static final String DOCKERFILE = "Dockerfile";
 
+  /** Where the programs are that the environment {@code local} needs, too. */
+  private static final String SHARED = "/dev/ordeal/harness/environment/";
+
   private final List<Engine> engines;
 
   /** The engine that builds; the others get copies. */
@@ -62,13 +65,20 @@ final class Images {
 
   /** Returns the reference of the image for the nodes' disks; builds it if it does not exist. */
   String ofDisks() throws EnvironmentException {
-    return ownImage("disks", "/dev/ordeal/harness/environment/disks.pl");
+    return ownImage("disks", SHARED + "disks.pl");
   }
 
-  private String ownImage(String name, String program) throws EnvironmentException {
+  /** Returns the reference of the image for the nodes' clocks; builds it if it does not exist. */
+  String ofClocks() throws EnvironmentException {
+    return ownImage("clocks", SHARED + "clock.pl", SHARED + "clock.c");
+  }
+
+  private String ownImage(String name, String... programs) throws EnvironmentException {
     Map<String, byte[]> files = new TreeMap<>();
     files.put(DOCKERFILE, resource(name + ".Dockerfile"));
-    files.put(name + ".pl", resource(program));
+    for (String program : programs) {
+      files.put(program.substring(program.lastIndexOf('/') + 1), resource(program));
+    }
     return present("ordeal/" + name + ":1", files);
   }
 

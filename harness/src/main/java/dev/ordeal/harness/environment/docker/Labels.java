@@ -18,7 +18,10 @@ record Labels(String trial, HarnessId harness) {
   /** The node that it belongs to. */
   static final String NODE = "dev.ordeal.node";
 
-  /** Its role: {@link #PROCESS} or {@link #NETWORK} of a node, or {@link #DISKS} of all nodes. */
+  /**
+   * Its role: {@link #PROCESS} or {@link #NETWORK} of a node, or {@link #DISKS} or {@link #CLOCKS}
+   * of all nodes.
+   */
   static final String ROLE = "dev.ordeal.role";
 
   /** The purpose of an image. Images belong to no trial and are kept. */
@@ -27,6 +30,7 @@ record Labels(String trial, HarnessId harness) {
   static final String PROCESS = "process";
   static final String NETWORK = "network";
   static final String DISKS = "disks";
+  static final String CLOCKS = "clocks";
 
   /** Returns the labels of the trial's network. */
   Map<String, String> ofTrial() {
@@ -40,6 +44,13 @@ record Labels(String trial, HarnessId harness) {
   Map<String, String> ofDisks() {
     Map<String, String> labels = ofTrial();
     labels.put(ROLE, DISKS);
+    return labels;
+  }
+
+  /** Returns the labels of the container that sets the clocks of all nodes. */
+  Map<String, String> ofClocks() {
+    Map<String, String> labels = ofTrial();
+    labels.put(ROLE, CLOCKS);
     return labels;
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
@@ -97,9 +98,20 @@ final class NodeContainer {
     return isTrue(state().getRunning());
   }
 
+  /** Returns whether the process runs and is not paused. */
+  boolean isActive() {
+    ContainerState now = state();
+    return isTrue(now.getRunning()) && !isTrue(now.getPaused());
+  }
+
   /** Returns whether the process should run, but does not. */
   boolean hasExited() {
     return !isDown && !runs();
+  }
+
+  /** Copies files into the container, whether it runs or not. */
+  void add(TarArchive files) {
+    files.copyTo(client, container);
   }
 
   /** Starts the process for the first time, without waiting for it. */
@@ -195,15 +207,15 @@ final class NodeContainer {
    * process is frozen first, so that it cannot acknowledge a write that is lost.
    */
   Effect powerOff(NodeDisk disk) {
-    isDown = true;
     ContainerState before = state();
     boolean wasRunning = isTrue(before.getRunning());
     if (wasRunning) {
       if (!isTrue(before.getPaused())) {
-        client.pauseContainerCmd(container).exec();
+        freeze();
       }
       expectedExits.incrementAndGet();
     }
+    isDown = true;
     try {
       disk.lose(wasRunning ? before.getPidLong() : 0);
     } finally {
@@ -275,7 +287,7 @@ final class NodeContainer {
       return new Effect(Status.REFUSED, "no process to pause: " + exit(before));
     }
     if (!isTrue(before.getPaused())) {
-      client.pauseContainerCmd(container).exec();
+      freeze();
     }
     if (!isTrue(await(seen -> isTrue(seen.getPaused()), RESUME_LIMIT).getPaused())) {
       return new Effect(
@@ -286,6 +298,23 @@ final class NodeContainer {
         ? new Effect(Status.PARTLY, "the engine reports it as paused, but it answered")
         : new Effect(
             Status.INSTALLED, "paused; no answer within %s ms".formatted(SILENCE.toMillis()));
+  }
+
+  /**
+   * Stops all threads. On a busy machine the engine may give up too early, so it is asked again.
+   */
+  private void freeze() {
+    long deadline = System.nanoTime() + RESUME_LIMIT.toNanos();
+    while (true) {
+      try {
+        client.pauseContainerCmd(container).exec();
+        return;
+      } catch (InternalServerErrorException e) {
+        if (System.nanoTime() > deadline) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Unfreezes the process; does nothing if it is not paused. */

@@ -34,6 +34,11 @@ record NodeDisk(Exec exec, String container, String node, String volume) {
     return run("recover", node).equals(List.of("lost"));
   }
 
+  /** Deletes all files for good, and returns how many there were. */
+  int erase() {
+    return Integer.parseInt(run("erase", node).get(0));
+  }
+
   /** Takes or returns all free space. */
   void setFull(boolean full) {
     run(full ? "fill" : "free", node);

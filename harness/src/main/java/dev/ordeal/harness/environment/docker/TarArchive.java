@@ -1,8 +1,13 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.github.dockerjava.api.DockerClient;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
@@ -35,6 +40,25 @@ final class TarArchive {
     entry.setSize(content.length);
     entry.setMode(READABLE);
     return put(entry, content);
+  }
+
+  /** Adds text files to a directory, which is an absolute path. */
+  TarArchive files(String directory, Map<String, String> files) {
+    new TreeMap<>(files)
+        .forEach(
+            (name, content) ->
+                file(
+                    directory.substring(1) + "/" + name, content.getBytes(StandardCharsets.UTF_8)));
+    return this;
+  }
+
+  /** Closes the archive and unpacks it in a container, whether that runs or not. */
+  void copyTo(DockerClient client, String container) {
+    client
+        .copyArchiveToContainerCmd(container)
+        .withRemotePath("/")
+        .withTarInputStream(new ByteArrayInputStream(bytes()))
+        .exec();
   }
 
   /** Closes the archive and returns it. */

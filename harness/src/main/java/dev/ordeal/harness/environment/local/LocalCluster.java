@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.local;
 import dev.ordeal.harness.environment.Answers;
 import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.LiveMembers;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.local.link.Direction;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.nemesis.Capability;
@@ -13,6 +14,7 @@ import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.nemesis.Skew;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +51,8 @@ final class LocalCluster implements Cluster, AutoCloseable {
           Capability.POWER,
           Capability.DISK_SLOW,
           Capability.DISK_FULL,
-          Capability.DISK_EIO);
+          Capability.DISK_EIO,
+          Capability.WALL_CLOCK);
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalCluster.class);
   private static final String CLOSED = "the cluster is closed";
@@ -66,6 +69,7 @@ final class LocalCluster implements Cluster, AutoCloseable {
   private final List<String> programs;
   private final Map<String, NodeProcess> processes;
   private final Optional<LocalDisks> disks;
+  private final Map<String, NodeClock> clocks;
   private final ClientLinks clients;
   private final LiveMembers members;
   private final NodeStarter starter;
@@ -79,12 +83,14 @@ final class LocalCluster implements Cluster, AutoCloseable {
       List<String> programs,
       Map<String, NodeProcess> processes,
       Optional<LocalDisks> disks,
+      Map<String, NodeClock> clocks,
       LinkNetwork links,
       ClientLinks clients,
       NodeStarter starter) {
     this.programs = List.copyOf(programs);
     this.processes = processes;
     this.disks = disks;
+    this.clocks = clocks;
     this.clients = clients;
     this.members = clients.members();
     this.starter = starter;
@@ -212,11 +218,17 @@ final class LocalCluster implements Cluster, AutoCloseable {
     return inject(
         nodes,
         () -> {
-          // A program may have ended when its node was removed. It listens once that is a member.
-          starter.start(
-              chosen(nodes).stream().filter(NodeProcess::exitedByItself).toList(), Duration.ZERO);
-          return members.join(nodes).effects();
+          Evidence joined = joinOnce(nodes);
+          // A program that learns late that its node was removed may end while it joins.
+          return (joined.status() == Status.INSTALLED ? joined : joinOnce(nodes)).effects();
         });
+  }
+
+  private Evidence joinOnce(Set<String> nodes) throws IOException, InterruptedException {
+    // A program may have ended when its node was removed. It listens once that is a member.
+    starter.start(
+        chosen(nodes).stream().filter(NodeProcess::exitedByItself).toList(), Duration.ZERO);
+    return members.join(nodes);
   }
 
   @Override
@@ -265,7 +277,7 @@ final class LocalCluster implements Cluster, AutoCloseable {
     Effect of(NodeProcess process) throws IOException, InterruptedException;
   }
 
-  private Map<String, Effect> each(Set<String> nodes, Verb verb)
+  private Map<String, Effect> each(Collection<String> nodes, Verb verb)
       throws IOException, InterruptedException {
     Map<String, Effect> effects = new LinkedHashMap<>();
     for (NodeProcess process : chosen(nodes)) {
@@ -299,6 +311,26 @@ final class LocalCluster implements Cluster, AutoCloseable {
               return new DiskTrouble(disks.get(), starter)
                   .end(kind, chosen, START, readiness(chosen));
             });
+  }
+
+  @Override
+  public CompletionStage<Evidence> skew(Skew skew) {
+    return clocks.isEmpty() || skew.kind() != Skew.Kind.WALL
+        ? Cluster.super.skew(skew)
+        : setClocks(skew, skew.nanos());
+  }
+
+  @Override
+  public CompletionStage<Evidence> steady(Skew skew) {
+    return clocks.isEmpty() || skew.kind() != Skew.Kind.WALL
+        ? Cluster.super.steady(skew)
+        : setClocks(skew, 0);
+  }
+
+  private CompletionStage<Evidence> setClocks(Skew skew, long nanos) {
+    return inject(
+        skew.nodes(),
+        () -> each(skew.nodes(), process -> clocks.get(process.node()).set(nanos, process.runs())));
   }
 
   @Override
@@ -340,7 +372,7 @@ final class LocalCluster implements Cluster, AutoCloseable {
     return inject(nodes, () -> ProcessPause.end(chosen(nodes)));
   }
 
-  private List<NodeProcess> chosen(Set<String> nodes) {
+  private List<NodeProcess> chosen(Collection<String> nodes) {
     List<NodeProcess> chosen = new ArrayList<>();
     for (Map.Entry<String, NodeProcess> entry : processes.entrySet()) {
       if (nodes.contains(entry.getKey())) {

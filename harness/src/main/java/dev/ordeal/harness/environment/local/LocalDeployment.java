@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.local;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
@@ -39,6 +40,7 @@ final class LocalDeployment implements Deployment {
       LinkNetwork links,
       PortWatcher ports,
       Optional<LocalDisks> disks,
+      Map<String, NodeClock> clocks,
       Map<String, NodeProcess> processes) {}
 
   private final Parts parts;
@@ -57,6 +59,7 @@ final class LocalDeployment implements Deployment {
             parts.programs(),
             parts.processes(),
             parts.disks(),
+            parts.clocks(),
             parts.links(),
             clients,
             starter);
@@ -153,6 +156,13 @@ final class LocalDeployment implements Deployment {
   }
 
   @Override
+  public void freeze() throws IOException {
+    for (NodeProcess process : parts.processes().values()) {
+      PauseObserver.stop(process::pids);
+    }
+  }
+
+  @Override
   public void collectLogs(Path directory) throws IOException {
     for (NodeProcess process : parts.processes().values()) {
       List<Path> logs = new ArrayList<>(List.of(process.log().file()));
@@ -186,30 +196,35 @@ final class LocalDeployment implements Deployment {
    */
   static void takeDown(Parts parts) throws EnvironmentException {
     List<String> remains = new ArrayList<>();
+    attempt(() -> WriteLimits.of(parts.directory()).lift(), remains);
     parts.processes().values().forEach(NodeProcess::retire);
     for (NodeProcess process : parts.processes().values()) {
       process.awaitGone();
     }
     parts.disks().ifPresent(LocalDisks::close);
-    try {
-      killStragglers(parts);
-    } catch (IOException e) {
-      remains.add(e.getMessage());
-    }
+    attempt(() -> killStragglers(parts), remains);
     parts.ports().close();
     parts.links().close();
     parts.block().close();
-    try {
-      parts.directory().delete();
-    } catch (IOException e) {
-      remains.add("directory " + parts.directory().path() + " cannot be removed: " + e);
-    }
+    attempt(() -> WriteLimits.deleteWithGroups(parts.directory()), remains);
     if (!remains.isEmpty()) {
       throw new EnvironmentException(
           "cluster "
               + parts.cluster()
               + " could not be removed completely: "
               + String.join("; ", remains));
+    }
+  }
+
+  private interface Removal {
+    void run() throws IOException;
+  }
+
+  private static void attempt(Removal removal, List<String> remains) {
+    try {
+      removal.run();
+    } catch (IOException e) {
+      remains.add(e.toString());
     }
   }
 

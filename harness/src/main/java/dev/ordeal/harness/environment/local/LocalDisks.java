@@ -9,7 +9,6 @@ import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The disks of all nodes, for trials with faults that need them. {@code disks.pl} mounts them in a
@@ -26,15 +23,11 @@ import org.slf4j.LoggerFactory;
  * removes them when the process ends. Needs root.
  */
 final class LocalDisks implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalDisks.class);
   private static final String PROGRAM = "disks.pl";
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** Mounts a device and runs a command. Only the processes of that command see the mount. */
   private static final String MOUNT = "mount -t ext4 \"$0\" \"$1\" && shift && exec \"$@\"";
-
-  /** Names the control group of a node, which limits its writes. */
-  private static final String GROUP = ".group";
 
   private final Path directory;
   private final Map<String, String> environment;
@@ -113,11 +106,11 @@ final class LocalDisks implements AutoCloseable {
   /** Returns a command that mounts the node's disk at a directory, and then runs the given one. */
   List<String> command(String node, Path at, List<String> command) throws IOException {
     String device = Files.readString(device(node), UTF_8).strip();
-    Path group = directory.resolve(node + GROUP);
     String join =
-        Files.exists(group)
-            ? "echo $$ > '%s/cgroup.procs' && ".formatted(Files.readString(group, UTF_8).strip())
-            : "";
+        new WriteLimits(directory)
+            .group(node)
+            .map("echo $$ > '%s/cgroup.procs' && "::formatted)
+            .orElse("");
     List<String> whole = OwnMounts.command();
     whole.addAll(List.of("/bin/sh", "-c", join + MOUNT, device, at.toString()));
     whole.addAll(command);
@@ -129,7 +122,7 @@ final class LocalDisks implements AutoCloseable {
    * Returns how long some fsyncs took then.
    */
   FsyncTimes limit(String node, int writes) throws IOException {
-    return FsyncTimes.of(run("limit", node, Integer.toString(writes)).lines().toList());
+    return FsyncTimes.of(run("limit", node, Integer.toString(writes)));
   }
 
   /** Takes or returns all free space. */
@@ -158,28 +151,17 @@ final class LocalDisks implements AutoCloseable {
    * @return whether data that was not forced is really lost
    */
   boolean recover(String node) throws IOException {
-    return run("recover", node).equals("lost");
+    return run("recover", node).equals(List.of("lost"));
   }
 
-  private String run(String... arguments) throws IOException {
+  private List<String> run(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("nsenter", "--mount", "--target"));
     command.addAll(List.of(Long.toString(holder.pid()), "perl"));
     command.add(directory.resolve(PROGRAM).toString());
     command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().putAll(environment);
-    Process process = builder.start();
-    try {
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-      if (process.waitFor() != 0) {
-        throw new IOException(lastLine(output));
-      }
-      return output;
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
+    ProcessBuilder program = new ProcessBuilder(command);
+    program.environment().putAll(environment);
+    return ProgramOutput.of(program);
   }
 
   /**
@@ -190,35 +172,5 @@ final class LocalDisks implements AutoCloseable {
   public void close() {
     holder.destroyForcibly();
     PauseObserver.await(() -> !holder.isAlive());
-    try {
-      removeGroups(directory);
-    } catch (IOException e) {
-      LOG.warn("a control group is left: {}", e.toString());
-    }
-  }
-
-  /** The kernel keeps a group for a moment after the end of its last process. */
-  private static boolean isRemoved(Path group) {
-    try {
-      Files.deleteIfExists(group);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  /** Removes the control groups of nodes that have ended, if there are any. */
-  static void removeGroups(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return;
-    }
-    try (DirectoryStream<Path> names = Files.newDirectoryStream(directory, "*" + GROUP)) {
-      for (Path name : names) {
-        Path group = Path.of(Files.readString(name, UTF_8).strip());
-        if (!PauseObserver.await(() -> isRemoved(group))) {
-          throw new IOException(group + " is still in use");
-        }
-      }
-    }
   }
 }

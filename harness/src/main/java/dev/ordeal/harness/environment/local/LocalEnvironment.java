@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.WorkDirectory;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class LocalEnvironment implements Environment {
   private static final Logger LOG = LoggerFactory.getLogger(LocalEnvironment.class);
+
+  /** The directory of the nodes' clocks. */
+  private static final String CLOCKS = "clocks";
 
   /** Several JVMs that start at the same time on a busy machine are slow. */
   private static final Duration START = Duration.ofSeconds(30);
@@ -155,12 +160,16 @@ public final class LocalEnvironment implements Environment {
     LinkNetwork links = null;
     PortWatcher ports = null;
     Optional<LocalDisks> disks = Optional.empty();
+    Map<String, NodeClock> clocks = Map.of();
     try {
       directory = WorkDirectory.create(plan.cluster(), harness);
       links = new LinkNetwork("ordeal-links-" + plan.cluster(), block.links(), plan.seed());
       ports = new PortWatcher(plan.cluster(), links, block, target.ports());
       if (plan.needsDisks()) {
         disks = Optional.of(LocalDisks.create(LocalDisks.in(directory), plan, harness));
+      }
+      if (plan.setsClocks()) {
+        clocks = LocalClocks.create(directory.nodeDirectory(CLOCKS), plan.nodes());
       }
       Map<String, NodeProcess> processes = new LinkedHashMap<>();
       for (String node : plan.nodes()) {
@@ -177,9 +186,13 @@ public final class LocalEnvironment implements Environment {
           String names = view.hosts(target.ports().get(0).name());
           Files.writeString(home.resolve(NodeProcess.HOSTS), "127.0.0.1 localhost\n" + names);
         }
-        Map<String, String> marks = ProcessTags.variables(harness, plan.cluster(), node);
+        Map<String, String> variables =
+            new HashMap<>(ProcessTags.variables(harness, plan.cluster(), node));
+        if (clocks.containsKey(node)) {
+          variables.putAll(NodeClock.variables(directory.nodeDirectory(CLOCKS).toString(), node));
+        }
         processes.put(
-            node, new NodeProcess(node, home, launch, nextVersion, marks, disks, ports::ended));
+            node, new NodeProcess(node, home, launch, nextVersion, variables, disks, ports::ended));
       }
       return new LocalDeployment.Parts(
           plan.cluster(),
@@ -190,6 +203,7 @@ public final class LocalEnvironment implements Environment {
           links,
           ports,
           disks,
+          clocks,
           processes);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       disks.ifPresent(LocalDisks::close);
@@ -208,7 +222,7 @@ public final class LocalEnvironment implements Environment {
   private static void deleteAfter(WorkDirectory directory, Exception failure) {
     try {
       if (directory != null) {
-        directory.delete();
+        WriteLimits.deleteWithGroups(directory);
       }
     } catch (IOException e) {
       failure.addSuppressed(e);

@@ -33,7 +33,9 @@ final class LocalLeftovers {
                     Proc.startTicks(each)
                         .ifPresent(
                             start ->
-                                processes.put(each, new OrphanProcess(each, start, node, trial))));
+                                processes.put(
+                                    each,
+                                    new OrphanProcess(each, start, node, trial, harness.get()))));
       }
     }
     List<Leftover> leftovers = new ArrayList<>(processes.values());
@@ -66,7 +68,16 @@ final class LocalLeftovers {
     return pids;
   }
 
-  private record OrphanProcess(long pid, long start, String node, String trial)
+  /** Lets the nodes of a harness write as fast as they can, since a slow disk delays their end. */
+  private static void liftLimits(HarnessId harness) throws IOException {
+    for (WorkDirectory directory : WorkDirectory.all()) {
+      if (directory.owner().equals(Optional.of(harness))) {
+        WriteLimits.of(directory).lift();
+      }
+    }
+  }
+
+  private record OrphanProcess(long pid, long start, String node, String trial, HarnessId harness)
       implements Leftover {
 
     @Override
@@ -79,6 +90,11 @@ final class LocalLeftovers {
       // Another process may have the same pid by now.
       if (!isSameProcess()) {
         return;
+      }
+      try {
+        liftLimits(harness);
+      } catch (IOException e) {
+        throw new EnvironmentException(words() + " cannot be removed: " + e, e);
       }
       ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
       if (!PauseObserver.await(() -> !isSameProcess())) {
@@ -106,8 +122,7 @@ final class LocalLeftovers {
         return;
       }
       try {
-        LocalDisks.removeGroups(LocalDisks.in(directory));
-        directory.delete();
+        WriteLimits.deleteWithGroups(directory);
       } catch (IOException e) {
         throw new EnvironmentException(words() + " cannot be removed: " + e, e);
       }

@@ -39,7 +39,7 @@ final class NodeProcess {
   private final String node;
   private final Path directory;
   private final Optional<Launch> nextVersion;
-  private final Map<String, String> tags;
+  private final Map<String, String> variables;
   private final NodeLog log;
   private final Optional<LocalDisks> disks;
   private final Consumer<NodeProcess> whenEnded;
@@ -64,7 +64,7 @@ final class NodeProcess {
    * Prepares a node's process without starting it.
    *
    * @param nextVersion how it is started after an {@link #upgrade}, if it can be upgraded
-   * @param tags environment variables that identify the process as ours
+   * @param variables environment variables that the harness adds
    * @param disks the disks of all nodes, if the node's data is on one of them
    * @param whenEnded called from any thread each time the process has ended, for whatever reason
    */
@@ -73,14 +73,14 @@ final class NodeProcess {
       Path directory,
       Launch launch,
       Optional<Launch> nextVersion,
-      Map<String, String> tags,
+      Map<String, String> variables,
       Optional<LocalDisks> disks,
       Consumer<NodeProcess> whenEnded) {
     this.node = node;
     this.directory = directory;
     this.launch = launch;
     this.nextVersion = nextVersion;
-    this.tags = Map.copyOf(tags);
+    this.variables = Map.copyOf(variables);
     this.log = new NodeLog(directory);
     this.disks = disks;
     this.whenEnded = whenEnded;
@@ -135,7 +135,7 @@ final class NodeProcess {
             .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
     builder.environment().putAll(launch.environment());
-    builder.environment().putAll(tags);
+    builder.environment().putAll(variables);
     log.markStart(node);
     Process started = builder.start();
     process = started;
@@ -228,14 +228,21 @@ final class NodeProcess {
   }
 
   /** Deletes the data of the process, which must have ended. */
-  Effect eraseData() throws IOException {
+  Effect eraseData() {
     Effect gone = awaitGone();
     if (gone.status() != Status.INSTALLED) {
       return gone;
     }
-    int files = WorkDirectory.eraseData(file(WorkDirectory.DATA));
-    log.mark(DeletedData.line(node));
-    return new Effect(Status.INSTALLED, gone.seen() + "; " + files + " files are deleted");
+    try {
+      int files = WorkDirectory.eraseData(file(WorkDirectory.DATA));
+      log.mark(DeletedData.line(node));
+      if (disks.isPresent()) {
+        disks.get().sync(node); // Or the files would be back after a power failure.
+      }
+      return gone.and(new Effect(Status.INSTALLED, files + " files are deleted"));
+    } catch (IOException e) { // Such as a disk that has failed.
+      return gone.and(new Effect(Status.REFUSED, "cannot delete its files: " + e.getMessage()));
+    }
   }
 
   /** Asks the process to end; {@link #awaitEnd} checks the effect. */

@@ -83,6 +83,7 @@ class BeaconTarget implements Target {
     Launch launch =
         Launch.of("perl", "/beacon.pl", view.configDirectory() + "/conf", view.dataDirectory())
             .file("conf", config.toString())
+            .dataFile("born", view.node())
             .logFile(view.dataDirectory() + "/extra.log");
     for (Map.Entry<String, String> each : environment.entrySet()) {
       launch = launch.environment(each.getKey(), each.getValue());

@@ -10,11 +10,13 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.observed.ObserverTarget;
+import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Faults of power and disks, seen by other programs that write in the nodes' containers. */
 @Tag("slow")
@@ -99,6 +102,26 @@ class DockerDiskTests {
         .as("written before the cluster was ready")
         .containsExactly("early");
     assertThat(in("n2", "cat %s/b".formatted(DATA))).containsExactly("not");
+  }
+
+  @Test
+  void a_wiped_node_starts_with_only_the_files_that_it_expects(@TempDir Path logs)
+      throws Exception {
+    in("n1", "cd %s; mkdir -p d; echo forced > d/g; sync d/g".formatted(DATA));
+    in("n2", "cd %s; echo forced > g".formatted(DATA));
+
+    Evidence wiped = Await.result(cluster.wipe(Set.of("n1")));
+
+    assertInstalled(wiped);
+    assertThat(wiped.effects().get("n1").seen()).contains(" files are deleted");
+    assertThat(isRunning("n1")).isFalse();
+    assertInstalled(Await.result(cluster.powerOff(Set.of("n1"))));
+    assertInstalled(Await.result(cluster.start(Set.of("n1"))));
+    assertThat(in("n1", "ls %s".formatted(DATA))).contains("born").doesNotContain("d", "early");
+    assertThat(in("n2", "ls %s".formatted(DATA))).contains("g");
+    deployment.collectLogs(logs);
+    assertThat(logs.resolve("n1/node.log")).content().contains(DeletedData.line("n1"));
+    assertThat(logs.resolve("n2/node.log")).content().doesNotContain("was deleted");
   }
 
   /** Returns how long ten fsyncs of a program in the node's container take together. */
@@ -180,6 +203,16 @@ class DockerDiskTests {
     assertInstalled(Await.result(cluster.restore(DiskFault.Kind.EIO, Set.of("n1"))));
     assertThat(in("n1", "echo more >> %1$s/e; cat %1$s/e".formatted(DATA)))
         .containsExactly("forced", "more");
+  }
+
+  @Test
+  void a_wipe_of_a_failed_disk_only_kills_the_node() {
+    assertInstalled(Await.result(cluster.spoil(DiskFault.Kind.EIO, Set.of("n1"))));
+
+    assertThat(Await.result(cluster.wipe(Set.of("n1"))).status()).isEqualTo(Status.PARTLY);
+
+    assertThat(isRunning("n1")).isFalse();
+    assertInstalled(Await.result(cluster.restore(DiskFault.Kind.EIO, Set.of("n1"))));
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -356,6 +357,27 @@ class DockerEnvironmentTests {
       run(exec, holder, "mv", "/run/kept", "/run/ordeal-iptables");
       Await.result(cluster.mend());
       Await.result(cluster.unimpair(delay));
+    }
+  }
+
+  @Test
+  void a_kernel_without_packet_queues_is_refused_before_a_trial_with_delays() throws Exception {
+    Exec exec = new Exec(engine);
+    String holder = NAME + "-n1-net";
+    NodeNetwork network = new NodeNetwork(exec, "n1", holder, address("n1"), 7, Map.of());
+    Engine named = new Engine("tcp://a:1", engine, Engine.LOOPBACK);
+    KernelCheck.require(Set.of(Capability.PARTITION, Capability.DELAY), named, network);
+    // Without this file, iptables has no queues, as if the kernel had none.
+    run(exec, holder, "sh", "-c", "mkdir /run/x; mv /usr/lib/*/xtables/libxt_NFQUEUE.so /run/x");
+    try {
+      KernelCheck.require(Set.of(Capability.PARTITION, Capability.LOSS), named, network);
+      assertThatThrownBy(() -> KernelCheck.require(Set.of(Capability.DELAY), named, network))
+          .isInstanceOf(EnvironmentException.class)
+          .hasMessageStartingWith(
+              "tcp://a:1: the fault 'delay' needs a kernel that supports iptables with packet queues (NFQUEUE)")
+          .hasMessageNotContaining("\n");
+    } finally {
+      run(exec, holder, "sh", "-c", "mv /run/x/* /usr/lib/*/xtables/");
     }
   }
 

@@ -57,6 +57,8 @@ class PaxosInDockerTests {
       keepsItsDataOverAPowerFailureOfAll();
       goesOnAfterAPause();
 
+      deployment.freeze();
+      assertThat(Await.result(deployment.ready())).isFalse();
       deployment.collectLogs(logs);
       assertThat(logs.resolve("n5/node.log")).isNotEmptyFile();
     }

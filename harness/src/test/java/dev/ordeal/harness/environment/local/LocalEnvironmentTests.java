@@ -62,6 +62,18 @@ class LocalEnvironmentTests {
   }
 
   @Test
+  void nodes_stand_still_while_their_logs_are_collected() throws Exception {
+    try (TinyTrial trial = new TinyTrial("t-freeze", THREE)) {
+      trial.deployment.freeze();
+
+      assertThat(trial.pids()).hasSize(3);
+      for (long pid : trial.pids()) {
+        assertThat(Proc.threadStates(pid)).isNotEmpty().allMatch(Proc::isStopped);
+      }
+    }
+  }
+
+  @Test
   void a_node_that_is_shut_down_ends_in_order_and_starts_on_its_data() throws Exception {
     try (TinyTrial trial = new TinyTrial("t-shutdown", List.of("n1", "n2"))) {
       trial.say("n1", "put one");

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -43,6 +44,40 @@ class LocalMembersTests {
     @Override
     public CompletionStage<Map<String, Set<String>>> members(ClientView view) {
       return CompletableFuture.completedFuture(Map.of("all", members));
+    }
+  }
+
+  /** Its nodes learn so late that they were removed that they fail while they join, as of etcd. */
+  private static final class FailsWhileItJoins extends TinyTarget {
+    private volatile boolean hasFailed;
+
+    @Override
+    public CompletionStage<Boolean> changeMembers(
+        ClientView view, long number, List<String> wanted) {
+      if (!wanted.contains("n3") || hasFailed) {
+        return CompletableFuture.completedFuture(true);
+      }
+      hasFailed = true;
+      return say(view, "n3", "exit 3").thenApply(closed -> true);
+    }
+
+    @Override
+    public CompletionStage<Map<String, Set<String>>> members(ClientView view) {
+      return say(view, "n3", "get")
+          .handle((answer, dead) -> Map.of("all", Set.of(dead == null ? "n3" : "n1")));
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void a_node_that_fails_while_it_joins_is_started_again() throws Exception {
+    ClusterPlan plan = new ClusterPlan("joins-" + ProcessHandle.current().pid(), TinyTrial.THREE);
+    try (Deployment deployment = new LocalEnvironment().launch(new FailsWhileItJoins(), plan)) {
+      Await.until("all nodes run", () -> Await.result(deployment.ready()));
+
+      assertThat(status(deployment.cluster().join(Set.of("n3")))).isEqualTo(INSTALLED);
+
+      Await.until("all nodes run", () -> Await.result(deployment.ready()));
     }
   }
 

@@ -2,11 +2,12 @@ package dev.ordeal.harness.environment.local;
 
 import static dev.ordeal.harness.environment.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
+import static dev.ordeal.nemesis.Evidence.Status.PARTLY;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Await;
+import dev.ordeal.harness.LocalDiskFaults;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.LoopDevices;
 import dev.ordeal.nemesis.Capability;
@@ -30,10 +31,7 @@ class LocalPowerTests {
 
   @BeforeAll
   static void isPossible() {
-    assumeTrue(
-        System.getProperty("user.name").equals("root")
-            && Files.exists(Path.of("/dev/loop-control")),
-        "power failures of local processes need root and loop devices");
+    LocalDiskFaults.assumePossible();
   }
 
   @Test
@@ -61,6 +59,35 @@ class LocalPowerTests {
       assertThat(trial.say("n2", "get")).as("a power failure does not").isEqualTo("nothing");
     }
     Await.until("the kernel has no disk of it", () -> LoopDevices.of(name).isEmpty());
+  }
+
+  @Test
+  void deleted_data_does_not_come_back_when_the_power_fails_then() throws Exception {
+    String name = "t-wiped-" + ProcessHandle.current().pid();
+    try (TinyTrial trial = new TinyTrial(name, NODES, Set.of(Capability.POWER))) {
+      Await.until("ready", () -> Await.result(trial.deployment.ready()));
+      assertThat(trial.say("n1", "put forced")).isEqualTo("done");
+      in(trial, "n1", "sync value");
+
+      assertThat(status(trial.cluster.wipe(Set.of("n1")))).isEqualTo(INSTALLED);
+      assertThat(status(trial.cluster.powerOff(Set.of("n1")))).isEqualTo(INSTALLED);
+      assertThat(status(trial.cluster.start(Set.of("n1")))).isEqualTo(INSTALLED);
+
+      assertThat(trial.say("n1", "get")).isEqualTo("nothing");
+    }
+  }
+
+  @Test
+  void a_wipe_of_a_failed_disk_only_kills_the_node() throws Exception {
+    String name = "t-kept-" + ProcessHandle.current().pid();
+    try (TinyTrial trial = new TinyTrial(name, NODES, Set.of(Capability.DISK_EIO))) {
+      Await.until("ready", () -> Await.result(trial.deployment.ready()));
+      assertThat(status(trial.cluster.spoil(DiskFault.Kind.EIO, Set.of("n1"))))
+          .isEqualTo(INSTALLED);
+
+      assertThat(status(trial.cluster.wipe(Set.of("n1")))).isEqualTo(PARTLY);
+      assertThat(trial.pids()).as("n2 and the holder of the disks").hasSize(2);
+    }
   }
 
   @Test
@@ -107,6 +134,31 @@ class LocalPowerTests {
       assertThat(status(trial.cluster.restore(DiskFault.Kind.SLOW, n1))).isEqualTo(INSTALLED);
     }
     assertThat(controlGroups(name)).isEmpty();
+  }
+
+  @Test
+  void a_cluster_is_removed_while_its_nodes_wait_for_their_slow_disks() throws Exception {
+    String name = "t-busy-" + ProcessHandle.current().pid();
+    try (TinyTrial trial = new TinyTrial(name, NODES, Set.of(Capability.DISK_SLOW))) {
+      Await.until("ready", () -> Await.result(trial.deployment.ready()));
+      Set<String> all = Set.copyOf(NODES);
+      assertThat(status(trial.cluster.spoil(DiskFault.Kind.SLOW, all))).isEqualTo(INSTALLED);
+      for (String node : NODES) {
+        in(
+            trial,
+            node,
+            "head -c 30000000 /dev/zero > more; echo $$ > %s/cgroup.procs; sync more >/dev/null 2>&1 &"
+                .formatted(controlGroup(name, node)));
+      }
+    }
+    assertThat(controlGroups(name)).isEmpty();
+  }
+
+  private static Path controlGroup(String name, String node) throws IOException {
+    return controlGroups(name).stream()
+        .filter(path -> path.toString().endsWith(node))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<Path> controlGroups(String name) throws IOException {

@@ -11,10 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 
 /** Injects a fault again and again, and compares its evidence with what the nodes see. */
 final class Comparison {
   private static final int PATIENCE_SECONDS = 20;
+
+  /** Evidence that makes no claim, as the engine of a busy machine did not answer in time. */
+  private static final Pattern UNOBSERVED = Pattern.compile("cannot be observed|not confirmed");
 
   private final Deployment deployment;
   private final Nodes nodes;
@@ -71,7 +75,7 @@ final class Comparison {
             Map.of("all", leader),
             previous,
             deployment.cluster().programs(),
-            List.of(nodes.names())),
+            deployment.cluster().machines()),
         random);
   }
 
@@ -96,6 +100,9 @@ final class Comparison {
         isRight = true;
       } else if (said == null) {
         isRight = effect.isNone() || (begun && observer.reachesOthers() && effect.isAll());
+      } else if (UNOBSERVED.matcher(said.seen()).find()) {
+        isUnconfirmed = true;
+        isRight = true;
       } else {
         isUnconfirmed |= said.status() != Status.INSTALLED;
         isRight =

@@ -74,6 +74,7 @@ final class DiskObserver implements Observer {
             .map(answer -> answer.startsWith("ok ") ? Long.parseLong(answer.substring(3)) : -1)
             .sorted()
             .toList();
-    return Effect.of(List.of(micros.get(FORCED / 2) >= SLOW_MICROS), "fsyncs took " + micros);
+    // Some may be fast, as an fsync of a client has just written the same journal.
+    return Effect.of(List.of(micros.get(FORCED - 2) >= SLOW_MICROS), "fsyncs took " + micros);
   }
 }

@@ -44,7 +44,9 @@ final class ImpairmentObserver extends LinkObserver {
 
   private boolean isAffected(Beats beats) {
     return switch (kind) {
-      case "delay" -> beats.fastestMicros() < 0 || beats.fastestMicros() * 1_000 >= number("nanos");
+      case "delay" ->
+          beats.fastestMicros() < 0
+              || (beats.fastestMicros() + nodes.toleranceMicros()) * 1_000 >= number("nanos");
       case "loss" -> beats.lost() >= beats.all() * LOST;
       default -> beats.changed() > 0;
     };

@@ -12,10 +12,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** Asks the nodes of {@link ObserverTarget}. */
-record Nodes(List<String> names, Map<String, ClientView> views) {
+/**
+ * Asks the nodes of {@link ObserverTarget}.
+ *
+ * @param clocks by how many microseconds the clock of each node is ahead of ours; nodes on this
+ *     machine are absent
+ */
+record Nodes(List<String> names, Map<String, ClientView> views, Map<String, Long> clocks) {
   private static final int POLL_MILLIS = 150;
+
+  /** How often clocks are compared; the quickest answer counts. */
+  private static final int COMPARED = 50;
+
+  /** Of a comparison on a busy machine; far less than the smallest delay. */
+  private static final long CLOCK_ERROR_MICROS = 3_000;
 
   /** Longer than the longest delay of a link. */
   private static final int SILENCE_SECONDS = 4;
@@ -29,6 +41,36 @@ record Nodes(List<String> names, Map<String, ClientView> views) {
 
   /** A link in one direction. */
   record Link(String from, String to) {}
+
+  /** Compares the clocks of nodes on other machines with ours. */
+  static Nodes onOtherMachines(List<String> names, Map<String, ClientView> views) {
+    Nodes nodes = new Nodes(names, views, Map.of());
+    return new Nodes(names, views, nodes.each(nodes::microsAhead));
+  }
+
+  private long microsAhead(String node) {
+    long ahead = 0;
+    long fastest = Long.MAX_VALUE;
+    for (int i = 0; i < COMPARED; i++) {
+      long asked = nowMicros();
+      long there = Long.parseLong(ask(node, ObserverTarget.LINKS, "NOW").text());
+      long took = nowMicros() - asked;
+      if (took < fastest) {
+        fastest = took;
+        ahead = there - asked - took / 2;
+      }
+    }
+    return ahead;
+  }
+
+  /** Returns how far the measured time of a beat can be off. */
+  long toleranceMicros() {
+    return clocks.isEmpty() ? 0 : CLOCK_ERROR_MICROS;
+  }
+
+  private long microsAheadOf(String node) {
+    return clocks.getOrDefault(node, 0L);
+  }
 
   HostPort address(String node, String program) {
     return views.get(node).address(program);
@@ -60,7 +102,11 @@ record Nodes(List<String> names, Map<String, ClientView> views) {
   /** Returns the beats of each link that were sent since then; a node that is silent has none. */
   Map<Link, Beats> beatsSince(long micros) {
     Map<Link, Beats> beats = new LinkedHashMap<>();
-    each(node -> ask(node, ObserverTarget.LINKS, "SEEN " + micros))
+    String since =
+        names.stream()
+            .map(node -> " " + node + " " + (micros + microsAheadOf(node)))
+            .collect(Collectors.joining());
+    each(node -> ask(node, ObserverTarget.LINKS, "SEEN" + since))
         .forEach(
             (node, answer) -> {
               for (String peer : names) {
@@ -71,13 +117,16 @@ record Nodes(List<String> names, Map<String, ClientView> views) {
               if (answer.isGiven()) {
                 for (String line : answer.text().lines().toList()) {
                   String[] words = line.split(" ", -1);
+                  int arrived = Integer.parseInt(words[1]);
+                  long travelled =
+                      Long.parseLong(words[4]) + microsAheadOf(words[0]) - microsAheadOf(node);
                   beats.put(
                       new Link(words[0], node),
                       new Beats(
-                          Integer.parseInt(words[1]),
+                          arrived,
                           Integer.parseInt(words[2]),
                           Integer.parseInt(words[3]),
-                          Long.parseLong(words[4])));
+                          arrived == 0 ? -1 : Math.max(0, travelled)));
                 }
               }
             });

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.observed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -12,6 +13,8 @@ import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -31,9 +34,13 @@ class ObservedFaultsTests {
   private static final String FEW = "partition:ring,kill,pause,program";
   private static final String ALL =
       "partition:one,partition:halves,partition:ring,partition:leader,partition:mute,"
-          + "partition:leader-minority,partition:leader-clients,kill,pause,delay,loss,corrupt,"
-          + "disk:slow,disk:full,disk:eio,power,restarts,restarts:rolling,restarts:upgrade,"
-          + "shutdown,program";
+          + "partition:leader-minority,partition:leader-clients,partition:bridge,kill,pause,"
+          + "delay,loss,corrupt,disk:slow,disk:full,disk:eio,power,restarts,restarts:rolling,"
+          + "restarts:upgrade,shutdown,program,wipe,clock:wall";
+
+  private static final String OF_MACHINES =
+      "kill:machine,pause:machine,shutdown:machine,power:machine,partition:machine,"
+          + "partition:machine-link,delay:machine,loss:machine";
 
   private static final String FAULTS = System.getProperty("ordeal.faults", FEW);
   private static final int INJECTIONS = Integer.getInteger("ordeal.injections", 1);
@@ -53,6 +60,14 @@ class ObservedFaultsTests {
     compare(new DockerEnvironment());
   }
 
+  /** {@code .ci/several-machines} makes the machines. */
+  @Test
+  void evidence_of_faults_on_several_machines_is_what_nodes_see() throws Exception {
+    String engines = System.getenv("ORDEAL_ENGINES");
+    assumeTrue(engines != null, "ORDEAL_ENGINES names no engines");
+    compare(new DockerEnvironment().with(Map.of(DockerEnvironment.ENGINES, engines)));
+  }
+
   private static void compare(Environment environment) throws Exception {
     Map<String, Fault> faults = faults(environment);
     Set<Capability> needs = EnumSet.noneOf(Capability.class);
@@ -64,7 +79,10 @@ class ObservedFaultsTests {
     try (Deployment deployment = environment.launch(target, plan)) {
       Await.until("ready", () -> Await.result(deployment.ready()));
       NODES.forEach(node -> deployment.client(0, node).close());
-      Nodes nodes = new Nodes(NODES, target.views());
+      Nodes nodes =
+          deployment.cluster().machines().size() > 1
+              ? Nodes.onOtherMachines(NODES, target.views())
+              : new Nodes(NODES, target.views(), Map.of());
       try (ClientLoad load = new ClientLoad(deployment.addresses(ObserverTarget.FILES))) {
         Await.until("load", () -> NODES.stream().allMatch(node -> load.acknowledged(node) > 0));
         for (Map.Entry<String, Fault> fault : faults.entrySet()) {
@@ -80,14 +98,30 @@ class ObservedFaultsTests {
 
   /** Returns those of the chosen faults that the environment supports. */
   private static Map<String, Fault> faults(Environment environment) {
+    boolean hasMachines = environment.capabilities().contains(Capability.MACHINES);
+    String all = hasMachines ? OF_MACHINES : ALL;
+    String names = FAULTS.equals("all") ? all : FAULTS;
+    if (names.equals(FEW) && canSetClocks(environment)) {
+      names += ",clock:wall";
+    }
     Map<String, Fault> faults = new LinkedHashMap<>();
-    for (String name : (FAULTS.equals("all") ? ALL : FAULTS).split(",", -1)) {
+    for (String name : names.split(",", -1)) {
+      if (name.equals("leave")) {
+        continue; // The module targets tests it, with systems that have members.
+      }
       Fault fault = Faults.BUILT_IN.parse(name).get(0);
       if (environment.capabilities().containsAll(fault.needs())) {
         faults.put(name, fault);
       }
     }
     return faults;
+  }
+
+  /** Without containers, that needs a C compiler, which CI has and a user may not have. */
+  private static boolean canSetClocks(Environment environment) {
+    return environment instanceof DockerEnvironment
+        || "true".equals(System.getenv("ORDEAL_REQUIRE_LANGUAGES"))
+        || Files.isExecutable(Path.of("/usr/bin/cc"));
   }
 
   private static void inject(Fault fault, List<Fault> others, Comparison comparison) {

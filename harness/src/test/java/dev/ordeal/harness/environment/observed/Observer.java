@@ -29,6 +29,8 @@ interface Observer {
       case "partition" -> new CutObserver(nodes, (Map<?, ?>) details.get("deaf"));
       case "delay", "loss", "corrupt" -> new ImpairmentObserver(nodes, injection.family(), details);
       case "disk" -> new DiskObserver(nodes, victims, (String) details.get("kind"));
+      case "clock" ->
+          new ClockObserver(nodes, victims, ((Number) details.get("nanos")).longValue());
       default -> new ProcessObserver(nodes, victims, injection, load);
     };
   }

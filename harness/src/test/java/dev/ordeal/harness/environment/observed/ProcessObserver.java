@@ -111,9 +111,14 @@ final class ProcessObserver implements Observer {
           if (!writing.contains(node)) {
             return left(left);
           }
-          expect(left, node, "HAS " + acknowledged.get(node), "yes");
           boolean isVictim = victims.contains(node);
-          expect(left, node, "LEFT " + mark, isVictim && fault.equals("power") ? "gone" : "ok");
+          boolean isWiped = isVictim && fault.equals("wipe");
+          boolean losesUnforced = isWiped || (isVictim && fault.equals("power"));
+          expect(left, node, "HAS " + acknowledged.get(node), isWiped ? "no" : "yes");
+          expect(left, node, "LEFT " + mark, losesUnforced ? "gone" : "ok");
+          if (isWiped) {
+            expect(left, node, "FOUND", "0");
+          }
           boolean asked = isVictim && List.of("shutdown", "rolling", "upgrade").contains(fault);
           expect(left, node, "ENDED", asked ? "yes" : "no");
           if (isVictim && fault.equals("upgrade")) {

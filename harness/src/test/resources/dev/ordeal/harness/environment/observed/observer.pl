@@ -3,15 +3,19 @@
 # evidence in other ways. Runs as two programs, each of which answers one line a connection:
 #
 #   links CONFIG   sends each peer 20 beats a second, and says which beats of others have arrived
-#     SEEN MICROS -> of the beats that each peer sent since then: "PEER ARRIVED LOST CHANGED FASTEST"
+#     SEEN PEER MICROS ... -> of the beats that each peer sent since a time by its own clock:
+#                "PEER ARRIVED LOST CHANGED FASTEST"
+#     NOW     -> the time in microseconds by the clock of this machine
 #   files CONFIG DATA   writes files
 #     FORCE N -> appends a number and forces it to disk; "ok MICROS", or "no REASON"
 #     HAS N   -> whether that number is in the file: "yes" or "no"
 #     LEAVE N -> writes a file without forcing it
 #     LEFT N  -> whether that file still has its content: "ok" or "gone"
+#     FOUND   -> how many files this program found when it started
 #     TAKE    -> whether the disk takes a larger file: "ok", or "no REASON"
 #     ENDED   -> whether it was asked to end since the last such question: "yes" or "no"
 #     VERSION -> that of its configuration
+#     AHEAD   -> by how many milliseconds the time of day that libc gives is ahead of the kernel's
 #
 # Both answer WHO with a number that is new after each start.
 use strict;
@@ -34,15 +38,28 @@ while (<$in>) {
 }
 $SIG{PIPE} = 'IGNORE';
 
-# Returns the monotonic time, which all processes of this machine share; perl-base has no module for it.
-sub micros {
+# Returns the time of one of the kernel's clocks; perl-base has no module for it.
+sub micros_of {
+    my ($clock) = @_;
     my $now = pack 'q q', 0, 0;
-    syscall($is{clock}, 1, $now) == 0 or die "no clock: $!\n";
+    syscall($is{clock}, $clock, $now) == 0 or die "no clock: $!\n";
     my ($seconds, $nanos) = unpack 'q q', $now;
     return $seconds * 1_000_000 + int($nanos / 1_000);
 }
 
+# Returns the monotonic time, which all processes of this machine share.
+sub micros { return micros_of(1) }
+
+# libc's time has whole seconds, so this waits for the next one.
+sub ahead {
+    my $second = time;
+    select undef, undef, undef, 0.001 while time == $second;
+    my $now = time;
+    return int($now * 1_000 - micros_of(0) / 1_000);
+}
+
 my $who = micros();
+my $asked = time;    # the time of the last question
 
 sub listen_on {
     my ($port) = @_;
@@ -56,6 +73,7 @@ sub serve {
     my $caller = $listener->accept or return;
     my $line = <$caller> // '';
     $line =~ s/\s+$//;
+    $asked = time;
     print $caller $line eq 'WHO' ? "$who\n" : $answer->(split / /, $line);
     close $caller;
 }
@@ -95,12 +113,12 @@ sub take {
 }
 
 sub seen {
-    my ($since) = @_;
+    my %since = @_;
     my $answer = '';
     for my $peer (sort keys %peers) {
         my $all = $arrived{$peer} // [];
         my $first = @$all;
-        $first-- while $first && $all->[$first - 1][1] >= $since;
+        $first-- while $first && $all->[$first - 1][1] >= $since{$peer};
         my @beats = @$all[$first .. $#$all];
         my @whole = grep { $_->[0] } @beats;
         my ($fastest) = sort { $a <=> $b } map { $_->[2] } @whole;
@@ -123,7 +141,10 @@ sub links {
         # All beats that have arrived are read before a client is told about them.
         for my $ready (sort { ($a == $clients) <=> ($b == $clients) } $select->can_read) {
             if ($ready == $clients) {
-                serve($clients, sub { $_[0] eq 'SEEN' ? seen($_[1]) : "what?\n" });
+                serve($clients, sub {
+                    my ($question, @rest) = @_;
+                    return $question eq 'SEEN' ? seen(@rest) : $question eq 'NOW' ? micros() . "\n" : "what?\n";
+                });
             } elsif ($ready == $peers && $is{protocol} eq 'tcp') {
                 $select->add($peers->accept // next);
             } elsif ($ready == $peers) {
@@ -162,6 +183,7 @@ sub put {
 }
 
 sub files {
+    my $found = () = glob "$data/*";
     $SIG{TERM} = sub { put('>', 'ended', "yes\n", 1); exit 0 };
     my %answers = (
         FORCE => sub { put('>>', 'forced', "$_[0]\n", 1) },
@@ -169,6 +191,8 @@ sub files {
         HAS   => sub { content('forced') =~ /^$_[0]$/m ? "yes\n" : "no\n" },
         LEAVE => sub { put('>', "left.$_[0]", "$_[0]\n", 0) },
         LEFT  => sub { content("left.$_[0]") eq "$_[0]\n" ? "ok\n" : "gone\n" },
+        FOUND => sub { "$found\n" },
+        AHEAD => sub { ahead() . "\n" },
         TAKE  => sub { my $taken = put('>', 'large', 'x' x 200_000, 0); unlink "$data/large"; $taken },
         ENDED => sub { my $ended = content('ended'); unlink "$data/ended"; $ended || "no\n" });
     my $clients = listen_on($is{files});
