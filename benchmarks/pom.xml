@@ -25,6 +25,15 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>target-node</artifactId>
     </dependency>
+    <!-- For etcd, with which the built-in node is compared. -->
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-stub</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>

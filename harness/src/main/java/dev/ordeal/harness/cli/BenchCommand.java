@@ -34,28 +34,32 @@ import picocli.CommandLine.Parameters;
     description = "Run Ordeal's benchmarks, store the scores and compare them with earlier ones.",
     footer = {
       "",
-      "Without PATTERN, all benchmarks run except the grids (…GridBenchmark), which take hours."
-          + " Scores are stored in <store>/bench and compared with the last ten runs on an equal"
+      "Without PATTERN, all benchmarks run except the grids (…GridBenchmark), which take hours,"
+          + " and NodeBenchmark, which needs etcd. Scores are stored in <store>/bench and compared"
+          + " with the last ten runs on an equal"
           + " machine: 'faster' and 'slower' mean that they differ by more than 5 %% and that every"
           + " iteration is outside the range of the earlier ones, 'same' everything else.",
       "",
       "Examples:",
       "  ordeal bench --list",
-      "  ordeal bench RunnerBenchmark",
+      "  ordeal bench runner",
+      "  ordeal bench node                the built-in node beside etcd",
       "  ordeal bench --quick 'Codec|History' --param format=jsonl,edn",
       "  ordeal bench --trend Runner",
       "",
       "Exit codes: 0 success, 254 bad arguments, 255 a benchmark failed or could not be run."
     })
 final class BenchCommand implements Callable<Integer> {
-  private static final String NO_GRIDS = "^(?!.*GridBenchmark\\.).*$";
+  private static final String DEFAULT = "^(?!.*(Grid|Node)Benchmark\\.).*$";
   private static final List<String> QUICK =
       List.of("-f", "1", "-wi", "2", "-w", "200ms", "-i", "3", "-r", "200ms");
 
   @Parameters(
       arity = "0..1",
       paramLabel = "PATTERN",
-      description = "Select benchmarks whose name contains a match of this regular expression.")
+      description =
+          "Select benchmarks whose name contains a match of this regular expression,"
+              + " in upper or lower case.")
   private Pattern pattern;
 
   @Option(names = "--list", description = "List the benchmarks without running them.")
@@ -111,7 +115,7 @@ final class BenchCommand implements Callable<Integer> {
   private int showTrends() throws IOException {
     List<Trend> trends =
         Trend.of(store().runs()).stream()
-            .filter(each -> pattern == null || pattern.matcher(each.name()).find())
+            .filter(each -> pattern == null || named(each.name()))
             .toList();
     print(
         json
@@ -120,6 +124,10 @@ final class BenchCommand implements Callable<Integer> {
                 ? "no stored scores of such benchmarks\n"
                 : BenchTable.history(trends));
     return ExitCode.VALID;
+  }
+
+  private boolean named(String benchmark) {
+    return Pattern.compile(selection()).matcher(benchmark).find();
   }
 
   private int show(List<String> names) {
@@ -201,7 +209,7 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   private String selection() {
-    return pattern == null ? NO_GRIDS : pattern.pattern();
+    return pattern == null ? DEFAULT : "(?i)" + pattern.pattern();
   }
 
   private static String version() {
