@@ -58,7 +58,6 @@
     <hazelcast.version>5.3.8</hazelcast.version>
     <jackson.version>2.22.4</jackson.version>
     <jedis.version>8.0.2</jedis.version>
-    <grpc.version>1.86.0</grpc.version>
     <jmh.version>1.37</jmh.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
@@ -363,16 +362,6 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-netty-shaded</artifactId>
-        <version>${grpc.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.grpc</groupId>
-        <artifactId>grpc-stub</artifactId>
-        <version>${grpc.version}</version>
       </dependency>
       <dependency>
         <groupId>org.openjdk.jmh</groupId>

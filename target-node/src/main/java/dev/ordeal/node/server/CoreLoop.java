@@ -25,6 +25,12 @@ final class CoreLoop implements Runnable {
   /** The longest sleep of the loop. */
   private static final long SLEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
+  /**
+   * Waiting inputs share a turn, and with it one write to the log and one to each peer. Their
+   * messages must fit into a {@link LinkQueue}.
+   */
+  static final int TURN_INPUTS_MAX = 128;
+
   private static final Logger LOG = LoggerFactory.getLogger(CoreLoop.class);
 
   interface Core {
@@ -34,7 +40,7 @@ final class CoreLoop implements Runnable {
 
   /** Carries out the outputs; called on the loop's thread, must not block. */
   interface OutputHandler {
-    /** Queues records for the log. */
+    /** Queues records for the log; {@link #endTurn} begins to write them. */
     void persist(Output.Persist persist);
 
     /** Lets the log delete old records. */
@@ -43,7 +49,7 @@ final class CoreLoop implements Runnable {
     /** Queues a message whose ticket is durable; {@link #endTurn} sends it. */
     void send(Output.Send send);
 
-    /** Sends the queued messages, those for one peer together. */
+    /** Sends the queued messages, those for one peer together, and writes the queued records. */
     void endTurn();
 
     /** Answers a client; the ticket of the answer is durable. */
@@ -122,15 +128,25 @@ final class CoreLoop implements Runnable {
   private void turn() throws InterruptedException {
     long wait = Math.min(SLEEP_NANOS_MAX, wakeAt - clock.getAsLong());
     QueuedItem item = wait <= 0 ? queue.poll() : queue.poll(wait, TimeUnit.NANOSECONDS);
-    if (item != null) {
-      take(item);
+    if (item == null) {
+      tickIfDue();
     }
-    // Checked after every input, so that timers do not starve under load.
+    int inputs = 0;
+    while (item != null) {
+      take(item);
+      inputs += Math.max(1, item.inputs().size());
+      // After every input, so that timers do not starve under load.
+      tickIfDue();
+      item = inputs < TURN_INPUTS_MAX && !stopped ? queue.poll() : null;
+    }
+    handler.endTurn();
+  }
+
+  private void tickIfDue() {
     long now = clock.getAsLong();
     if (now >= wakeAt && !stopped) {
       step(new Input.Tick(), now);
     }
-    handler.endTurn();
   }
 
   private void take(QueuedItem item) {

@@ -8,7 +8,9 @@ import dev.ordeal.node.wire.LogRecordCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -36,7 +38,8 @@ final class LogWriter implements Runnable {
   private final LongConsumer durable;
   private final Consumer<Throwable> failed;
   private final NodeMetrics metrics;
-  private final LinkedBlockingQueue<Output.Persist> queue = new LinkedBlockingQueue<>();
+  private final Queue<Output.Persist> queue = new ConcurrentLinkedQueue<>();
+  private final Semaphore flushes = new Semaphore(0);
   private volatile long droppable;
 
   /**
@@ -57,9 +60,16 @@ final class LogWriter implements Runnable {
     this.metrics = metrics;
   }
 
-  /** Queues the records of the next ticket. */
+  /** Queues the records of the next ticket; an idle writer waits for {@link #flush}. */
   void persist(Output.Persist persist) {
     queue.add(persist);
+  }
+
+  /** Lets the writer begin with the queued records, so that they share a frame. */
+  void flush() {
+    if (!queue.isEmpty()) {
+      flushes.release();
+    }
   }
 
   /**
@@ -73,14 +83,18 @@ final class LogWriter implements Runnable {
   /** Ends the thread once the queue is written. */
   void stop() {
     queue.add(new Output.Persist(STOP_TICKET, List.of()));
+    flush();
   }
 
   @Override
   public void run() {
     try {
       while (true) {
-        Output.Persist first = queue.take();
-        if (isStop(first) || !writeFrame(first)) {
+        flushes.drainPermits();
+        Output.Persist first = queue.poll();
+        if (first == null) {
+          flushes.acquire();
+        } else if (isStop(first) || !writeFrame(first)) {
           return;
         }
       }

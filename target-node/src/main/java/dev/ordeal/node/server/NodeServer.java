@@ -264,6 +264,7 @@ public final class NodeServer implements AutoCloseable {
     @Override
     public void endTurn() {
       network.flush();
+      writer.flush();
     }
 
     @Override

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * #SILENCE_NANOS_MAX} without an answer the connection is reset rather than closed, so that
  * buffered bytes do not reach the peer after the partition has healed.
  *
- * <p>Used by one thread.
+ * <p>The thread of its link uses it. Another thread may only call {@link #trySend}.
  */
 final class OutboundConnection implements Closeable {
 
@@ -57,6 +57,9 @@ final class OutboundConnection implements Closeable {
   private FormatVersion format = FormatVersion.CURRENT;
   private long heardAt;
   private long pingedAt;
+
+  /** What went wrong in {@link #trySend}; the next turn reports it. */
+  private Exception failure;
 
   private OutboundConnection(
       SocketChannel channel, Selector selector, SelectionKey key, AtomicLong frames) {
@@ -146,11 +149,36 @@ final class OutboundConnection implements Closeable {
     }
   }
 
+  /**
+   * Sends the waiting messages in one frame, as far as the socket takes them at once.
+   *
+   * @return false if something is left for {@link #turn}
+   */
+  synchronized boolean trySend(LinkQueue queue) {
+    if (failure != null || out.hasRemaining()) {
+      return false;
+    }
+    try {
+      fill(queue, System.nanoTime());
+      channel.write(out);
+      return !out.hasRemaining() && queue.size() == 0;
+    } catch (IOException | RuntimeException e) {
+      failure = e;
+      return false;
+    }
+  }
+
   /** Sends the waiting messages in one frame, waits for an event, and reads. */
   void turn(LinkQueue queue) throws IOException {
-    fill(queue, System.nanoTime());
-    flush();
-    boolean more = !out.hasRemaining() && queue.size() > 0;
+    boolean more;
+    synchronized (this) {
+      if (failure != null) {
+        throw new IOException(failure.getMessage(), failure);
+      }
+      fill(queue, System.nanoTime());
+      flush();
+      more = !out.hasRemaining() && queue.size() > 0;
+    }
     select(more ? 0 : PING_NANOS);
     PeerFrame frame = read();
     while (frame != null) {

@@ -34,7 +34,10 @@ final class PeerLink implements Runnable, Closeable {
   private final AtomicBoolean woken = new AtomicBoolean();
   private long connections;
   private final AtomicLong frames = new AtomicLong();
-  private volatile boolean connected;
+
+  /** Null until the peer has welcomed this node. */
+  private volatile OutboundConnection open;
+
   private volatile String problem = "";
   private volatile boolean closed;
 
@@ -55,9 +58,16 @@ final class PeerLink implements Runnable, Closeable {
     queue.add(message, System.nanoTime());
   }
 
-  /** Sends the queued messages together; never blocks. */
+  /**
+   * Sends the queued messages together; never blocks. The caller writes them itself if it can,
+   * because waking the link's thread costs more than the write.
+   */
   void flush() {
-    if (queue.size() > 0 && woken.compareAndSet(false, true)) {
+    OutboundConnection connection = open;
+    if (queue.size() == 0 || (connection != null && connection.trySend(queue))) {
+      return;
+    }
+    if (woken.compareAndSet(false, true)) {
       selector.wakeup();
     }
   }
@@ -68,12 +78,12 @@ final class PeerLink implements Runnable, Closeable {
 
   /** Whether the connection to the peer is open. */
   boolean connected() {
-    return connected;
+    return open != null;
   }
 
   /** The reason why the last connection failed or ended; empty while connected. */
   String problem() {
-    return connected ? "" : problem;
+    return connected() ? "" : problem;
   }
 
   LinkQueue queue() {
@@ -112,7 +122,7 @@ final class PeerLink implements Runnable, Closeable {
       connections++;
       Handshake welcome = connection.shakeHands(self.on(connections), secret, peer);
       LOG.info("link to {} at {} up, incarnation {}", peer, endpoint, welcome.incarnation());
-      connected = true;
+      open = connection;
       while (!closed) {
         woken.set(false);
         connection.turn(queue);
@@ -121,7 +131,7 @@ final class PeerLink implements Runnable, Closeable {
     } catch (IOException | RuntimeException e) {
       return e.getMessage() == null ? e.toString() : e.getMessage();
     } finally {
-      connected = false;
+      open = null;
     }
   }
 

@@ -164,16 +164,29 @@ class CoreLoopTests {
   }
 
   @Test
-  void the_messages_of_one_frame_are_handled_in_one_turn() {
-    CoreLoop loop = loop((input, now) -> List.of(send("n2", 0), new Output.WakeAt(LATER)));
+  void inputs_that_wait_share_a_turn() {
+    CoreLoop loop = loop((input, now) -> wakeAt(LATER));
     turns = true;
     Input.Received received = new Input.Received("n2", MESSAGE);
 
     loop.offerPeer(List.of(received, received));
+    loop.submit(call());
     run(loop);
 
-    assertThat(events)
-        .startsWith("tick", "send n2", "end", "received", "send n2", "received", "send n2", "end");
+    assertThat(events).containsExactly("tick", "end", "received", "received", "submit", "end");
+  }
+
+  @Test
+  void a_turn_ends_although_more_inputs_wait() {
+    CoreLoop loop = loop((input, now) -> wakeAt(LATER));
+    turns = true;
+
+    for (int i = 0; i <= CoreLoop.TURN_INPUTS_MAX; i++) {
+      loop.submit(call());
+    }
+    run(loop);
+
+    assertThat(events).endsWith("submit", "end", "submit", "end");
   }
 
   private CoreLoop loop(CoreLoop.Core core) {
@@ -204,10 +217,6 @@ class CoreLoopTests {
 
   private static List<Output> wakeAt(long nanos) {
     return List.of(new Output.WakeAt(nanos));
-  }
-
-  private static Output send(String to, long ticket) {
-    return new Output.Send(to, MESSAGE, ticket);
   }
 
   private static Output answer(long call, long ticket) {

@@ -59,6 +59,7 @@ class LogWriterTests {
     Thread thread = NodeThreads.start("log", writer);
     for (int ticket = 1; ticket <= 5; ticket++) {
       writer.persist(persist(ticket));
+      writer.flush();
     }
     assertThat(durable.poll(50, TimeUnit.MILLISECONDS)).as("before the force").isNull();
 
@@ -88,8 +89,10 @@ class LogWriterTests {
     Thread thread = NodeThreads.start("log", writer);
 
     writer.persist(persist(1));
+    writer.flush();
     Throwable failure = failures.take();
     writer.persist(persist(2));
+    writer.flush();
     thread.join();
 
     assertThat(failure).isInstanceOf(IOException.class).hasMessage("Input/output error");
