@@ -66,7 +66,12 @@ final class ClusterLauncher {
         machines.areSeveral() ? MachineClocks.compare(machines, probes) : MachineClocks.SAME;
     NodeAccess.Route route =
         NodeAccess.find(plan.cluster(), networks.values(), containers.probePort(), routes);
-    Map<String, Launch> launches = containers.launches(networks, route);
+    Map<String, Launch> launches = containers.launches(target, networks, route);
+    Upgrade upgrade = Upgrade.NONE;
+    if (plan.faults().contains(Capability.UPGRADE)) {
+      Target next = target.upgraded().orElseThrow();
+      upgrade = Upgrade.of(target, launches, containers.launches(next, networks, route));
+    }
     Map<String, ClientView> direct =
         views(target, plan, (node, port) -> route.apply(networks.get(node), port.number()));
     Optional<ClientRelays> clients =
@@ -113,11 +118,7 @@ final class ClusterLauncher {
             machines,
             views,
             processes,
-            disks,
-            nodeClocks,
-            deletion,
-            links,
-            impaired,
+            new DockerCluster.Parts(disks, nodeClocks, deletion, upgrade, links, impaired),
             workers));
   }
 

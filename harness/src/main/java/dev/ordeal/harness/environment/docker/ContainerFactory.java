@@ -253,18 +253,20 @@ final class ContainerFactory {
   }
 
   /**
-   * Asks the target for each node's command and files; it needs the addresses for them.
+   * Asks a version of the target for each node's command and files; it needs the addresses for
+   * them.
    *
    * @param route by which clients reach the nodes
    */
-  Map<String, Launch> launches(Map<String, NodeNetwork> networks, NodeAccess.Route route)
+  Map<String, Launch> launches(
+      Target version, Map<String, NodeNetwork> networks, NodeAccess.Route route)
       throws EnvironmentException {
     Map<String, Launch> launches = new LinkedHashMap<>();
     for (String node : plan.nodes()) {
       launches.put(
           node,
           NodeLaunch.of(
-              target, new DockerNodeView(plan.cluster(), node, networks, target.ports(), route)));
+              version, new DockerNodeView(plan.cluster(), node, networks, target.ports(), route)));
     }
     return launches;
   }

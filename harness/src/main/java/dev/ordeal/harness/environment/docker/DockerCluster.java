@@ -45,6 +45,7 @@ final class DockerCluster implements Cluster {
           Capability.PARTITION_CLIENTS,
           Capability.KILL,
           Capability.SHUTDOWN,
+          Capability.UPGRADE,
           Capability.PROGRAM,
           Capability.LEAVE,
           Capability.WIPE,
@@ -72,6 +73,7 @@ final class DockerCluster implements Cluster {
   private final Map<String, NodeDisk> disks;
   private final Map<String, NodeClock> clocks;
   private final DataDeletion deletion;
+  private final Upgrade upgrade;
   private final CutLinks links;
   private final ImpairedLinks impaired;
   private final Set<Capability> capabilities;
@@ -83,16 +85,21 @@ final class DockerCluster implements Cluster {
   /** The nodes whose disks are slow. */
   private final Set<String> slow = ConcurrentHashMap.newKeySet();
 
+  /** What the faults need besides the nodes' processes. */
+  record Parts(
+      Map<String, NodeDisk> disks,
+      Map<String, NodeClock> clocks,
+      DataDeletion deletion,
+      Upgrade upgrade,
+      CutLinks links,
+      ImpairedLinks impaired) {}
+
   DockerCluster(
       Target target,
       Machines machines,
       Map<String, ClientView> views,
       Map<String, NodeContainer> processes,
-      Map<String, NodeDisk> disks,
-      Map<String, NodeClock> clocks,
-      DataDeletion deletion,
-      CutLinks links,
-      ImpairedLinks impaired,
+      Parts parts,
       Executor workers) {
     this(
         target,
@@ -100,12 +107,8 @@ final class DockerCluster implements Cluster {
         machines.nodes(),
         views,
         processes,
-        disks,
-        clocks,
         capabilities(machines.areSeveral()),
-        deletion,
-        links,
-        impaired,
+        parts,
         workers);
   }
 
@@ -123,12 +126,8 @@ final class DockerCluster implements Cluster {
         nodes,
         views,
         processes,
-        Map.of(),
-        Map.of(),
         capabilities,
-        null,
-        null,
-        null,
+        new Parts(Map.of(), Map.of(), null, Upgrade.NONE, null, null),
         workers);
   }
 
@@ -138,12 +137,8 @@ final class DockerCluster implements Cluster {
       List<String> nodes,
       Map<String, ClientView> views,
       Map<String, NodeContainer> processes,
-      Map<String, NodeDisk> disks,
-      Map<String, NodeClock> clocks,
       Set<Capability> capabilities,
-      DataDeletion deletion,
-      CutLinks links,
-      ImpairedLinks impaired,
+      Parts parts,
       Executor workers) {
     this.capabilities = Set.copyOf(capabilities);
     this.target = target;
@@ -152,11 +147,12 @@ final class DockerCluster implements Cluster {
     this.views = views;
     this.members = new LiveMembers(target, nodes, views::get);
     this.processes = processes;
-    this.disks = disks;
-    this.clocks = clocks;
-    this.deletion = deletion;
-    this.links = links;
-    this.impaired = impaired;
+    this.disks = parts.disks();
+    this.clocks = parts.clocks();
+    this.deletion = parts.deletion();
+    this.upgrade = parts.upgrade();
+    this.links = parts.links();
+    this.impaired = parts.impaired();
     this.workers = workers;
     this.linkExecutor = new SerialExecutor(workers);
     this.memberExecutor = new SerialExecutor(workers);
@@ -242,6 +238,11 @@ final class DockerCluster implements Cluster {
   @Override
   public CompletionStage<Evidence> shutDown(Set<String> chosen) {
     return each(chosen, NodeContainer::shutDown);
+  }
+
+  @Override
+  public CompletionStage<Evidence> upgrade(Set<String> chosen) {
+    return each(chosen, upgrade::apply);
   }
 
   @Override

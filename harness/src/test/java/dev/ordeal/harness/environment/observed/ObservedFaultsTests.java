@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class ObservedFaultsTests {
-  private static final String FEW = "partition:ring,kill,pause,program";
+  private static final String FEW = "partition:ring,kill,pause,program,restarts:upgrade";
   private static final String ALL =
       "partition:one,partition:halves,partition:ring,partition:leader,partition:mute,"
           + "partition:leader-minority,partition:leader-clients,partition:bridge,kill,pause,"

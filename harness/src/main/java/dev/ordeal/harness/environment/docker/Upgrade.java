@@ -1,0 +1,67 @@
+package dev.ordeal.harness.environment.docker;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.Evidence.Effect;
+import dev.ordeal.nemesis.Evidence.Status;
+import java.util.Map;
+
+/**
+ * Shuts nodes down and gives them the files of the next version. A node keeps its container, which
+ * holds its data. So the next version can only differ in its files.
+ */
+final class Upgrade {
+  /** For trials without upgrades. */
+  static final Upgrade NONE = new Upgrade(Map.of());
+
+  private final Map<String, Launch> next;
+
+  private Upgrade(Map<String, Launch> next) {
+    this.next = next;
+  }
+
+  /**
+   * Prepares the upgrade of a target that has a next version.
+   *
+   * @param present how each node is started now
+   * @param next how the next version starts it
+   * @throws EnvironmentException if that needs another container
+   */
+  static Upgrade of(Target target, Map<String, Launch> present, Map<String, Launch> next)
+      throws EnvironmentException {
+    require(target.image().equals(target.upgraded().orElseThrow().image()), "image", target);
+    for (Map.Entry<String, Launch> node : present.entrySet()) {
+      Launch before = node.getValue();
+      Launch after = next.get(node.getKey());
+      require(before.command().equals(after.command()), "command", target);
+      require(before.environment().equals(after.environment()), "environment", target);
+      require(before.container().equals(after.container()), "user or limit", target);
+    }
+    return new Upgrade(next);
+  }
+
+  private static void require(boolean isSame, String what, Target target)
+      throws EnvironmentException {
+    if (!isSame) {
+      throw new EnvironmentException(
+          "the next version of %s has another %s, but an upgrade on docker only replaces files:"
+                  .formatted(target.name(), what)
+              + " use --on local");
+    }
+  }
+
+  /** Ends a node, so that it runs the next version when it is started again. */
+  Effect apply(NodeContainer process) {
+    Launch launch = next.get(process.node());
+    if (launch == null) {
+      return new Effect(Status.REFUSED, "the trial has prepared no next version");
+    }
+    Effect ended = process.shutDown();
+    if (ended.status() == Status.REFUSED) {
+      return ended;
+    }
+    process.add(new TarArchive().files(DockerNodeView.CONFIG, launch.files()));
+    return ended.and(new Effect(Status.INSTALLED, "has the files of the next version"));
+  }
+}
