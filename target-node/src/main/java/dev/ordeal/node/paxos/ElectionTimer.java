@@ -28,6 +28,11 @@ final class ElectionTimer {
     guardedFrom = heardLeaderAt;
   }
 
+  /** Tells it that this node has acknowledged no leader of the group since an earlier time. */
+  void guardedSince(long nanos) {
+    guardedFrom = Math.min(guardedFrom, nanos);
+  }
+
   /** Restarts the guard and the wait after a message from the leader. */
   void heardLeader(long now) {
     heardLeaderAt = now;

@@ -51,6 +51,9 @@ final class Groups {
   /** The time of the current step. */
   private Now now;
 
+  /** The last start, clock jump or deletion; each may hide a leader that was heard just before. */
+  private long forgotAt;
+
   private long loggedBytes;
   private long lastTicket;
   private long lastCall;
@@ -80,6 +83,7 @@ final class Groups {
     }
     guardNanos = settings.timing().guardNanos();
     now = new Now(nanos, 0);
+    forgotAt = nanos;
     byGroup = new Replica[ring.partitions()];
     wakeAt = new long[ring.partitions()];
     Arrays.fill(wakeAt, Long.MAX_VALUE);
@@ -117,6 +121,7 @@ final class Groups {
             this::nextTicket,
             random.split(),
             nanos);
+    replica.guardedSince(forgotAt);
     byGroup[group] = replica;
     wakeAt[group] = replica.wakeAt();
     replicas.add(replica);
@@ -158,6 +163,7 @@ final class Groups {
       wakeAt[each.group()] = Long.MAX_VALUE;
     }
     replicas.removeAll(obsolete);
+    forgotAt = now.nanos();
     silentUpTo = rules.epochsWithoutVote(List.copyOf(epochs));
     records.add(record.apply(silentUpTo));
     outputs.add(new Output.Persist(nextTicket(), records));
@@ -234,6 +240,7 @@ final class Groups {
   void beginStep(Now time) {
     if (time.nanos() - now.nanos() >= guardNanos) {
       replicas.forEach(each -> each.clockJumped(time.nanos()));
+      forgotAt = time.nanos();
     }
     now = time;
     if (!stepped.isEmpty()) {

@@ -106,6 +106,11 @@ final class Replica {
     timer.clockJumped(now);
   }
 
+  /** Tells a new replica that its node has acknowledged no leader of the group since a time. */
+  void guardedSince(long nanos) {
+    timer.guardedSince(nanos);
+  }
+
   /** Whether this replica can answer a request, which else has to go to the leader. */
   boolean canAnswer(Request request) {
     if (!membership.isMember()) {
@@ -322,8 +327,18 @@ final class Replica {
     if (leading().equals(handOver.ballot())) {
       timer.forgetLeader(now);
       if (handOver.next().equals(membership.self())) {
-        election.prepare(now);
+        prepareAtOnce(now);
       }
+    }
+  }
+
+  /**
+   * Prepares a ballot without waiting for the election timeout. That is a vote for this node, so it
+   * must not pass a guard that protects the lease of a later leader.
+   */
+  private void prepareAtOnce(long now) {
+    if (!timer.isGuarding(now)) {
+      election.prepare(now);
     }
   }
 
@@ -411,7 +426,7 @@ final class Replica {
     // Also in an old epoch, since a restart can lose the promise that was made on entering it.
     acceptor.enter(membership.epoch());
     if (isNew && membership.isMember() && reached.members().get(0).equals(membership.self())) {
-      election.prepare(now);
+      prepareAtOnce(now);
     }
   }
 

@@ -94,6 +94,7 @@ class EpochTests {
   private static List<Message.Prepare> campaignsInEpoch2(int silentUpTo) {
     GroupFixture n1 = new GroupFixture(3);
     n1.replica.forget(silentUpTo);
+    n1.tickAfterMillis(1_000); // The guard of its start ends.
     Entry end = new Entry.Configure(List.of("n1", "n2", "n3"));
     n1.receive("n2", new Message.LearnReply(0, 1, List.of(end), 1));
     return n1.sent("n2", Message.Prepare.class);

@@ -92,4 +92,25 @@ class HandOverTests {
     assertThat(n1.sent("n3", Message.Prepare.class))
         .containsExactly(new Message.Prepare(0, ballot(6, "n1"), 1));
   }
+
+  /** Before its restart it may have acknowledged a later leader, whose lease relies on that. */
+  @Test
+  void does_not_vote_for_itself_right_after_a_start() {
+    n1.receive("n2", new Message.Heartbeat(0, ballot(5, "n2"), 0, 1));
+
+    n1.receive("n2", new Message.HandOver(0, ballot(5, "n2"), "n1"));
+
+    assertThat(n1.promised()).isEqualTo(Ballot.ZERO);
+  }
+
+  /** The restart may have made it forget that it was in this epoch already. */
+  @Test
+  void does_not_vote_for_itself_in_an_epoch_that_it_learns_of_right_after_a_start() {
+    Entry end = new Entry.Configure(List.of("n1", "n2", "n3"));
+
+    n1.receive("n2", new Message.LearnReply(0, 1, List.of(end), 1));
+
+    assertThat(n1.promised().epoch()).as("the next epoch").isEqualTo(2);
+    assertThat(n1.sent("n3", Message.Prepare.class)).isEmpty();
+  }
 }
