@@ -85,8 +85,11 @@ class SimulatedMembersTests {
     Target previous = new PaxosTarget().with(Map.of("format", 3));
     assertThatThrownBy(() -> run(previous, "leave", Heal.ALL, 1))
         .hasMessage(
-            "the fault 'leave' needs a system whose members can change, and target paxos does not"
-                + " say how");
+            "nodes of format 3 cannot change their members, which 'leave' needs: use format=4");
+    // The wiped node could never vote again, and the trial would blame it for that.
+    assertThatThrownBy(() -> run(previous, "wipe", Heal.ALL, 1))
+        .hasMessage(
+            "nodes of format 3 cannot change their members, which 'wipe' needs: use format=4");
     assertThatThrownBy(() -> run(new PaxosTarget(), "leave", Heal.CORE, 1))
         .hasMessage(
             "the fault 'leave' moves data between nodes, so all must recover: use --heal all");

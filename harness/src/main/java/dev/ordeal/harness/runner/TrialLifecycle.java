@@ -196,6 +196,10 @@ public final class TrialLifecycle {
     }
     Set<Capability> capabilities = plan.environment().capabilities(plan.target());
     for (Fault fault : plan.nemesis().faults()) {
+      Optional<String> refused = plan.target().refusal(fault);
+      if (refused.isPresent()) {
+        return refused;
+      }
       for (Capability need : fault.needs()) {
         if (need == Capability.UPGRADE && plan.target().upgraded().isEmpty()) {
           return Optional.of(
@@ -222,10 +226,6 @@ public final class TrialLifecycle {
                           .formatted(fault.family(), need.word(), plan.environment().name())
                       + otherVariants(fault, capabilities));
         }
-      }
-      Optional<String> refused = plan.target().refusal(fault);
-      if (refused.isPresent()) {
-        return refused;
       }
       if (fault instanceof ProgramFault program) {
         Optional<String> refusal = program.refusal(plan.target().programs());

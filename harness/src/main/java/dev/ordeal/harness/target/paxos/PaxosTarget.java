@@ -19,6 +19,7 @@ import dev.ordeal.harness.target.paxos.sim.EventualMapping;
 import dev.ordeal.harness.target.paxos.sim.NodeChange;
 import dev.ordeal.harness.target.paxos.sim.NodeTraces;
 import dev.ordeal.harness.target.paxos.sim.SimulatedPaxos;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.ClockFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Skew;
@@ -296,9 +297,19 @@ public final class PaxosTarget implements Target {
     return with(settings);
   }
 
-  /** Leases rely on clocks that drift no more than they allow for. */
+  /**
+   * A node can leave or rejoin only with epochs, which the older format lacks. Leases rely on
+   * clocks that drift no more than they allow for.
+   */
   @Override
   public Optional<String> refusal(Fault fault) {
+    Set<Capability> needs = fault.needs();
+    if (!changesMembers()
+        && (needs.contains(Capability.LEAVE) || needs.contains(Capability.WIPE))) {
+      return Optional.of(
+          "nodes of format %s cannot change their members, which '%s' needs: use format=%s"
+              .formatted(layout.format(), fault.family(), SimulatedPaxos.NEWEST_FORMAT));
+    }
     if (!layout.readsByLease() || !(fault instanceof ClockFault clock)) {
       return Optional.empty();
     }
