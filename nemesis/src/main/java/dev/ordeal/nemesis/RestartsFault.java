@@ -166,6 +166,12 @@ public record RestartsFault(Kind kind, long series, int position) implements Fau
           : Map.of("nodes", nodes, KIND, kind.word());
     }
 
+    /** A series that is longer than the cluster is large can return to a node that is down. */
+    @Override
+    public boolean goesWith(FaultInjection other) {
+      return true;
+    }
+
     @Override
     public CompletionStage<Evidence> inject(Cluster cluster) {
       Set<String> victims = new LinkedHashSet<>(nodes);

@@ -121,6 +121,42 @@ class ScenarioTests {
     assertThat(SimulatedTrial.of(read.plan(), read.script()).trace()).isEqualTo(first.trace());
   }
 
+  /** Otherwise a failure of such a trial could not be shrunk. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void a_series_of_restarts_that_returns_to_a_killed_node_can_be_read(int nodes) throws Exception {
+    TrialPlan plan =
+        Trial.named("restarts")
+            .target(new PaxosTarget())
+            .on(new SimEnvironment())
+            .nodes(nodes)
+            .nemesis("restarts")
+            .interval(Duration.ofMillis(500))
+            .rate(5)
+            .timeLimit(Duration.ofSeconds(60))
+            .seed(1)
+            .plan();
+    SimulatedTrial first = SimulatedTrial.of(plan);
+
+    Scenario read =
+        read(ScenarioText.of(Scenario.of(plan, first.history(), Optional.empty()), List.of()));
+
+    assertThat(SimulatedTrial.of(read.plan(), read.script()).trace()).isEqualTo(first.trace());
+  }
+
+  @Test
+  void a_wiped_node_is_not_blamed_for_its_data_after_a_start_that_failed() throws Exception {
+    Scenario scenario =
+        read(
+            HEAD
+                + "at 0.5s begin 1 wipe n3\n"
+                + "at 0.6s begin 2 disk {\"kind\":\"full\",\"nodes\":[\"n3\"]}\n"
+                + "at 1s end 1\n"
+                + "at 1.5s end 2\n");
+
+    assertThat(SimulatedTrial.of(scenario.plan(), scenario.script()).violations()).isEmpty();
+  }
+
   @Test
   void what_a_person_writes_is_what_happens() throws ScenarioException, TrialException {
     Scenario scenario =

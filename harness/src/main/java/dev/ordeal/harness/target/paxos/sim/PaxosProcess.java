@@ -115,6 +115,10 @@ final class PaxosProcess implements SimulatedNode {
 
   /** Recovers the log and begins the next incarnation; serves once that is durable. */
   void recover() {
+    // First of all, because only this process learns of a wipe, and the disk may end it.
+    if (host.isWiped()) {
+      reporter.observer().beganDisk();
+    }
     List<LogRecord> records = new ArrayList<>();
     AtomicLong skipped = new AtomicLong();
     HostDisk disk = new HostDisk(host.disk());
@@ -151,9 +155,6 @@ final class PaxosProcess implements SimulatedNode {
             layout.eventualSettings(policies.eventual()),
             true,
             true);
-    if (host.isWiped()) {
-      reporter.observer().beganDisk();
-    }
     reporter.observer().recovered(wal.incarnation(), skipped, records);
     trace.recovered(
         wal.incarnation(), wal.isNew(), host.nodes().size(), settings.replicas(), skipped, records);
