@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,8 +152,13 @@ final class DockerDeployment implements Deployment {
   }
 
   @Override
-  public void freeze() {
-    cluster.pause(parts.processes().keySet()).toCompletableFuture().join();
+  public void freeze() throws IOException {
+    Evidence paused = cluster.pause(parts.processes().keySet()).toCompletableFuture().join();
+    for (NodeContainer process : parts.processes().values()) {
+      if (process.isActive()) {
+        throw new IOException(process.node() + ": " + paused.effects().get(process.node()).seen());
+      }
+    }
   }
 
   @Override

@@ -37,6 +37,8 @@ final class Upgrade {
       require(before.command().equals(after.command()), "command", target);
       require(before.environment().equals(after.environment()), "environment", target);
       require(before.container().equals(after.container()), "user or limit", target);
+      require(before.dataFiles().equals(after.dataFiles()), "initial data file", target);
+      require(after.files().keySet().containsAll(before.files().keySet()), "set of files", target);
     }
     return new Upgrade(next);
   }

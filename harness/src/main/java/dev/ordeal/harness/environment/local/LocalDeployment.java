@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -157,8 +158,15 @@ final class LocalDeployment implements Deployment {
 
   @Override
   public void freeze() throws IOException {
+    List<String> running = new ArrayList<>();
     for (NodeProcess process : parts.processes().values()) {
-      PauseObserver.stop(process::pids);
+      Evidence.Effect stopped = PauseObserver.stop(process::pids);
+      if (stopped.status() != Evidence.Status.INSTALLED && !process.pids().isEmpty()) {
+        running.add(process.node() + ": " + stopped.seen());
+      }
+    }
+    if (!running.isEmpty()) {
+      throw new IOException(String.join("; ", running));
     }
   }
 

@@ -30,6 +30,12 @@ class UpgradeTests {
                 + " files: use --on local");
   }
 
+  @Test
+  void a_file_that_would_stay_behind_is_refused() {
+    assertThatThrownBy(() -> upgradeTo(Launch.of("db").file("other", "2")))
+        .hasMessageContaining("has another set of files");
+  }
+
   private static void upgradeTo(Launch next) throws EnvironmentException {
     Upgrade.of(OLD, Map.of("n1", PRESENT), Map.of("n1", next));
   }
