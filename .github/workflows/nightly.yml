@@ -107,6 +107,24 @@ jobs:
         run: >-
           mvn -B -ntp test -pl target-node -Dtest=ExhaustiveSearchTests -Dordeal.exhaustive=true
 
+  # A build searches for some of the planted bugs; this searches for all.
+  plants:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Find the planted bugs
+        run: .ci/plants
+
   # Programs of users must repeat too, whatever language they are written in.
   programs:
     runs-on: ubuntu-24.04

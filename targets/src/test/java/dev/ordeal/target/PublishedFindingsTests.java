@@ -1,14 +1,18 @@
 package dev.ordeal.target;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.Environments;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.target.etcd.EtcdTarget;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,11 +27,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PublishedFindingsTests {
   @TempDir private Path directory;
 
-  @ParameterizedTest
-  @ValueSource(strings = {"zookeeper", "jgroups-raft", "microraft", "kafka"})
-  void each_fails_and_passes_on_simulated_nodes(String system) throws Exception {
+  /** These run at the same time, since load cannot change a simulation. */
+  @Test
+  void each_fails_and_passes_on_simulated_nodes() throws Exception {
     require("ORDEAL_REQUIRE_JDK25", SimulatorJvm::find);
-    show(system);
+    show("zookeeper", "jgroups-raft", "microraft", "kafka");
   }
 
   @ParameterizedTest
@@ -37,23 +41,39 @@ class PublishedFindingsTests {
     show(finding);
   }
 
-  private void show(String system) throws Exception {
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.ordeal.harness.cli.Ordeal",
-                "findings",
-                "--store",
-                directory.toString(),
-                system)
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+  private void show(String... systems) throws Exception {
+    Map<String, Process> processes = new LinkedHashMap<>();
+    for (String system : systems) {
+      processes.put(system, start(system));
+    }
+    for (Process process : processes.values()) {
+      process.waitFor();
+    }
 
-    assertThat(process.waitFor()).as(output).isZero();
-    assertThat(output).contains("\nas published\n").doesNotContain("NOT as published");
+    for (String system : systems) {
+      String output = Files.readString(output(system));
+      assertThat(processes.get(system).exitValue()).as(output).isZero();
+      assertThat(output).contains("\nas published\n").doesNotContain("NOT as published");
+    }
+  }
+
+  private Process start(String system) throws IOException {
+    return new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            "dev.ordeal.harness.cli.Ordeal",
+            "findings",
+            "--store",
+            directory.resolve(system).toString(),
+            system)
+        .redirectErrorStream(true)
+        .redirectOutput(output(system).toFile())
+        .start();
+  }
+
+  private Path output(String system) {
+    return directory.resolve(system + ".txt");
   }
 
   private interface Check {
