@@ -25,14 +25,10 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>target-node</artifactId>
     </dependency>
-    <!-- For etcd, with which the built-in node is compared. -->
     <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-netty-shaded</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-stub</artifactId>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>targets</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -1,6 +1,8 @@
 package dev.ordeal.benchmarks;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.openjdk.jmh.annotations.AuxCounters;
@@ -28,7 +30,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
 @Measurement(iterations = 4, time = 10)
-@Fork(value = 1, jvmArgsAppend = "-Dhttp.maxConnections=64")
+@Fork(1)
 public class NodeBenchmark {
   private static final int KEYS = 100;
 
@@ -45,8 +47,10 @@ public class NodeBenchmark {
   @Setup
   public void start() throws IOException, InterruptedException {
     nodes = new ThreeNodes(system);
-    for (int key = 0; key < KEYS; key++) {
-      nodes.write(key, "k" + key);
+    try (StoreClient client = nodes.connect(0)) {
+      for (int key = 0; key < KEYS; key++) {
+        client.write("k" + key, ThreeNodes.VALUE);
+      }
     }
   }
 
@@ -59,21 +63,33 @@ public class NodeBenchmark {
   }
 
   /**
-   * A client, which always uses the same node. The first client also reports the processor time and
-   * memory of the nodes, after they have ended.
+   * A client. It uses the nodes in turn, so that it does not matter which one leads. The first
+   * client also reports the processor time and memory of the nodes, after they have ended.
    */
   @State(Scope.Thread)
   @AuxCounters(AuxCounters.Type.EVENTS)
   public static class OneClient {
     private NodeBenchmark benchmark;
+    private final List<StoreClient> connections = new ArrayList<>();
     private int number;
     private long asked;
 
-    /** Chooses the node. */
+    /** Connects to all nodes. */
     @Setup
-    public void connect(NodeBenchmark all) {
+    public void connect(NodeBenchmark all) throws IOException {
       benchmark = all;
       number = all.clients.getAndIncrement();
+      for (int node = 0; node < ThreeNodes.COUNT; node++) {
+        connections.add(all.nodes.connect(node));
+      }
+    }
+
+    /** Closes the connections. */
+    @TearDown
+    public void disconnect() throws IOException {
+      for (StoreClient each : connections) {
+        each.close();
+      }
     }
 
     /** Returns the processor time that all nodes have used since their start. */
@@ -86,16 +102,20 @@ public class NodeBenchmark {
       return number == 0 ? benchmark.megabytes : 0;
     }
 
+    private StoreClient node() {
+      return connections.get((int) ((number + asked / KEYS) % connections.size()));
+    }
+
     private String key() {
       return "k" + (31L * number + asked++) % KEYS;
     }
 
     private byte[] write() throws IOException {
-      return benchmark.nodes.write(number, key());
+      return node().write(key(), ThreeNodes.VALUE);
     }
 
     private byte[] read() throws IOException {
-      return benchmark.nodes.read(number, key());
+      return node().read(key());
     }
   }
 

@@ -29,7 +29,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 0)
 @Measurement(iterations = 5)
-@Fork(value = 1, jvmArgsAppend = "-Dhttp.maxConnections=64")
+@Fork(1)
 public class RestartBenchmark {
   /** As many as a transaction may have. */
   private static final int WRITES_AT_ONCE = 100;

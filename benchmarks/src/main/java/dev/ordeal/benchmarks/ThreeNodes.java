@@ -2,14 +2,11 @@ package dev.ordeal.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.target.paxos.PaxosTarget;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,19 +22,17 @@ import java.util.stream.Stream;
  * disk. Nothing stands between them, unlike in a trial.
  */
 final class ThreeNodes implements AutoCloseable {
-  private static final int COUNT = 3;
+  static final int COUNT = 3;
   private static final int PATIENCE_SECONDS = 60;
-  private static final int OK = 200;
 
   /** 256 bytes. */
-  private static final String VALUE = "0123456789abcdef".repeat(16);
+  static final String VALUE = "0123456789abcdef".repeat(16);
 
   private final boolean isEtcd;
   private final Path directory;
   private final List<Integer> clientPorts;
   private final List<Integer> peerPorts;
   private final List<Process> processes = new ArrayList<>();
-  private final List<EtcdCalls> etcd;
 
   /**
    * Starts the nodes, and waits until they serve.
@@ -50,7 +45,6 @@ final class ThreeNodes implements AutoCloseable {
     List<Integer> ports = freePorts(2 * COUNT);
     clientPorts = ports.subList(0, COUNT);
     peerPorts = ports.subList(COUNT, 2 * COUNT);
-    etcd = isEtcd ? clientPorts.stream().map(EtcdCalls::new).toList() : List.of();
     // If a request fails, JMH ends its process without closing this.
     Runtime.getRuntime().addShutdownHook(new Thread(this::closeAtExit, "ordeal-nodes-stop"));
     try {
@@ -110,7 +104,7 @@ final class ThreeNodes implements AutoCloseable {
                 .collect(Collectors.joining(",")));
   }
 
-  /** With the options of the node's image. */
+  /** With the jar and the options of the node's image. */
   private List<String> paxos(int node) throws IOException {
     String peers =
         IntStream.range(0, COUNT)
@@ -137,9 +131,8 @@ final class ThreeNodes implements AutoCloseable {
         "-Xmx256m",
         "-XX:TieredStopAtLevel=1",
         "-Xshare:auto",
-        "-cp",
-        System.getProperty("java.class.path"),
-        "dev.ordeal.node.Main",
+        "-jar",
+        new PaxosTarget().image().context().values().iterator().next().toString(),
         "--config",
         config.toString());
   }
@@ -156,19 +149,18 @@ final class ThreeNodes implements AutoCloseable {
   }
 
   private boolean isReady(int node) {
-    try {
-      return new String(ask(node, "GET", "/health", ""), UTF_8)
+    try (HttpStoreClient http = new HttpStoreClient(clientPorts.get(node))) {
+      return new String(http.ask("GET", "/health", ""), UTF_8)
           .matches("(?s).*\"(ready\":true|health\":\"true\").*");
     } catch (IOException e) {
       return false;
     }
   }
 
-  /** Writes 256 bytes to a key, through one node. */
-  byte[] write(int node, String key) throws IOException {
-    return isEtcd
-        ? etcd.get(node % COUNT).write(key, VALUE)
-        : ask(node, "PUT", "/v1/kv/" + key, "\"" + VALUE + "\"");
+  /** Connects a client to a node; they are numbered from 0. */
+  StoreClient connect(int node) throws IOException {
+    int port = clientPorts.get(node);
+    return isEtcd ? new GrpcClient(port) : new HttpStoreClient(port);
   }
 
   /**
@@ -187,39 +179,14 @@ final class ThreeNodes implements AutoCloseable {
             .collect(Collectors.joining(",", "[", "]"));
     long deadline = System.nanoTime() + Duration.ofSeconds(PATIENCE_SECONDS).toNanos();
     while (true) {
-      try {
-        ask(node, "POST", "/v1/transactions", writes);
+      try (HttpStoreClient http = new HttpStoreClient(clientPorts.get(node % COUNT))) {
+        http.ask("POST", "/v1/transactions", writes);
         return;
       } catch (IOException e) {
         if (System.nanoTime() > deadline) {
           throw e;
         }
       }
-    }
-  }
-
-  /** Reads a key through one node; such reads are linearizable. */
-  byte[] read(int node, String key) throws IOException {
-    return isEtcd ? etcd.get(node % COUNT).read(key) : ask(node, "GET", "/v1/kv/" + key, "");
-  }
-
-  private byte[] ask(int node, String method, String path, String body) throws IOException {
-    URI uri = URI.create("http://127.0.0.1:" + clientPorts.get(node % COUNT) + path);
-    HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection();
-    request.setRequestMethod(method);
-    if (!body.isEmpty()) {
-      byte[] bytes = body.getBytes(UTF_8);
-      request.setDoOutput(true);
-      request.setFixedLengthStreamingMode(bytes.length);
-      try (OutputStream out = request.getOutputStream()) {
-        out.write(bytes);
-      }
-    }
-    if (request.getResponseCode() != OK) {
-      throw new IOException(method + " " + path + ": HTTP status " + request.getResponseCode());
-    }
-    try (InputStream in = request.getInputStream()) {
-      return in.readAllBytes();
     }
   }
 
@@ -262,7 +229,6 @@ final class ThreeNodes implements AutoCloseable {
     if (Files.notExists(directory)) {
       return;
     }
-    etcd.forEach(EtcdCalls::close);
     processes.forEach(Process::destroyForcibly);
     processes.forEach(process -> process.onExit().join());
     try (Stream<Path> files = Files.walk(directory)) {

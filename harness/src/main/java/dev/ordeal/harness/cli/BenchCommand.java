@@ -35,8 +35,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Without PATTERN, all benchmarks run except the grids (…GridBenchmark), which take hours,"
-          + " and NodeBenchmark, which needs etcd. Scores are stored in <store>/bench and compared"
-          + " with the last ten runs on an equal"
+          + " NodeBenchmark, which needs etcd, and ProgramBenchmark, which needs JDK 25. Scores are"
+          + " stored in <store>/bench and compared with the last ten runs on an equal"
           + " machine: 'faster' and 'slower' mean that they differ by more than 5 %% and that every"
           + " iteration is outside the range of the earlier ones, 'same' everything else.",
       "",
@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
       "Exit codes: 0 success, 254 bad arguments, 255 a benchmark failed or could not be run."
     })
 final class BenchCommand implements Callable<Integer> {
-  private static final String DEFAULT = "^(?!.*(Grid|Node)Benchmark\\.).*$";
+  private static final String DEFAULT = "^(?!.*(Grid|Node|Program)Benchmark\\.).*$";
   private static final List<String> QUICK =
       List.of("-f", "1", "-wi", "2", "-w", "200ms", "-i", "3", "-r", "200ms");
 

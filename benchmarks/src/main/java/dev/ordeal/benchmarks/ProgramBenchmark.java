@@ -1,0 +1,129 @@
+package dev.ordeal.benchmarks;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.Target;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.AuxCounters;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Fork;
+import org.openjdk.jmh.annotations.Measurement;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Warmup;
+
+/**
+ * Measures simulated trials of a Java server, in a JVM that is used again as in an exploration.
+ * Needs JDK 25. The counters are sums over all measured trials.
+ */
+@State(Scope.Benchmark)
+@BenchmarkMode(Mode.SingleShotTime)
+@OutputTimeUnit(TimeUnit.SECONDS)
+@Warmup(iterations = 1)
+@Measurement(iterations = 10)
+@Fork(1)
+public class ProgramBenchmark {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  /** The name of a target whose nodes are Java programs. */
+  @Param("zookeeper")
+  public String system;
+
+  private final TrialSimulator reused = new TrialSimulator();
+  private Target target;
+  private long seed;
+
+  /** What the trials did and cost. */
+  @State(Scope.Thread)
+  @AuxCounters(AuxCounters.Type.EVENTS)
+  public static class Simulated {
+    /** How often a simulated thread ran. */
+    public long steps;
+
+    /** The processor time of the simulating JVM, its compiler included. */
+    public long processorMillis;
+  }
+
+  /** Finds the target. */
+  @Setup
+  public void findTarget() {
+    target = Registry.load().target(system);
+  }
+
+  /** Ends the simulating JVM. */
+  @TearDown
+  public void end() {
+    reused.close();
+  }
+
+  /** A minute of five nodes under faults. Much of it is the loading of classes at each restart. */
+  @Benchmark
+  public void faults(Simulated simulated) throws TrialException {
+    run(reused, trial(5, "partition,kill,pause").rate(20).timeLimit(MINUTE), simulated);
+  }
+
+  /** A minute of three nodes with busy clients and no faults. */
+  @Benchmark
+  @Measurement(iterations = 5)
+  public void load(Simulated simulated) throws TrialException {
+    run(reused, trial(3, "none").rate(500).timeLimit(MINUTE), simulated);
+  }
+
+  /** Three nodes that start, elect a leader and answer a few requests. */
+  @Benchmark
+  public void start(Simulated simulated) throws TrialException {
+    run(reused, shortest(), simulated);
+  }
+
+  /** The same in a new JVM, as the first trial of a command has it. */
+  @Benchmark
+  @Measurement(iterations = 5)
+  public void startInNewJvm(Simulated simulated) throws TrialException {
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      run(simulator, shortest(), simulated);
+    }
+  }
+
+  private Trial shortest() {
+    return trial(3, "none").clients(3).timeLimit(Duration.ofMillis(10));
+  }
+
+  private Trial trial(int nodes, String faults) {
+    return Trial.named("benchmark")
+        .target(target)
+        .on(new SimEnvironment())
+        .nodes(nodes)
+        .nemesis(faults)
+        .seed(++seed);
+  }
+
+  private static void run(TrialSimulator simulator, Trial trial, Simulated simulated)
+      throws TrialException {
+    long before = processorMillisOfChildren();
+    SimulatedTrial run = simulator.run(trial.plan());
+    if (run.verdict() instanceof Verdict.Invalid) {
+      throw new IllegalStateException("this trial fails: " + trial.plan().command());
+    }
+    simulated.steps += run.trace().events();
+    simulated.processorMillis += processorMillisOfChildren() - before;
+  }
+
+  private static long processorMillisOfChildren() {
+    return ProcessHandle.current()
+        .children()
+        .mapToLong(child -> child.info().totalCpuDuration().orElse(Duration.ZERO).toMillis())
+        .sum();
+  }
+}
