@@ -107,7 +107,7 @@ final class GrpcClient implements StoreClient {
     return answer();
   }
 
-  /** Reads frames until the call ends. One that has failed ends without data. */
+  /** Reads frames until the call ends. A failed call ends without data. */
   private byte[] answer() throws IOException {
     byte[] answer = null;
     while (true) {
@@ -124,7 +124,7 @@ final class GrpcClient implements StoreClient {
       } else if (isOfCall && type == DATA) {
         answer = payload;
       } else if ((type == SETTINGS || type == PING) && (flags & ACK) == 0) {
-        // It leaves with the next call.
+        // The next call flushes this acknowledgement.
         frame(type, ACK, 0, type == PING ? payload : new byte[0]);
       }
     }

@@ -166,7 +166,7 @@ public record RestartsFault(Kind kind, long series, int position) implements Fau
           : Map.of("nodes", nodes, KIND, kind.word());
     }
 
-    /** A series that is longer than the cluster is large can return to a node that is down. */
+    /** Kills may overlap, because a long series can choose a node that is already down. */
     @Override
     public boolean goesWith(FaultInjection other) {
       return true;

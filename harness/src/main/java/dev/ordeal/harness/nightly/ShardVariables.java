@@ -32,8 +32,8 @@ public final class ShardVariables {
    *
    * @param text such as {@code 3/16}; {@code auto} if the variables name the shard, and {@code
    *     auto/16} if they lack the number of machines
-   * @throws IllegalArgumentException if the text and the variables name no shard; the message says
-   *     in one line what is missing
+   * @throws IllegalArgumentException if the text and the variables name no shard; the message names
+   *     the missing value
    */
   public static Shard parse(String text, Map<String, String> variables) {
     if (!text.equals(AUTO) && !text.startsWith(AUTO + "/")) {

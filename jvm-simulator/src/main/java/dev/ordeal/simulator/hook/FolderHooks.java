@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/** Time stamps of folders: they show when a name in the folder came, changed or went. */
+/** Time stamps of folders: they show when an entry was last added, renamed or removed. */
 public final class FolderHooks {
   private FolderHooks() {}
 

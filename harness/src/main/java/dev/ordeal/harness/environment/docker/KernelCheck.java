@@ -26,8 +26,8 @@ final class KernelCheck {
   /**
    * Checks the kernel of one machine.
    *
-   * @param network that of any node on the machine, which must have no rules yet
-   * @throws EnvironmentException if the kernel lacks what a fault needs; the message names both
+   * @param network the network of any node on the machine, which must have no rules yet
+   * @throws EnvironmentException if the kernel lacks a feature for a fault; the message names both
    */
   static void require(Set<Capability> faults, Engine engine, NodeNetwork network)
       throws EnvironmentException {
