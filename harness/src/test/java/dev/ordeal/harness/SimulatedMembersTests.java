@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Heal;
@@ -67,6 +70,33 @@ class SimulatedMembersTests {
           .hasSizeGreaterThan(2)
           .allSatisfy(fault -> assertThat(fault.fault().healing().toString()).contains(", ready"));
     }
+  }
+
+  @Test
+  void a_node_gets_its_data_back_although_its_clock_is_behind_its_last_start() throws Exception {
+    Scenario scenario =
+        ScenarioReader.read(
+            """
+            target paxos partitions=1
+            world base="calm"
+            nodes 3
+            until 4s
+            clients 2
+            at 0.5s begin 1 clock {"kind":"wall","nodes":["n3"],"nanos":-10000000000,"ratePerMillion":0}
+            at 1s begin 2 wipe n3
+            at 1.5s end 2
+            at 3.5s n1 write k0 16
+            """,
+            Registry.load(),
+            new SimEnvironment());
+
+    TrialResult result =
+        Trial.run(
+            scenario.plan().change().store(store).plan(), scenario.script(), TrialListener.NONE);
+
+    assertThat(result.verdict().status())
+        .as(result.verdict().reason())
+        .isEqualTo(Verdict.Status.VALID);
   }
 
   @Test

@@ -118,4 +118,9 @@ record UnforcedHost(SimulatedHost host) implements SimulatedHost {
   public void halt(String why) {
     host.halt(why);
   }
+
+  @Override
+  public void restart(String why) {
+    host.restart(why);
+  }
 }

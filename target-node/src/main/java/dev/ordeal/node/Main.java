@@ -5,11 +5,12 @@ import dev.ordeal.node.config.ConfigReader;
 import dev.ordeal.node.config.NodeConfig;
 import dev.ordeal.node.mutants.Mutants;
 import dev.ordeal.node.policy.Policies;
+import dev.ordeal.node.server.Ending;
 import dev.ordeal.node.server.NodeServer;
 import dev.ordeal.node.server.StartException;
 import java.nio.file.Path;
 import java.security.Security;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Runs a node: {@code java -jar target-node.jar --config FILE}.
@@ -68,15 +69,17 @@ public final class Main {
   }
 
   private static int serve(NodeConfig config, Policies policies) throws InterruptedException {
-    NodeServer server;
     try {
-      server = NodeServer.start(config, policies);
+      AtomicReference<NodeServer> server =
+          new AtomicReference<>(NodeServer.start(config, policies));
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> server.get().close(), "stop"));
+      while (server.get().awaitEnd() instanceof Ending.Outdated outdated) {
+        server.set(server.get().restart(outdated));
+      }
+      return server.get().awaitEnd() instanceof Ending.Halted ? HALTED : 0;
     } catch (StartException e) {
       return complain(e.logRefused() ? LOG_REFUSED : CANNOT_START, e.getMessage());
     }
-    Runtime.getRuntime().addShutdownHook(new Thread(server::close, "stop"));
-    Optional<String> halted = server.awaitEnd();
-    return halted.isPresent() ? HALTED : 0;
   }
 
   private static int complain(int code, String message) {

@@ -88,4 +88,7 @@ public interface SimulatedHost {
 
   /** Ends the process, as one ends that cannot go on. */
   void halt(String why);
+
+  /** Ends the process and starts the next one at once, as a program that executes itself again. */
+  void restart(String why);
 }

@@ -3,6 +3,7 @@ package dev.ordeal.node.paxos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -23,6 +24,9 @@ import java.util.TreeSet;
  * these, and the leaders begin new ones (Paxos Made Live, 5.1, waits for a later instance instead).
  */
 final class DiskRegistry {
+
+  /** Far more than the starts of a node, and far less than the range of incarnations. */
+  private static final int LEAP_MAX = 1 << 20;
 
   private final NodeSettings settings;
   private final Rules rules;
@@ -174,6 +178,15 @@ final class DiskRegistry {
       latest.set(group, Math.max(left.get(group), right.get(group)));
     }
     return latest;
+  }
+
+  /** See {@link NodeCore#incarnationAfter}. */
+  OptionalLong incarnationAfter(long seen) {
+    if (groups.isAdmitted() || !settings.rejoinsEmpty() || seen <= settings.incarnation()) {
+      return OptionalLong.empty();
+    }
+    // The lost disk may have had the next few, too. The number of this one makes the leap random.
+    return OptionalLong.of(seen + 1 + Math.floorMod(own, LEAP_MAX));
   }
 
   /** The reason why this node does not take part in all its groups; empty if it does. */

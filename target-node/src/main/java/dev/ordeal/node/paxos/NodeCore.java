@@ -5,6 +5,7 @@ import dev.ordeal.node.ring.Ring;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
 /**
@@ -142,6 +143,18 @@ public final class NodeCore {
         groups.status(),
         router.forwards(),
         disks.problem());
+  }
+
+  /**
+   * The incarnation with which to start this node again, after a peer has refused it for a later
+   * one. That happens to a node with a new disk whose time of day is behind its last start.
+   *
+   * @param seen the latest incarnation of this node that the peer has seen
+   * @return empty unless the node waits to rejoin empty; any other one was replaced, and must stay
+   *     out
+   */
+  public OptionalLong incarnationAfter(long seen) {
+    return disks.incarnationAfter(seen);
   }
 
   private void receive(Input.Received received, Message message, long now) {

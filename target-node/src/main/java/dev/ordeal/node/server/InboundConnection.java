@@ -114,6 +114,11 @@ final class InboundConnection implements Runnable, Closeable {
     }
     String refusal = connections.admit(hello, this);
     if (!refusal.isEmpty()) {
+      long seen = connections.latestIncarnation(hello);
+      if (seen > hello.incarnation()) {
+        out.write(PeerFrame.encode(PeerFrame.OUTDATED, proof.ofOutdated(seen)));
+        return null;
+      }
       return refuse(out, refusal);
     }
     out.write(PeerFrame.encode(PeerFrame.WELCOME, proof.ofListening()));

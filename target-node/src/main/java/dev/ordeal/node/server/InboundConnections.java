@@ -13,7 +13,7 @@ import java.util.Set;
  * Decides which connections of the peers are accepted: only the newest one of each peer.
  *
  * <p>A proxy may deliver an old connection after a new one. A peer whose incarnation has gone down
- * has lost its disk and may have forgotten a promise, so it is refused too.
+ * was replaced or has lost its disk, so it is refused too.
  */
 final class InboundConnections {
 
@@ -84,6 +84,13 @@ final class InboundConnections {
       older.close();
     }
     return "";
+  }
+
+  /** The latest incarnation that was admitted of the sender; 0 for none. */
+  synchronized long latestIncarnation(Handshake handshake) {
+    Handshake latest = newest.get(handshake.node());
+    boolean isKnown = latest != null && latest.cluster().equals(handshake.cluster());
+    return isKnown ? latest.incarnation() : 0;
   }
 
   /** Whether frames of this connection are still accepted. */

@@ -40,11 +40,15 @@ record NodeRecovery(Wal wal, long skipped, List<LogRecord> records) {
     }
   }
 
-  /** Recovers the log and begins the next incarnation; closes the disk if that fails. */
-  static NodeRecovery recover(NodeConfig config, Policies policies, Disk disk)
+  /**
+   * Recovers the log and begins the next incarnation; closes the disk if that fails.
+   *
+   * @param lowest the lowest incarnation to begin
+   */
+  static NodeRecovery recover(NodeConfig config, Policies policies, Disk disk, long lowest)
       throws StartException {
     try {
-      return recoverOrThrow(config, policies, disk);
+      return recoverOrThrow(config, policies, disk, lowest);
     } catch (LogRefusedException | MalformedException e) {
       close(disk);
       throw new StartException(e.getMessage(), true);
@@ -54,11 +58,13 @@ record NodeRecovery(Wal wal, long skipped, List<LogRecord> records) {
     }
   }
 
-  private static NodeRecovery recoverOrThrow(NodeConfig config, Policies policies, Disk disk)
-      throws IOException {
+  private static NodeRecovery recoverOrThrow(
+      NodeConfig config, Policies policies, Disk disk, long lowest) throws IOException {
     LogIdentity identity = new LogIdentity(config.cluster(), config.node());
     RecoveredLog log =
-        WalRecovery.recover(disk, identity, policies.log()).startedAt(System.currentTimeMillis());
+        WalRecovery.recover(disk, identity, policies.log())
+            .startedAt(System.currentTimeMillis())
+            .continuedAt(lowest);
     log.repairs().forEach(repair -> LOG.warn("log repaired: {}", repair));
     List<LogRecord> records = new ArrayList<>(log.records().size());
     for (RecoveredRecord record : log.records()) {

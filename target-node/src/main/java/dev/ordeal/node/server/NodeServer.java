@@ -40,7 +40,7 @@ public final class NodeServer implements AutoCloseable {
   private final NodeMetrics metrics = new NodeMetrics();
   private final PendingCalls<Outcome> calls = new PendingCalls<>();
   private final PendingCalls<EventualOutcome> eventualCalls = new PendingCalls<>();
-  private final CompletableFuture<Optional<String>> ended = new CompletableFuture<>();
+  private final CompletableFuture<Ending> ended = new CompletableFuture<>();
   private final LeaderChangeLogger leaders = new LeaderChangeLogger();
   private final HttpFront http;
   private final Optional<HttpFront> admin;
@@ -74,7 +74,8 @@ public final class NodeServer implements AutoCloseable {
             config.secret().orElseGet(ClusterSecret::random),
             config.peers(),
             policies.links(),
-            this::receive);
+            this::receive,
+            this::refused);
     this.trace =
         config.trace().isPresent() ? TraceWriter.open(config.trace().get()) : TraceWriter.none();
     this.core = core(config, policies, boot);
@@ -91,11 +92,23 @@ public final class NodeServer implements AutoCloseable {
    * @throws StartException if a port is taken or the log is refused
    */
   public static NodeServer start(NodeConfig config, Policies policies) throws StartException {
-    return start(config, policies, null);
+    return start(config, policies, null, 0);
+  }
+
+  /**
+   * Closes this node and starts it again, with the incarnation that its peers demand.
+   *
+   * @throws StartException if a port is taken or the log is refused
+   */
+  public NodeServer restart(Ending.Outdated outdated) throws StartException {
+    LOG.info("the peers know a later incarnation of this node; starting again");
+    close();
+    return start(config, policies, null, outdated.next());
   }
 
   /** Starts a node on a given disk; null opens the configured data directory. */
-  static NodeServer start(NodeConfig config, Policies policies, Disk disk) throws StartException {
+  static NodeServer start(NodeConfig config, Policies policies, Disk disk, long lowestIncarnation)
+      throws StartException {
     // Ports first, so that a second start of a running node does not touch its log.
     HttpFront http = HttpFront.bind("client", config.client());
     Optional<HttpFront> admin = Optional.empty();
@@ -107,7 +120,10 @@ public final class NodeServer implements AutoCloseable {
       peers = PeerNetwork.bind(config.peer());
       NodeRecovery boot =
           NodeRecovery.recover(
-              config, policies, disk == null ? NodeRecovery.openDisk(config) : disk);
+              config,
+              policies,
+              disk == null ? NodeRecovery.openDisk(config) : disk,
+              lowestIncarnation);
       NodeServer server = new NodeServer(config, policies, http, admin, peers, boot);
       server.begin();
       return server;
@@ -123,8 +139,8 @@ public final class NodeServer implements AutoCloseable {
     }
   }
 
-  /** Waits until the node is closed or halts. Returns the reason for a halt. */
-  public Optional<String> awaitEnd() throws InterruptedException {
+  /** Waits until the node is closed, halts, or must start again. */
+  public Ending awaitEnd() throws InterruptedException {
     try {
       return ended.get();
     } catch (ExecutionException e) {
@@ -145,7 +161,7 @@ public final class NodeServer implements AutoCloseable {
     writer.stop();
     NodeThreads.join(writerThread);
     trace.close();
-    if (ended.complete(Optional.empty())) {
+    if (ended.complete(new Ending.Closed())) {
       LOG.info("stopped");
     }
   }
@@ -227,6 +243,13 @@ public final class NodeServer implements AutoCloseable {
     }
   }
 
+  private void refused(long seen) {
+    loop.inspect(
+        () ->
+            core.incarnationAfter(seen)
+                .ifPresent(next -> ended.complete(new Ending.Outdated(next))));
+  }
+
   /** Stops the node after an error, except for {@code /health}. */
   private synchronized void halt(String reason, Throwable cause) {
     if (halted.isPresent()) {
@@ -241,7 +264,7 @@ public final class NodeServer implements AutoCloseable {
     writer.stop();
     calls.close();
     eventualCalls.close();
-    ended.complete(halted);
+    ended.complete(new Ending.Halted(message));
   }
 
   private final class OutputSink implements CoreLoop.OutputHandler {

@@ -112,38 +112,47 @@ final class OutboundConnection implements Closeable {
    *
    * <p>This side proves itself only to the peer that it expects. Otherwise whoever answers at the
    * peer's address could relay the proof to a third node, and speak there in this node's name.
+   *
+   * @throws OutdatedException if the peer has proved that it knows a later incarnation of this node
    */
   Handshake shakeHands(Handshake hello, ClusterSecret secret, String expected) throws IOException {
     heardAt = System.nanoTime();
     pingedAt = heardAt;
     format = hello.format();
     byte[] dialling = hello.encode();
-    byte[] listening = ask(PeerFrame.HELLO, dialling, PeerFrame.CHALLENGE);
+    byte[] listening = ask(PeerFrame.HELLO, dialling).payload();
     Handshake peer = Handshake.decode(listening);
     if (!peer.cluster().equals(hello.cluster()) || !peer.node().equals(expected)) {
       throw new IOException(
           "expected " + expected + " there, found " + peer.node() + " of " + peer.cluster());
     }
     PeerProof proof = new PeerProof(secret, dialling, listening);
-    byte[] found = ask(PeerFrame.PROOF, proof.ofDialling(), PeerFrame.WELCOME);
+    PeerFrame answer = ask(PeerFrame.PROOF, proof.ofDialling());
+    byte[] found = answer.payload();
+    if (answer.type() == PeerFrame.OUTDATED && found.length > Long.BYTES) {
+      long seen = ByteBuffer.wrap(found).getLong();
+      if (PeerProof.equal(proof.ofOutdated(seen), found)) {
+        throw new OutdatedException(seen, hello.incarnation());
+      }
+    }
     if (!PeerProof.equal(proof.ofListening(), found)) {
       throw new IOException("the node there does not know the cluster's secret");
     }
     return peer;
   }
 
-  /** Sends a frame and waits for the answer of the given type. */
-  private byte[] ask(int type, byte[] payload, int answer) throws IOException {
+  /** Sends a frame and waits for the answer, which must not be a refusal. */
+  private PeerFrame ask(int type, byte[] payload) throws IOException {
     out = ByteBuffer.wrap(PeerFrame.encode(type, payload));
     while (true) {
       flush();
       select(SILENCE_NANOS_MAX);
       PeerFrame frame = read();
-      if (frame != null && frame.type() == answer) {
-        return frame.payload();
-      }
       if (frame != null && frame.type() == PeerFrame.REFUSAL) {
         throw new IOException("refused: " + new String(frame.payload(), StandardCharsets.UTF_8));
+      }
+      if (frame != null) {
+        return frame;
       }
       checkHeard();
     }

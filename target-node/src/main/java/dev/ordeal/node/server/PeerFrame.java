@@ -39,6 +39,9 @@ public final class PeerFrame {
   /** Answers a {@link #CHALLENGE}; carries the caller's {@link PeerProof}. */
   static final int PROOF = 8;
 
+  /** Refuses an earlier incarnation; carries the latest one and a {@link PeerProof} of it. */
+  static final int OUTDATED = 9;
+
   /** The bytes before the type. */
   static final int PREFIX_BYTES = 8;
 

@@ -9,6 +9,7 @@ import java.nio.channels.Selector;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,7 @@ final class PeerLink implements Runnable, Closeable {
   private final Endpoint endpoint;
   private final Handshake self;
   private final ClusterSecret secret;
+  private final LongConsumer outdated;
   private final Selector selector;
   private final LinkQueue queue = new LinkQueue();
   private final AtomicBoolean woken = new AtomicBoolean();
@@ -43,13 +45,16 @@ final class PeerLink implements Runnable, Closeable {
 
   /**
    * @param self the handshake of this node
+   * @param outdated takes a later incarnation of this node for which the peer refuses it
    */
-  PeerLink(String peer, Endpoint endpoint, Handshake self, ClusterSecret secret)
+  PeerLink(
+      String peer, Endpoint endpoint, Handshake self, ClusterSecret secret, LongConsumer outdated)
       throws IOException {
     this.peer = peer;
     this.endpoint = endpoint;
     this.self = self;
     this.secret = secret;
+    this.outdated = outdated;
     this.selector = Selector.open();
   }
 
@@ -128,6 +133,9 @@ final class PeerLink implements Runnable, Closeable {
         connection.turn(queue);
       }
       return "closed";
+    } catch (OutdatedException e) {
+      outdated.accept(e.seen());
+      return e.getMessage();
     } catch (IOException | RuntimeException e) {
       return e.getMessage() == null ? e.toString() : e.getMessage();
     } finally {

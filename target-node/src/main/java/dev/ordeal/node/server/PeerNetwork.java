@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,7 @@ final class PeerNetwork implements Closeable {
    * @param listener a bound socket, which this class closes
    * @param self the handshake of this node
    * @param peers the addresses of the other members
+   * @param outdated takes a later incarnation of this node for which a peer refuses it
    */
   PeerNetwork(
       ServerSocket listener,
@@ -45,7 +47,8 @@ final class PeerNetwork implements Closeable {
       ClusterSecret secret,
       Map<String, Endpoint> peers,
       LinkRules rules,
-      InboundConnection.Receiver receiver)
+      InboundConnection.Receiver receiver,
+      LongConsumer outdated)
       throws IOException {
     this.listener = listener;
     this.self = self;
@@ -53,7 +56,8 @@ final class PeerNetwork implements Closeable {
     this.inbound = new InboundConnections(self, peers.keySet(), rules);
     this.receiver = receiver;
     for (var peer : peers.entrySet()) {
-      links.put(peer.getKey(), new PeerLink(peer.getKey(), peer.getValue(), self, secret));
+      links.put(
+          peer.getKey(), new PeerLink(peer.getKey(), peer.getValue(), self, secret, outdated));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.node.server;
 
 import dev.ordeal.node.config.ClusterSecret;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
 /**
@@ -14,6 +15,7 @@ final class PeerProof {
 
   private static final byte DIALLING = 1;
   private static final byte LISTENING = 2;
+  private static final byte OUTDATED = 3;
 
   private final ClusterSecret secret;
   private final byte[] dialling;
@@ -37,6 +39,13 @@ final class PeerProof {
   /** The proof of the side that accepted the connection. */
   byte[] ofListening() {
     return of(LISTENING);
+  }
+
+  /** An incarnation that the listening side has seen of the other one, followed by its proof. */
+  byte[] ofOutdated(long seen) {
+    byte[] number = ByteBuffer.allocate(Long.BYTES).putLong(seen).array();
+    byte[] proof = secret.sign(new byte[] {OUTDATED}, dialling, listening, number);
+    return ByteBuffer.allocate(number.length + proof.length).put(number).put(proof).array();
   }
 
   /** Compares two proofs; the time that this takes does not depend on them. */

@@ -34,12 +34,18 @@ public record RecoveredLog(
 
   /**
    * The same log, with an incarnation that is not earlier than the time of day, in milliseconds
-   * since 2020. So a node with a new disk has a later incarnation than with the old one.
+   * since 2020. So a node with a new disk has a later incarnation than with the old one, unless its
+   * clock went back.
    *
    * @param wallMillis the time of day, in milliseconds since 1970
    */
   public RecoveredLog startedAt(long wallMillis) {
-    long latest = Math.max(incarnation, wallMillis - YEAR_2020_MILLIS);
+    return continuedAt(wallMillis - YEAR_2020_MILLIS + 1);
+  }
+
+  /** The same log, whose next incarnation is at least the given one. */
+  public RecoveredLog continuedAt(long next) {
+    long latest = Math.max(incarnation, next - 1);
     return new RecoveredLog(records, skipped, oldest, segments, latest, frames, chain, repairs);
   }
 }

@@ -119,6 +119,23 @@ class DiskRegistryTests {
         .startsWith("the data of this node was lost: n2 knew it with another disk");
   }
 
+  /** Any other node that meets a later incarnation of itself was replaced, and must stay out. */
+  @Test
+  void only_a_node_that_waits_to_rejoin_empty_goes_past_a_later_incarnation() {
+    introduce();
+    assertThat(core.incarnationAfter(50)).as("without rejoinEmpty").isEmpty();
+
+    records.clear();
+    core = start(Rules.PAXOS, 1, true);
+    long disk = introduce();
+    assertThat(core.incarnationAfter(1)).as("its own").isEmpty();
+    assertThat(core.incarnationAfter(50).orElseThrow()).isGreaterThan(60);
+
+    receive("n2", introduced(disk, true));
+    receive("n3", introduced(disk, true));
+    assertThat(core.incarnationAfter(50)).as("once it may have voted").isEmpty();
+  }
+
   @Test
   void the_disk_of_a_peer_is_remembered_over_restarts() {
     long own = introduce();

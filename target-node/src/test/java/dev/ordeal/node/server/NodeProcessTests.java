@@ -2,10 +2,16 @@ package dev.ordeal.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.node.storage.Disk;
+import dev.ordeal.node.storage.FileDisk;
+import dev.ordeal.node.storage.LogIdentity;
+import dev.ordeal.node.storage.Wal;
+import dev.ordeal.node.storage.WalRecovery;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -82,6 +88,33 @@ class NodeProcessTests {
       assertThat(node.terminate()).as("SIGTERM").isEqualTo(143);
       assertThat(node.output()).contains("NodeServer stopped");
     }
+  }
+
+  @Test
+  void a_node_rejoins_empty_although_its_clock_was_a_day_ahead_at_its_last_start()
+      throws Exception {
+    cluster = NodeProcess.cluster(directory, 3, 50, "durable");
+    NodeProcess node = cluster.get(2);
+    Path data = node.segment(1).getParent();
+    LogIdentity identity = new LogIdentity("c1", "n3");
+    try (Disk disk = FileDisk.open(data)) {
+      long tomorrow = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+      Wal.begin(disk, identity, WalRecovery.recover(disk, identity).startedAt(tomorrow), 1024);
+    }
+    startAll();
+    write(client(0), "k", "1");
+    node.kill();
+    Files.move(data, data.resolveSibling("lost"));
+    String config = Files.readString(node.configFile());
+    Files.writeString(node.configFile(), config.replaceFirst("\\{", "{\"rejoinEmpty\":true,"));
+
+    node.start();
+
+    Await.until("it votes again", node.client()::ready);
+    cluster.get(0).kill();
+    assertThat(value(node.client(), "k")).isEqualTo(BigDecimal.ONE);
+    assertThat(node.terminate()).as("SIGTERM").isEqualTo(143);
+    assertThat(node.output()).contains("starting again").contains("NodeServer stopped");
   }
 
   /** All values together need more than the heap. */

@@ -35,7 +35,7 @@ class NodeServerTests {
   void start() throws IOException, StartException {
     config = SingleNode.config(directory, 2, 7301);
     disk = new GatedDisk(FileDisk.open(config.dataDirectory()));
-    node = NodeServer.start(config, Policies.CORRECT, disk);
+    node = NodeServer.start(config, Policies.CORRECT, disk, 0);
     Await.until("the node leads its groups", client::ready);
   }
 
@@ -156,7 +156,9 @@ class NodeServerTests {
     var lost = client.put("k", "5");
 
     assertThat(lost).hasToString("504 {\"outcome\":\"unknown\",\"reason\":\"node-stopped\"}");
-    assertThat(node.awaitEnd().orElseThrow()).contains("log failed").contains("Input/output error");
+    assertThat(((Ending.Halted) node.awaitEnd()).reason())
+        .contains("log failed")
+        .contains("Input/output error");
     var health = client.get("/health");
     assertThat(health.status()).isEqualTo(503);
     assertThat(health.field("status")).isEqualTo("halted");

@@ -40,6 +40,7 @@ class PeerNetworkTests {
   private final int portOfProxy = PORTS.incrementAndGet();
   private final List<Integer> heardByA = new CopyOnWriteArrayList<>();
   private final List<Integer> heardByB = new CopyOnWriteArrayList<>();
+  private final List<Long> outdated = new CopyOnWriteArrayList<>();
   private TcpProxy proxy;
   private PeerNetwork a;
   private PeerNetwork b;
@@ -132,6 +133,43 @@ class PeerNetworkTests {
     Await.until("the real a is still heard", () -> sendAndLook(3));
   }
 
+  @Test
+  void a_node_learns_that_its_peer_has_seen_a_later_incarnation_of_it() throws IOException {
+    try (PeerClient later = new PeerClient(Loopback.address(1, portB))) {
+      Handshake hello = Handshake.create(FormatVersion.CURRENT, "c1", "a", 9).on(1);
+      assertThat(later.greet(hello, SECRET)).isEmpty();
+    }
+
+    Await.until("it knows", () -> linkOf(a).problem().contains("went down from 9 to 1"));
+    assertThat(outdated).isNotEmpty().containsOnly(9L);
+  }
+
+  /** Otherwise a stranger could use up the incarnations of a node. */
+  @Test
+  void a_node_believes_no_stranger_who_knows_a_later_incarnation() throws IOException {
+    int port = PORTS.incrementAndGet();
+    byte[] greeting = Handshake.create(FormatVersion.CURRENT, "c1", "b", 1).encode();
+    try (ServerSocket stranger = new ServerSocket();
+        PeerNetwork dialling = network("a", PORTS.incrementAndGet(), "b", port, heardByA)) {
+      stranger.bind(Loopback.address(1, port));
+      dialling.start();
+      while (!linkOf(dialling).problem().contains("secret") && outdated.isEmpty()) {
+        try (Socket socket = stranger.accept()) {
+          DataInputStream in = new DataInputStream(socket.getInputStream());
+          byte[] hello = PeerFrame.read(in, PeerFrame.HANDSHAKE_BYTES_MAX).payload();
+          socket.getOutputStream().write(PeerFrame.encode(PeerFrame.CHALLENGE, greeting));
+          PeerFrame.read(in, PeerFrame.HANDSHAKE_BYTES_MAX);
+          byte[] guess = new PeerProof(ClusterSecret.random(), hello, greeting).ofOutdated(9);
+          socket.getOutputStream().write(PeerFrame.encode(PeerFrame.OUTDATED, guess));
+          in.read();
+        } catch (IOException closed) {
+          // The node has given up this connection, and opens the next one.
+        }
+      }
+    }
+    assertThat(outdated).isEmpty();
+  }
+
   /** Otherwise whoever answers at the address of b could relay the proof to c, and speak as a. */
   @Test
   void a_node_proves_nothing_to_another_node_than_the_one_that_it_dials() throws IOException {
@@ -181,12 +219,12 @@ class PeerNetworkTests {
     a.flush();
   }
 
-  private static PeerNetwork network(
-      String node, int port, String peer, int peerPort, List<Integer> heard) throws IOException {
+  private PeerNetwork network(String node, int port, String peer, int peerPort, List<Integer> heard)
+      throws IOException {
     return network(node, port, peer, peerPort, heard, SECRET);
   }
 
-  private static PeerNetwork network(
+  private PeerNetwork network(
       String node, int port, String peer, int peerPort, List<Integer> heard, ClusterSecret secret)
       throws IOException {
     ServerSocket listener = new ServerSocket();
@@ -199,7 +237,8 @@ class PeerNetworkTests {
         secret,
         peers,
         LinkRules.CORRECT,
-        received -> received.forEach(each -> heard.add(group(each))));
+        received -> received.forEach(each -> heard.add(group(each))),
+        outdated::add);
   }
 
   private static int group(Input.Received received) {

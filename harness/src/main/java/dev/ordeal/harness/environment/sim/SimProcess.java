@@ -317,4 +317,12 @@ final class SimProcess implements SimulatedHost {
       machine.halt(why);
     }
   }
+
+  @Override
+  public void restart(String why) {
+    if (!ended) {
+      machine.kill(why);
+      machine.start();
+    }
+  }
 }

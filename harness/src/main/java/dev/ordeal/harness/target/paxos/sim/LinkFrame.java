@@ -23,6 +23,9 @@ final class LinkFrame {
   /** Carries one or more messages of the protocol. */
   static final int MESSAGES = 4;
 
+  /** Refuses a link; its sender is the later incarnation of the receiver that the peer has seen. */
+  static final int OUTDATED = 5;
+
   private static final int HEADER_BYTES = Integer.BYTES + 2 + 2 * Long.BYTES;
   private static final byte[] NOTHING = new byte[0];
 

@@ -46,6 +46,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * A simulated process of a node. It drives the node's real core and log like the server of a real
@@ -89,6 +90,7 @@ final class PaxosProcess implements SimulatedNode {
   private NodeCore core;
   private SimulatedLinks links;
   private Wal wal;
+  private LongConsumer outdated;
   private boolean writing;
   private long droppable;
   private long lastCall;
@@ -113,8 +115,14 @@ final class PaxosProcess implements SimulatedNode {
     this.outgoing = new OutgoingMessages(host, layout.format());
   }
 
-  /** Recovers the log and begins the next incarnation; serves once that is durable. */
-  void recover() {
+  /**
+   * Recovers the log and begins the next incarnation; serves once that is durable.
+   *
+   * @param lowest the lowest incarnation to begin
+   * @param outdated takes that of the next process, if this one must start again
+   */
+  void recover(long lowest, LongConsumer outdated) {
+    this.outdated = outdated;
     // First of all, because only this process learns of a wipe, and the disk may end it.
     if (host.isWiped()) {
       reporter.observer().beganDisk();
@@ -127,7 +135,9 @@ final class PaxosProcess implements SimulatedNode {
         () -> {
           LogIdentity identity = new LogIdentity(CLUSTER, host.node());
           RecoveredLog log =
-              WalRecovery.recover(disk, identity, policies.log()).startedAt(wallMillis);
+              WalRecovery.recover(disk, identity, policies.log())
+                  .startedAt(wallMillis)
+                  .continuedAt(lowest);
           log.repairs().forEach(repair -> host.log("log repaired: " + repair));
           for (RecoveredRecord record : log.records()) {
             records.add(LogRecordCodec.decode(record.bytes(), record.format(), interner));
@@ -185,6 +195,10 @@ final class PaxosProcess implements SimulatedNode {
   public void received(String peer, byte[] frame) {
     LinkFrame messages = links.receive(peer, frame);
     if (messages == null) {
+      return;
+    }
+    if (messages.kind() == LinkFrame.OUTDATED) {
+      core.incarnationAfter(messages.sender()).ifPresent(outdated);
       return;
     }
     try {

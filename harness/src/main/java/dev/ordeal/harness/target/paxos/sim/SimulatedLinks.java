@@ -100,7 +100,7 @@ final class SimulatedLinks {
     }
   }
 
-  /** Takes a frame; returns it if the node must handle its messages, else null. */
+  /** Takes a frame; returns it if it has messages for the node or refuses it, else null. */
   LinkFrame receive(String name, byte[] bytes) {
     LinkFrame frame = LinkFrame.decode(bytes);
     if (frame == null) {
@@ -111,6 +111,9 @@ final class SimulatedLinks {
       case LinkFrame.HELLO -> welcome(name, peer, frame);
       case LinkFrame.WELCOME -> welcomed(name, peer, frame);
       case LinkFrame.RESET -> reset(peer, frame);
+      case LinkFrame.OUTDATED -> {
+        return frame.receiver() == incarnation ? frame : null;
+      }
       case LinkFrame.MESSAGES -> {
         boolean forThisProcess = frame.receiver() == incarnation;
         if (forThisProcess && accepts(peer.welcomed, frame.sender())) {
@@ -142,6 +145,8 @@ final class SimulatedLinks {
     if (rules.accepts(peer.welcomed, hello.sender())) {
       peer.welcomed = Math.max(peer.welcomed, hello.sender());
       sendControl(name, LinkFrame.WELCOME, hello.sender());
+    } else {
+      host.send(name, LinkFrame.encode(LinkFrame.OUTDATED, format, peer.welcomed, hello.sender()));
     }
   }
 

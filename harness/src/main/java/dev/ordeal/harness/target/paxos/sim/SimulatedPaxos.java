@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -52,6 +53,10 @@ public final class SimulatedPaxos implements SimulatedTarget {
   private final StringInterner interner = new StringInterner();
 
   private final StateCoverage footprint = new StateCoverage();
+
+  /** What a node that starts again by itself passes on to its next incarnation. */
+  private final Map<String, Long> lowestIncarnations = new TreeMap<>();
+
   private InvariantChecker checker;
 
   /**
@@ -198,7 +203,12 @@ public final class SimulatedPaxos implements SimulatedTarget {
             footprint,
             reporter,
             trace);
-    process.recover();
+    process.recover(
+        Objects.requireNonNullElse(lowestIncarnations.remove(host.node()), 0L),
+        next -> {
+          lowestIncarnations.put(host.node(), next);
+          host.restart("its peers know a later incarnation");
+        });
     return process;
   }
 

@@ -93,4 +93,9 @@ final class FakeHost implements SimulatedHost {
   public void halt(String why) {
     throw new UnsupportedOperationException();
   }
+
+  @Override
+  public void restart(String why) {
+    throw new UnsupportedOperationException();
+  }
 }
