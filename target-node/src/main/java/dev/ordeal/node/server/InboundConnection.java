@@ -2,6 +2,7 @@ package dev.ordeal.node.server;
 
 import dev.ordeal.node.config.ClusterSecret;
 import dev.ordeal.node.paxos.Input;
+import dev.ordeal.node.paxos.Message;
 import dev.ordeal.node.wire.MalformedException;
 import dev.ordeal.node.wire.MessageCodec;
 import java.io.BufferedInputStream;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -114,7 +116,7 @@ final class InboundConnection implements Runnable, Closeable {
     }
     String refusal = connections.admit(hello, this);
     if (!refusal.isEmpty()) {
-      long seen = connections.latestIncarnation(hello);
+      long seen = connections.endedIncarnation(hello);
       if (seen > hello.incarnation()) {
         out.write(PeerFrame.encode(PeerFrame.OUTDATED, proof.ofOutdated(seen)));
         return null;
@@ -149,10 +151,11 @@ final class InboundConnection implements Runnable, Closeable {
       if (frame.type() == PeerFrame.PING) {
         out.write(PONG);
       } else if (frame.type() == PeerFrame.MESSAGES) {
-        receiver.receive(
-            MessageCodec.decodeAll(frame.payload(), hello.format()).stream()
-                .map(message -> new Input.Received(hello.node(), message))
-                .toList());
+        List<Input.Received> received = new ArrayList<>();
+        for (Message message : MessageCodec.decodeAll(frame.payload(), hello.format())) {
+          received.add(new Input.Received(hello.node(), message));
+        }
+        receiver.receive(received);
       } else {
         throw new MalformedException("unexpected frame type " + frame.type());
       }

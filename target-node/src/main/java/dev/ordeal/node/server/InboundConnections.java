@@ -86,11 +86,11 @@ final class InboundConnections {
     return "";
   }
 
-  /** The latest incarnation that was admitted of the sender; 0 for none. */
-  synchronized long latestIncarnation(Handshake handshake) {
+  /** The latest incarnation of the sender; 0 if there is none, or if it is still connected. */
+  synchronized long endedIncarnation(Handshake handshake) {
     Handshake latest = newest.get(handshake.node());
     boolean isKnown = latest != null && latest.cluster().equals(handshake.cluster());
-    return isKnown ? latest.incarnation() : 0;
+    return isKnown && !serving.containsKey(handshake.node()) ? latest.incarnation() : 0;
   }
 
   /** Whether frames of this connection are still accepted. */

@@ -52,6 +52,19 @@ class InboundConnectionsTests {
     }
   }
 
+  /** Otherwise a replaced process could go past its replacement, and lock that out. */
+  @Test
+  void a_peer_learns_of_a_later_incarnation_only_if_that_is_no_longer_connected() {
+    Handshake earlier = hello("c1", "n2", 1, 1);
+    try (InboundConnection connection = connection()) {
+      connections.admit(hello("c1", "n2", 2, 7), connection);
+      assertThat(connections.endedIncarnation(earlier)).isZero();
+
+      connections.ended(connection);
+      assertThat(connections.endedIncarnation(earlier)).isEqualTo(2);
+    }
+  }
+
   @Test
   void m18_accepts_a_peer_whose_incarnation_went_down() {
     LinkRules broken = Mutants.byId("M18").orElseThrow().policies().links();

@@ -34,6 +34,10 @@ final class SimMachine implements Machine {
   private final List<LogLine> log = new ArrayList<>();
   private SimProcess process;
   private int starts;
+
+  /** Of all processes, because one may start again while a fault observes it. */
+  private long steps;
+
   private boolean halted;
   private boolean wiped;
   private boolean upgraded;
@@ -189,7 +193,12 @@ final class SimMachine implements Machine {
 
   @Override
   public long steps() {
-    return process.steps();
+    return steps;
+  }
+
+  /** Counts an input that a process has handled. */
+  void stepped() {
+    steps++;
   }
 
   @Override

@@ -45,7 +45,6 @@ final class SimProcess implements SimulatedHost {
   private boolean paused;
   private boolean ended;
   private long calls;
-  private long steps;
   private long wakeAt;
   private long timerAt;
   private Scheduler.Timer timer;
@@ -75,11 +74,6 @@ final class SimProcess implements SimulatedHost {
 
   boolean isPaused() {
     return paused;
-  }
-
-  /** Returns the number of inputs that the process has handled. */
-  long steps() {
-    return steps;
   }
 
   /** Returns the number of inputs that wait for the end of a pause. */
@@ -167,7 +161,7 @@ final class SimProcess implements SimulatedHost {
       waiting.add(input);
       return;
     }
-    steps++;
+    machine.stepped();
     try {
       input.run();
     } catch (RuntimeException e) {

@@ -76,6 +76,17 @@ class SimClusterTests {
   }
 
   @Test
+  void a_node_that_starts_again_by_itself_after_a_pause_counts_as_resumed() {
+    Cluster cluster = cluster(idle);
+    pass(5 * SECOND);
+    seen(cluster.pause(Set.of("n1")));
+    idle.restarting.add("n1");
+
+    assertThat(seen(cluster.resume(Set.of("n1"))).status()).isEqualTo(Evidence.Status.INSTALLED);
+    assertThat(idle.restarting).isEmpty();
+  }
+
+  @Test
   void links_without_impairment_are_not_reported_as_impaired() {
     SimWorld world =
         new SimWorld(new VirtualLoop(), new TraceHash(), Conditions.DEFAULT, new ViolationLog());

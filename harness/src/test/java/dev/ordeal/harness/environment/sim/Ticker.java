@@ -6,7 +6,9 @@ import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +22,9 @@ final class Ticker implements SimulatedTarget {
 
   /** From node to how often its processes were woken. */
   final Map<String, Integer> wakes = new TreeMap<>();
+
+  /** The nodes that start again by themselves when they are next woken. */
+  final Set<String> restarting = new TreeSet<>();
 
   private final boolean stores;
 
@@ -44,6 +49,10 @@ final class Ticker implements SimulatedTarget {
 
     @Override
     public void woken() {
+      if (restarting.remove(host.node())) {
+        host.restart("the test wants it");
+        return;
+      }
       wakes.merge(host.node(), 1, Integer::sum);
       host.wakeAt(host.nanoTime() + PERIOD_NANOS);
       if (stores && !storing) {
