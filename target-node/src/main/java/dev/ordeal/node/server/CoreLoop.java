@@ -4,15 +4,20 @@ import dev.ordeal.node.paxos.DurabilityGate;
 import dev.ordeal.node.paxos.Input;
 import dev.ordeal.node.paxos.Output;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Drives the core from one thread, under the contract in the description of its package.
+ * Drives the core, one input at a time, under the contract in the description of its package.
+ *
+ * <p>Waking a thread costs more than most steps. So a thread that has queued inputs takes the next
+ * turn itself, unless another one is at it (flat combining; Hendler et al., SPAA 2010). The loop's
+ * own thread serves the timers, and what is left after such a turn.
  *
  * <p>The queue is bounded: it holds up to {@link #PEER_INPUTS_MAX} peer messages, one input for
  * each admitted request and each written frame, and a few inspections.
@@ -31,14 +36,12 @@ final class CoreLoop implements Runnable {
    */
   static final int TURN_INPUTS_MAX = 128;
 
-  private static final Logger LOG = LoggerFactory.getLogger(CoreLoop.class);
-
   interface Core {
     /** Takes one input and returns the outputs. */
     List<Output> step(Input input, long now);
   }
 
-  /** Carries out the outputs; called on the loop's thread, must not block. */
+  /** Carries out the outputs; called by one thread at a time, must not block. */
   interface OutputHandler {
     /** Queues records for the log; {@link #endTurn} begins to write them. */
     void persist(Output.Persist persist);
@@ -68,10 +71,15 @@ final class CoreLoop implements Runnable {
   private final Core core;
   private final OutputHandler handler;
   private final LongSupplier clock;
-  private final LinkedBlockingQueue<QueuedItem> queue = new LinkedBlockingQueue<>();
+  private final Queue<QueuedItem> queue = new ConcurrentLinkedQueue<>();
   private final AtomicInteger peerInputs = new AtomicInteger();
   private final DurabilityGate gate = new DurabilityGate();
-  private long wakeAt;
+
+  /** Held during a turn; guards the core, the gate and the handler. */
+  private final ReentrantLock turn = new ReentrantLock();
+
+  private volatile long wakeAt;
+  private volatile Thread ownThread;
   private volatile boolean stopped;
 
   /**
@@ -81,9 +89,11 @@ final class CoreLoop implements Runnable {
     this.core = core;
     this.handler = handler;
     this.clock = clock;
+    // The first input of a core must be a tick.
+    submit(new Input.Tick());
   }
 
-  /** Queues messages of a peer; returns false if it drops them because the queue is full. */
+  /** Queues messages of a peer for {@link #work}; returns false if the queue is full. */
   boolean offerPeer(List<Input.Received> received) {
     if (peerInputs.addAndGet(received.size()) > PEER_INPUTS_MAX) {
       peerInputs.addAndGet(-received.size());
@@ -93,53 +103,79 @@ final class CoreLoop implements Runnable {
     return true;
   }
 
-  /** Queues a request or a durable ticket. */
+  /** Queues a request or a durable ticket for {@link #work}. */
   void submit(Input input) {
     queue.add(new QueuedItem(List.of(input), null));
   }
 
-  /** Runs an inspection on the loop's thread, between two inputs. */
+  /** Runs an inspection between two inputs. The caller does not wait, even if the core is stuck. */
   void inspect(Runnable inspect) {
     queue.add(new QueuedItem(List.of(), inspect));
+    LockSupport.unpark(ownThread);
+  }
+
+  /** Takes one turn on this thread, unless another one is at it. Call it after queueing inputs. */
+  void work() {
+    if (stopped || queue.isEmpty() || !turn.tryLock()) {
+      return;
+    }
+    long before = wakeAt;
+    try {
+      takeTurn();
+    } finally {
+      turn.unlock();
+    }
+    // Only after the unlock, because a thread that found the lock taken relies on this.
+    if (!queue.isEmpty() || wakeAt < before) {
+      LockSupport.unpark(ownThread);
+    }
   }
 
   /** Ends the loop after the current input. */
   void stop() {
     stopped = true;
-    inspect(() -> {});
+    LockSupport.unpark(ownThread);
   }
 
+  /** Serves timers and inputs that no other thread takes; returns once no turn can follow. */
   @Override
   public void run() {
-    try {
-      // The first input of a core must be a tick.
-      step(new Input.Tick(), clock.getAsLong());
-      handler.endTurn();
-      while (!stopped) {
-        turn();
+    ownThread = Thread.currentThread();
+    while (true) {
+      turn.lock();
+      try {
+        // Under the lock, because another thread may still be in its turn.
+        if (stopped) {
+          return;
+        }
+        takeTurn();
+      } finally {
+        turn.unlock();
       }
-    } catch (InterruptedException e) {
-      LOG.debug("core loop interrupted", e);
-    } catch (RuntimeException | Error e) {
-      handler.failed(e);
+      if (queue.isEmpty() && !stopped) {
+        LockSupport.parkNanos(Math.min(SLEEP_NANOS_MAX, wakeAt - clock.getAsLong()));
+      }
     }
   }
 
-  private void turn() throws InterruptedException {
-    long wait = Math.min(SLEEP_NANOS_MAX, wakeAt - clock.getAsLong());
-    QueuedItem item = wait <= 0 ? queue.poll() : queue.poll(wait, TimeUnit.NANOSECONDS);
-    if (item == null) {
-      tickIfDue();
+  private void takeTurn() {
+    try {
+      if (queue.isEmpty()) {
+        tickIfDue();
+      }
+      int inputs = 0;
+      while (inputs < TURN_INPUTS_MAX && !stopped && !queue.isEmpty()) {
+        QueuedItem item = queue.remove();
+        take(item);
+        inputs += Math.max(1, item.inputs().size());
+        // After every input, so that timers do not starve under load.
+        tickIfDue();
+      }
+      handler.endTurn();
+    } catch (RuntimeException | Error e) {
+      stopped = true;
+      handler.failed(e);
     }
-    int inputs = 0;
-    while (item != null) {
-      take(item);
-      inputs += Math.max(1, item.inputs().size());
-      // After every input, so that timers do not starve under load.
-      tickIfDue();
-      item = inputs < TURN_INPUTS_MAX && !stopped ? queue.poll() : null;
-    }
-    handler.endTurn();
   }
 
   private void tickIfDue() {

@@ -102,6 +102,11 @@ final class HttpFront implements Closeable {
     listener.config().setAutoRead(true);
   }
 
+  /** Runs a task on the thread of this port, once that has read the requests that have arrived. */
+  void afterWaitingRequests(Runnable task) {
+    thread.execute(task);
+  }
+
   /** Sends the answers that are ready, then closes every connection. */
   @Override
   public void close() {

@@ -172,8 +172,8 @@ public final class NodeServer implements AutoCloseable {
     writerThread = NodeThreads.start("log", writer);
     loopThread = NodeThreads.start("core", loop);
     network.start();
-    HttpCall.Handler keyValue = new KeyValueHandler(calls, loop::submit, metrics, config);
-    HttpCall.Handler eventual = new EventualHandler(eventualCalls, loop::submit, metrics);
+    HttpCall.Handler keyValue = new KeyValueHandler(calls, this::submit, metrics, config);
+    HttpCall.Handler eventual = new EventualHandler(eventualCalls, this::submit, metrics);
     HttpCall.Handler inspection =
         new InspectionHandler(
             new CoreInspection(),
@@ -224,9 +224,16 @@ public final class NodeServer implements AutoCloseable {
   private void durable(long ticket) {
     trace.durable(ticket);
     loop.submit(new Input.Durable(ticket));
+    loop.work();
   }
 
-  /** Called on the core's thread. */
+  /** Requests that arrive together share a turn. */
+  private void submit(Input request) {
+    loop.submit(request);
+    http.afterWaitingRequests(loop::work);
+  }
+
+  /** Called during a turn of the loop. */
   private List<Output> step(Input input, long now) {
     List<Output> outputs = core.step(input, new Now(now, System.currentTimeMillis()));
     trace.stepped(outputs, core.stepped());
@@ -241,6 +248,7 @@ public final class NodeServer implements AutoCloseable {
     if (!loop.offerPeer(received)) {
       metrics.inboxDropped(received.size());
     }
+    loop.work();
   }
 
   private void refused(long seen) {

@@ -7,7 +7,8 @@
  * API).
  *
  * <p>Threads: one core loop, one log writer, one thread for each outbound and each inbound peer
- * link, and a small pool for HTTP. Every queue between them is bounded, or holds at most one entry
- * for each admitted request. This package makes no protocol decisions.
+ * link, and one for each HTTP port. A thread that brings input also steps the core, if no other one
+ * does. Every queue between them is bounded, or holds at most one entry for each admitted request.
+ * This package makes no protocol decisions.
  */
 package dev.ordeal.node.server;

@@ -12,7 +12,10 @@ import dev.ordeal.node.store.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -173,7 +176,7 @@ class CoreLoopTests {
     loop.submit(call());
     run(loop);
 
-    assertThat(events).containsExactly("tick", "end", "received", "received", "submit", "end");
+    assertThat(events).containsExactly("tick", "received", "received", "submit", "end");
   }
 
   @Test
@@ -181,12 +184,84 @@ class CoreLoopTests {
     CoreLoop loop = loop((input, now) -> wakeAt(LATER));
     turns = true;
 
-    for (int i = 0; i <= CoreLoop.TURN_INPUTS_MAX; i++) {
+    for (int i = 0; i < CoreLoop.TURN_INPUTS_MAX; i++) {
       loop.submit(call());
     }
     run(loop);
 
     assertThat(events).endsWith("submit", "end", "submit", "end");
+  }
+
+  /** Otherwise a thread that serves clients or writes the log might never return to that. */
+  @Test
+  void a_thread_that_brings_inputs_takes_one_turn_and_leaves_the_rest() {
+    CoreLoop loop = loop((input, now) -> wakeAt(LATER));
+    for (int i = 0; i < 2 * CoreLoop.TURN_INPUTS_MAX; i++) {
+      loop.submit(call());
+    }
+
+    loop.work();
+    assertThat(events).hasSize(CoreLoop.TURN_INPUTS_MAX).startsWith("tick");
+
+    run(loop);
+    assertThat(events).hasSize(2 * CoreLoop.TURN_INPUTS_MAX + 1);
+  }
+
+  @Test
+  void no_thread_steps_a_core_that_has_failed() {
+    CoreLoop loop =
+        loop(
+            (input, now) -> {
+              throw new IllegalStateException("bug");
+            });
+    loop.work();
+
+    loop.submit(call());
+    loop.work();
+
+    assertThat(events).containsExactly("tick", "failed bug");
+  }
+
+  @Test
+  void point_1_holds_for_many_threads_and_each_keeps_its_order() throws InterruptedException {
+    int threads = 4;
+    int inputs = 8_000;
+    long[] last = new long[threads];
+    AtomicInteger stepping = new AtomicInteger();
+    CountDownLatch stepped = new CountDownLatch(inputs);
+    CoreLoop.Core core =
+        (input, now) -> {
+          boolean isRight = stepping.incrementAndGet() == 1;
+          if (input instanceof Input.Submit submit) {
+            isRight &= submit.call() / threads == last[(int) (submit.call() % threads)]++;
+            LockSupport.parkNanos(1);
+            stepped.countDown();
+          }
+          stepping.decrementAndGet();
+          if (!isRight) {
+            events.add("wrong at " + input);
+          }
+          return wakeAt(LATER);
+        };
+    CoreLoop loop = new CoreLoop(core, new Recorder(), clock::get);
+    Thread own = NodeThreads.start("core", loop);
+
+    for (int thread = 0; thread < threads; thread++) {
+      int first = thread;
+      NodeThreads.start(
+          "bringing",
+          () -> {
+            for (long call = first; call < inputs; call += threads) {
+              loop.submit(call(call));
+              loop.work();
+            }
+          });
+    }
+    stepped.await();
+    loop.stop();
+    own.join();
+
+    assertThat(events).isEmpty();
   }
 
   private CoreLoop loop(CoreLoop.Core core) {
@@ -224,7 +299,11 @@ class CoreLoopTests {
   }
 
   private static Input call() {
-    return new Input.Submit(7, Request.of(Command.of(new Op.Read("k"))), LATER);
+    return call(7);
+  }
+
+  private static Input call(long id) {
+    return new Input.Submit(id, Request.of(Command.of(new Op.Read("k"))), LATER);
   }
 
   private final class Recorder implements CoreLoop.OutputHandler {
