@@ -26,16 +26,12 @@ public final class FolderHooks {
 
   /** Learns that a file has one more name. */
   public static void named(Path file, Path name) throws IOException {
-    if (Running.process() != null) {
-      changedAround(name);
-    }
+    changedAround(name);
   }
 
   /** Learns that a file has lost its name. */
   public static void deleted(Path file) throws IOException {
-    if (Running.process() != null) {
-      changedAround(file);
-    }
+    changedAround(file);
   }
 
   /** Learns that a file has a new name. */
@@ -81,6 +77,8 @@ public final class FolderHooks {
 
   /** Remembers that a name in the folder of a file has just changed. */
   static void changedAround(Path file) throws IOException {
-    FileTimeHooks.changed(file.toAbsolutePath().getParent());
+    if (Running.process() != null) {
+      FileTimeHooks.changed(file.toAbsolutePath().getParent());
+    }
   }
 }
