@@ -2,6 +2,7 @@ package dev.ordeal.benchmarks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +30,10 @@ final class ThreeNodes implements AutoCloseable {
   /** 256 bytes. */
   static final String VALUE = "0123456789abcdef".repeat(16);
 
+  /** An option in the entry point of a Dockerfile. */
+  private static final Pattern JVM_OPTION = Pattern.compile("\"(-X[^\"]+)\"");
+
+  private final Image image = new PaxosTarget().image();
   private final boolean isEtcd;
   private final Path directory;
   private final List<Integer> clientPorts;
@@ -125,16 +131,12 @@ final class ThreeNodes implements AutoCloseable {
                 clientPorts.get(node),
                 peerPorts.get(node),
                 directory.resolve("n" + node)));
-    return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:+UseSerialGC",
-        "-Xmx256m",
-        "-XX:TieredStopAtLevel=1",
-        "-Xshare:auto",
-        "-jar",
-        new PaxosTarget().image().context().values().iterator().next().toString(),
-        "--config",
-        config.toString());
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    JVM_OPTION.matcher(image.dockerfile()).results().forEach(each -> command.add(each.group(1)));
+    command.addAll(List.of("-jar", image.context().values().iterator().next().toString()));
+    command.addAll(List.of("--config", config.toString()));
+    return command;
   }
 
   private void awaitReady(int node) throws IOException, InterruptedException {

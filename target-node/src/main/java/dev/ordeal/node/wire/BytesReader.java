@@ -30,6 +30,8 @@ public final class BytesReader {
 
   private static final int ROOM_AT_FIRST = 4;
 
+  private static final char REPLACEMENT = 0xFFFD;
+
   private static final VarHandle INTS =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle LONGS =
@@ -115,14 +117,17 @@ public final class BytesReader {
       at += length;
       return known;
     }
-    ByteBuffer utf8 = ByteBuffer.wrap(bytes, at, length);
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(utf8).toString();
-      at += length;
-      return text;
-    } catch (CharacterCodingException e) {
-      throw malformed("UTF-8 text", "other bytes");
+    String text = new String(bytes, at, length, StandardCharsets.UTF_8);
+    // The constructor is fast, but it replaces malformed bytes instead of reporting them.
+    if (text.indexOf(REPLACEMENT) >= 0) {
+      try {
+        StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, at, length));
+      } catch (CharacterCodingException e) {
+        throw malformed("UTF-8 text", "other bytes");
+      }
     }
+    at += length;
+    return text;
   }
 
   /** Reads a presence byte, and the value if it is present. */

@@ -223,6 +223,17 @@ class CodecTests {
   }
 
   @Test
+  void text_must_be_utf8_and_may_contain_the_replacement_character() throws MalformedException {
+    String replacement = Character.toString(0xFFFD);
+    byte[] bytes = new BytesWriter().text(replacement).toBytes();
+    assertThat(new BytesReader(bytes, "text").text()).isEqualTo(replacement);
+
+    bytes[bytes.length - 1] = 'a';
+    assertThatThrownBy(() -> new BytesReader(bytes, "text").text())
+        .hasMessageContaining("UTF-8 text");
+  }
+
+  @Test
   void the_previous_version_cannot_express_a_later_epoch() {
     LogRecord record = new LogRecord.Promised(0, new Ballot(2, 3, "n1"));
 
