@@ -35,6 +35,6 @@
   3.101763  n3       p0 learns slots 3 to 5
   3.120000  nemesis  stop-disk {"kind":"flip","nodes":["n3"]}: observed
   4.000000  client 2 invoke read k0 null on n3
-  4.004667  client 2 ok read k0 3
+  4.002981  client 2 ok read k0 3
   5.001000  client 1 invoke read k0 null on n2
-  5.002631  client 1 ok read k0 3
+  5.002492  client 1 ok read k0 3

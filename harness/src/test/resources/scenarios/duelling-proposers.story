@@ -32,6 +32,6 @@
   5.000104  n3       p0 promises 3.n2
   6.000000  nemesis  stop-pause n3: observed
   6.500000  client 2 invoke read k0 null on n3
-  6.504654  client 2 ok read k0 2
+  6.502878  client 2 ok read k0 2
   7.001000  client 0 invoke read k0 null on n1
-  7.005601  client 0 ok read k0 2
+  7.003823  client 0 ok read k0 2

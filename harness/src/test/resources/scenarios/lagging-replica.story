@@ -25,8 +25,8 @@
   1.502166  n1       p0 learns slots 2 to 5
   1.750000  nemesis  stop-partition n1 deaf to n2 n3; n2 deaf to n1; n3 deaf to n1: observed
   2.000000  client 0 invoke read k0 null on n1
-  2.004806  client 0 ok read k0 3
+  2.003667  client 0 ok read k0 3
   3.001000  client 1 invoke read k0 null on n2
   3.001000  client 2 invoke read k1 null on n3
-  3.004134  client 2 ok read k1 4
-  3.006222  client 1 ok read k0 3
+  3.003806  client 2 ok read k1 4
+  3.003948  client 1 ok read k0 3

@@ -30,6 +30,6 @@
   2.506512  client 5 ok read k0 2
   2.750000  nemesis  stop-partition n3 deaf to n1 n2; n1 deaf to n3; n2 deaf to n3: observed
   3.500000  client 8 invoke read k0 null on n3
-  3.504411  client 8 ok read k0 2
+  3.502369  client 8 ok read k0 2
   4.001000  client 4 invoke read k0 null on n2
-  4.006197  client 4 ok read k0 2
+  4.004137  client 4 ok read k0 2

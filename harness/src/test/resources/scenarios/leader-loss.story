@@ -30,4 +30,4 @@
   3.100000  nemesis  stop-kill n3: observed
   3.101362  n3       p0 learns slots 2 to 3
   4.001000  client 1 invoke read k0 null on n2
-  4.006109  client 1 ok read k0 1
+  4.004316  client 1 ok read k0 1

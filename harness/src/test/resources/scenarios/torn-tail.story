@@ -61,9 +61,9 @@
   3.001000  client 6 invoke read k5 null on n1
   3.001000  client 12 invoke read k6 null on n1
   3.002967  client 8 ok read k1 null
-  3.003505  client 11 ok read k2 null
-  3.004887  client 10 ok read k3 null
-  3.005690  client 6 ok read k5 null
-  3.006917  client 13 ok read k0 1
-  3.008084  client 9 ok read k4 null
-  3.008368  client 12 ok read k6 7
+  3.003577  client 6 ok read k5 null
+  3.003607  client 10 ok read k3 null
+  3.003626  client 11 ok read k2 null
+  3.004222  client 13 ok read k0 1
+  3.004402  client 9 ok read k4 null
+  3.004687  client 12 ok read k6 7

@@ -11,6 +11,9 @@ import java.util.Iterator;
  * <p>It asks the leader for a slot that covers everything chosen before the question, and answers
  * from its own state once it has applied that slot. One question serves all reads that arrived
  * before it, and only one is open at a time.
+ *
+ * <p>The leader may count a question like the acknowledgement of a heartbeat. So only a member that
+ * may vote takes reads.
  */
 final class FollowerReads {
 
@@ -40,6 +43,17 @@ final class FollowerReads {
     this.out = out;
   }
 
+  /** The number of the last question. */
+  long lastQuestion() {
+    return lastQuestion;
+  }
+
+  /** Numbers its questions from here on, so that no answer to a deleted replica fits them. */
+  void askAfter(long question) {
+    lastQuestion = question;
+    answered = question;
+  }
+
   void submit(Call call) {
     if (size() >= Limits.WAITING_READS) {
       out.answer(call.id(), Outcome.Fail.of(Outcome.FailReason.OVERLOADED));
@@ -59,7 +73,11 @@ final class FollowerReads {
     }
   }
 
-  /** Answers what can be answered, and asks the leader about the rest. */
+  /**
+   * Answers what can be answered, and asks the leader about the rest.
+   *
+   * @param leading the ballot that this node follows, which is not below its promise
+   */
   void advance(Ballot leading, long now) {
     while (!applying.isEmpty()
         && rules.mayRead(applying.element().neededSlot(), learner.store().appliedSlot())) {
@@ -75,7 +93,7 @@ final class FollowerReads {
       out.send(
           leading.node(),
           new Message.AskReadSlot(
-              membership.group(), settings.incarnation(), ++lastQuestion, byLease));
+              membership.group(), settings.incarnation(), ++lastQuestion, byLease, leading));
     }
   }
 

@@ -54,6 +54,9 @@ final class Groups {
   /** The last start, clock jump or deletion; each may hide a leader that was heard just before. */
   private long forgotAt;
 
+  /** The highest number of a question about reads that a deleted replica has asked. */
+  private long lastQuestion;
+
   private long loggedBytes;
   private long lastTicket;
   private long lastCall;
@@ -121,7 +124,7 @@ final class Groups {
             this::nextTicket,
             random.split(),
             nanos);
-    replica.guardedSince(forgotAt);
+    replica.succeed(forgotAt, lastQuestion);
     byGroup[group] = replica;
     wakeAt[group] = replica.wakeAt();
     replicas.add(replica);
@@ -159,6 +162,7 @@ final class Groups {
     for (Replica each : obsolete) {
       epochs.set(each.group(), Math.max(epochs.get(each.group()), each.view().promised().epoch()));
       records.add(new LogRecord.Deleted(each.group()));
+      lastQuestion = Math.max(lastQuestion, each.lastQuestion());
       byGroup[each.group()] = null;
       wakeAt[each.group()] = Long.MAX_VALUE;
     }

@@ -16,7 +16,9 @@ import java.util.Iterator;
  * and is part of the state once slot {@code neededSlot} is applied. Reads that arrive during a
  * round share the next one.
  *
- * <p>A read by lease needs no round: until the lease ends, no other node can become leader.
+ * <p>A read by lease needs no round: until the lease ends, no other node can become leader. Nor
+ * does the question of a follower in a group of up to three. That follower still followed this
+ * ballot after its reads had arrived, and with the leader it is a quorum.
  */
 final class IndexReads {
 
@@ -70,9 +72,15 @@ final class IndexReads {
   /** Takes the question of a follower, which repeats it if it gets no answer. */
   void submit(String follower, Message.AskReadSlot ask, long neededSlot, long now) {
     if (waiting.size() < Limits.WAITING_READS) {
-      long probe = probeFor(ask.byLease(), now);
+      long probe = isConfirmedBy(follower, ask) ? NO_PROBE : probeFor(ask.byLease(), now);
       add(new WaitingRead(null, () -> reply(follower, ask), neededSlot, probe));
     }
+  }
+
+  private boolean isConfirmedBy(String follower, Message.AskReadSlot ask) {
+    return ask.leading().equals(ballot)
+        && membership.peers().contains(follower)
+        && rules.isQuorumWithOneFollower(membership.members().size());
   }
 
   private long probeFor(boolean byLease, long now) {

@@ -274,9 +274,14 @@ public sealed interface Message {
    * @param incarnation the sender's incarnation
    * @param question numbers the questions of that incarnation; the answer repeats it
    * @param byLease whether the leader's lease is enough; otherwise a quorum must confirm the leader
+   * @param leading the ballot that the sender follows; it has promised no higher one
    */
-  record AskReadSlot(int group, long incarnation, long question, boolean byLease)
+  record AskReadSlot(int group, long incarnation, long question, boolean byLease, Ballot leading)
       implements Message {
+    public AskReadSlot {
+      Objects.requireNonNull(leading, "leading");
+    }
+
     @Override
     public Kind kind() {
       return Kind.ASK_READ_SLOT;

@@ -106,9 +106,20 @@ final class Replica {
     timer.clockJumped(now);
   }
 
-  /** Tells a new replica that its node has acknowledged no leader of the group since a time. */
-  void guardedSince(long nanos) {
-    timer.guardedSince(nanos);
+  /**
+   * Tells a new replica what deleted ones of this process may have done.
+   *
+   * @param guardedSince the time since which they have acknowledged no leader
+   * @param lastQuestion the highest number of their questions about reads
+   */
+  void succeed(long guardedSince, long lastQuestion) {
+    timer.guardedSince(guardedSince);
+    followerReads.askAfter(lastQuestion);
+  }
+
+  /** The number of its last question about reads. */
+  long lastQuestion() {
+    return followerReads.lastQuestion();
   }
 
   /** Whether this replica can answer a request, which else has to go to the leader. */

@@ -289,6 +289,11 @@ public class Rules implements StoreRules {
     return answer == Message.Kind.HEARTBEAT_ACK;
   }
 
+  /** Whether a follower that asks for a read slot is all the confirmation that a leader needs. */
+  public boolean isQuorumWithOneFollower(int members) {
+    return quorum(members) <= 2;
+  }
+
   /** Whether a replica may answer a read that needs a slot. It must have applied that slot. */
   public boolean mayRead(long neededSlot, long appliedSlot) {
     return neededSlot <= appliedSlot;

@@ -46,7 +46,8 @@ final class MessageReader {
       case INTRODUCE -> DiskCodec.readIntroduce(in);
       case INTRODUCED -> DiskCodec.readIntroduced(in);
       case RING_NEWS -> new Message.RingNews(in.number(), in.list(BytesReader::text));
-      case ASK_READ_SLOT -> new Message.AskReadSlot(group, in.number(), in.number(), in.flag());
+      case ASK_READ_SLOT ->
+          new Message.AskReadSlot(group, in.number(), in.number(), in.flag(), ballot(in));
       case READ_SLOT ->
           new Message.ReadSlot(group, ballot(in), in.number(), in.number(), in.number());
       case EVENTUAL -> new Message.Eventual(EventualCodec.readMessage(in, group));

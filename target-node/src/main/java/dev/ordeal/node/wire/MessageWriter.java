@@ -42,6 +42,7 @@ final class MessageWriter {
       case ASK_READ_SLOT -> {
         Message.AskReadSlot ask = (Message.AskReadSlot) message;
         out.i64(ask.incarnation()).i64(ask.question()).u8(ask.byLease() ? 1 : 0);
+        ballot(out, ask.leading());
       }
       case READ_SLOT -> {
         Message.ReadSlot reply = (Message.ReadSlot) message;

@@ -1,5 +1,7 @@
 package dev.ordeal.node.paxos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordeal.node.ring.Placement;
 import dev.ordeal.node.store.Command;
 import dev.ordeal.node.store.Op;
@@ -102,6 +104,17 @@ final class ClusterFixture {
   /** Loses all messages between two nodes. */
   void cut(String left, String right) {
     cut.add(Set.of(left, right));
+  }
+
+  /** Holds back the messages of a kind that are on their way, until the result is run. */
+  Runnable delay(Message.Kind kind) {
+    List<Sent> late =
+        onTheWay.stream().filter(each -> each.send().message().kind() == kind).toList();
+    assertThat(late).as("%s on the way", kind).isNotEmpty();
+    onTheWay.removeAll(late);
+    return () ->
+        late.forEach(
+            each -> step(each.send().to(), new Input.Received(each.from(), each.send().message())));
   }
 
   void heal() {

@@ -41,7 +41,7 @@ class FollowerReadsTests {
   @Test
   void a_follower_asks_the_leader_for_a_slot_and_answers_from_its_own_state() {
     read(ReadMode.INDEX);
-    assertThat(asked()).containsExactly(new Message.AskReadSlot(0, INCARNATION, 1, false));
+    assertThat(asked()).containsExactly(new Message.AskReadSlot(0, INCARNATION, 1, false, LEADING));
 
     reply(1, 1);
 
@@ -69,7 +69,7 @@ class FollowerReadsTests {
 
     reply(1, 1);
     assertThat(fixture.answers()).extracting(Output.Answer::call).containsExactly(first);
-    assertThat(asked()).containsExactly(new Message.AskReadSlot(0, INCARNATION, 2, true));
+    assertThat(asked()).containsExactly(new Message.AskReadSlot(0, INCARNATION, 2, true, LEADING));
 
     reply(2, 1);
     assertThat(fixture.answers()).extracting(Output.Answer::call).containsExactly(second, third);
@@ -81,7 +81,7 @@ class FollowerReadsTests {
 
     fixture.tickAfterMillis(50);
 
-    assertThat(asked()).containsExactly(new Message.AskReadSlot(0, INCARNATION, 2, false));
+    assertThat(asked()).containsExactly(new Message.AskReadSlot(0, INCARNATION, 2, false, LEADING));
   }
 
   @Test
@@ -121,7 +121,7 @@ class FollowerReadsTests {
     GroupFixture leader = new GroupFixture(3);
     Ballot ballot = leader.leadWithBarrierChosen();
 
-    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false));
+    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false, Ballot.ZERO));
     assertThat(leader.sent("n3", Message.ReadSlot.class)).isEmpty();
 
     leader.receive("n2", new Message.HeartbeatAck(0, ballot, 1, 1));
@@ -130,15 +130,72 @@ class FollowerReadsTests {
   }
 
   @Test
+  void in_a_group_of_three_the_follower_that_asks_confirms_the_leader() {
+    GroupFixture leader = new GroupFixture(3);
+    Ballot ballot = leader.leadWithBarrierChosen();
+
+    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false, ballot));
+
+    assertThat(leader.sent("n3", Message.ReadSlot.class))
+        .containsExactly(new Message.ReadSlot(0, ballot, 7, 4, 1));
+    assertThat(leader.sent("n2", Message.Heartbeat.class)).isEmpty();
+  }
+
+  @Test
+  void a_follower_of_another_ballot_or_a_node_that_is_no_member_confirms_nothing() {
+    GroupFixture leader = new GroupFixture(3);
+    Ballot ballot = leader.leadWithBarrierChosen();
+
+    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false, ballot(ballot.round() + 5, "n1")));
+    assertThat(leader.sent("n3", Message.ReadSlot.class)).isEmpty();
+
+    leader.receive("n4", new Message.AskReadSlot(0, 7, 4, false, ballot));
+    assertThat(leader.sent("n4", Message.ReadSlot.class)).isEmpty();
+  }
+
+  @Test
+  void in_a_group_of_five_one_follower_is_not_enough() {
+    GroupFixture leader = new GroupFixture(5);
+    Ballot ballot = leader.leadWithBarrierChosen();
+
+    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false, ballot));
+
+    assertThat(leader.sent("n3", Message.ReadSlot.class)).isEmpty();
+  }
+
+  @Test
+  void a_follower_that_has_promised_a_higher_ballot_confirms_its_old_leader_no_more() {
+    read(ReadMode.INDEX);
+    fixture
+        .tickAfterMillis(301)
+        .receive("n3", new Message.Prepare(0, ballot(2, "n3"), 1))
+        .durable();
+
+    fixture.tickAfterMillis(50);
+
+    assertThat(asked()).isEmpty();
+  }
+
+  /** It may have forgotten a higher promise. */
+  @Test
+  void a_follower_that_has_lost_its_disk_confirms_no_leader() {
+    fixture.forget(Ballot.FIRST_EPOCH);
+
+    read(ReadMode.INDEX);
+
+    assertThat(asked()).isEmpty();
+  }
+
+  @Test
   void only_a_question_by_lease_is_answered_without_a_confirmation() {
     GroupFixture leader = new GroupFixture(3);
     Ballot ballot = leader.leadWithBarrierChosen();
     leader.tickAfterMillis(50).receive("n2", new Message.HeartbeatAck(0, ballot, 1, 1));
 
-    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false));
+    leader.receive("n3", new Message.AskReadSlot(0, 7, 4, false, Ballot.ZERO));
     assertThat(leader.sent("n3", Message.ReadSlot.class)).isEmpty();
 
-    leader.receive("n3", new Message.AskReadSlot(0, 7, 5, true));
+    leader.receive("n3", new Message.AskReadSlot(0, 7, 5, true, Ballot.ZERO));
     assertThat(leader.sent("n3", Message.ReadSlot.class))
         .containsExactly(new Message.ReadSlot(0, ballot, 7, 5, 1));
   }

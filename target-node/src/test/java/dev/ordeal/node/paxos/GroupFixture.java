@@ -153,6 +153,10 @@ final class GroupFixture {
     return ballot;
   }
 
+  void forget(int epoch) {
+    replica.forget(epoch);
+  }
+
   Ballot promised() {
     return status().promised();
   }

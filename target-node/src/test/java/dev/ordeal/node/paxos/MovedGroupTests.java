@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.node.ring.Placement;
 import dev.ordeal.node.ring.Ring;
+import dev.ordeal.node.store.Op;
 import dev.ordeal.node.store.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,30 @@ class MovedGroupTests {
       cluster.runSeconds(1);
       assertThat(cluster.status(left).groups()).as("start %s", start).isEmpty();
     }
+  }
+
+  @Test
+  void a_late_answer_from_before_a_node_left_and_joined_allows_no_read() {
+    ClusterFixture cluster = new ClusterFixture(3, Retention.DEFAULT, FOUR);
+    String leader = placedOn(FOUR).get(0);
+    String follower = placedOn(FOUR).get(1);
+    List<String> others = without(FOUR, List.of(follower));
+    cluster.runSeconds(10);
+    cluster.submit(follower, new Op.Read("k"));
+    cluster.runSeconds(0.005);
+    Runnable late = cluster.delay(Message.Kind.READ_SLOT);
+    move(cluster, leader, others);
+    cluster.runSeconds(30);
+    assertThat(cluster.status(follower).groups()).isEmpty();
+    move(cluster, leader, FOUR);
+    cluster.runSeconds(10);
+    others.forEach(each -> cluster.cut(follower, each));
+    assertThat(cluster.call(leader, new Op.Write("k", "new"))).isInstanceOf(Outcome.Ok.class);
+
+    long read = cluster.submit(follower, new Op.Read("k"));
+    late.run();
+
+    assertThat(cluster.outcome(read)).isNull();
   }
 
   /** Otherwise it would copy everything again each ten seconds. */

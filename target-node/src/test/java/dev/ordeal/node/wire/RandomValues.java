@@ -104,7 +104,8 @@ final class RandomValues {
           new Message.Introduced(
               random.nextLong(), random.nextBoolean(), disk(), epochs(), epochs(), founders());
       case ASK_READ_SLOT ->
-          new Message.AskReadSlot(group, number(), number(), random.nextBoolean());
+          new Message.AskReadSlot(
+              group, number(), number(), random.nextBoolean(), new Ballot(7, "n2"));
       case READ_SLOT -> new Message.ReadSlot(group, ballot(), number(), number(), number());
       case RING_NEWS -> new Message.RingNews(number(), List.of(text(), "n2"));
       case EVENTUAL ->
