@@ -13,5 +13,5 @@ RUN mkdir -p /etc/ordeal /var/lib/ordeal
 WORKDIR /var/lib/ordeal
 
 # Small and quick to start: many nodes share one machine.
-ENTRYPOINT ["java", "-XX:+UseSerialGC", "-Xmx256m", "-Xmn8m", "-XX:TieredStopAtLevel=1", "-Xshare:auto", \
+ENTRYPOINT ["java", "-XX:+UseSerialGC", "-Xms32m", "-Xmx256m", "-Xmn8m", "-XX:TieredStopAtLevel=1", "-Xshare:auto", \
     "-jar", "/opt/ordeal/target-node.jar", "--config", "/etc/ordeal/node.json"]
