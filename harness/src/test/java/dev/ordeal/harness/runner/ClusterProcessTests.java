@@ -16,7 +16,10 @@ import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,28 +54,28 @@ class ClusterProcessTests {
     assertThat(first.trace()).isPresent().isEqualTo(second.trace());
   }
 
+  /** Four faults in a row share a trial, because the start of its JVM takes most of the time. */
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "partition",
-        "kill",
-        "pause",
-        "delay",
-        "loss",
-        "power",
-        "wipe",
-        "clock:jump",
-        "clock:wall",
-        "disk:slow",
-        "disk:full",
-        "disk:eio"
+        "partition delay kill disk:slow",
+        "loss pause power disk:full",
+        "clock:jump clock:wall disk:eio wipe"
       })
-  void each_fault_was_there_and_is_gone(String fault) throws Exception {
-    TrialResult result = Trial.run(plan(fault), TrialListener.NONE);
+  void each_fault_was_there_and_is_gone(String names) throws Exception {
+    List<String> faults = List.of(names.split(" "));
+    String schedule =
+        IntStream.range(0, faults.size())
+            .mapToObj(i -> "%s@%ds+2s".formatted(faults.get(i), 1 + 5 * i))
+            .collect(Collectors.joining(","));
+    TrialPlan plan =
+        plan("none").change().nemesis(schedule).timeLimit(Duration.ofSeconds(20)).plan();
+
+    TrialResult result = Trial.run(plan, TrialListener.NONE);
 
     assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
     assertThat(Availability.of(result.history()).faults())
-        .isNotEmpty()
+        .hasSameSizeAs(faults)
         .map(each -> each.fault())
         .allSatisfy(seen -> assertThat(seen.installing().installed()).as("%s", seen).isTrue())
         .allSatisfy(seen -> assertThat(seen.healing().installed()).as("%s", seen).isTrue());
