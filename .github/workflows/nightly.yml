@@ -88,6 +88,26 @@ jobs:
           mvn -B -ntp verify -Dtest=RepeatedTrialTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dordeal.seeds=100
 
+  # A build runs its tests on JDK 17, and only simulations on the newest one.
+  newest-jdk:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      - name: Run the quick tests on the newest JDK
+        run: JAVA_HOME_NEWEST="$JAVA_HOME_25_X64" .ci/newest-jdk
+
   # All states of small clusters: more than a build has time for.
   states:
     runs-on: ubuntu-24.04
