@@ -203,6 +203,8 @@ class OrdealTests {
             "dev.ordeal.check", "dev.ordeal.model..", "dev.ordeal.report..", "dev.ordeal.harness..")
         .check(
             new com.tngtech.archunit.core.importer.ClassFileImporter()
+                .withImportOption(
+                    new com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests())
                 .importPackages("dev.ordeal.check"));
   }
 
