@@ -71,7 +71,7 @@ class MessageStoryTests {
 
     assertThat(result.run().messages())
         .content()
-        .containsSubsequence("accept write 8", "promise: write 8", "accept no-op");
+        .containsSubsequence("accept write 42", "promise: write 42", "accept no-op");
     assertThat(result.run().report()).content().contains("<h2>Messages</h2>");
     assertThat(result.trace()).as("recording changes nothing").isPresent();
   }
