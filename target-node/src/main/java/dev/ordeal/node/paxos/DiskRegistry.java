@@ -185,7 +185,7 @@ final class DiskRegistry {
     if (groups.isAdmitted() || !settings.rejoinsEmpty() || seen <= settings.incarnation()) {
       return OptionalLong.empty();
     }
-    // The lost disk may have had the next few, too. The number of this one makes the leap random.
+    // Add a random offset, because the lost disk may have used the next few incarnations.
     return OptionalLong.of(seen + 1 + Math.floorMod(own, LEAP_MAX));
   }
 

@@ -48,7 +48,9 @@ final class FollowerReads {
     return lastQuestion;
   }
 
-  /** Numbers its questions from here on, so that no answer to a deleted replica fits them. */
+  /**
+   * Continues after this question number, so that a late answer to a deleted replica is ignored.
+   */
   void askAfter(long question) {
     lastQuestion = question;
     answered = question;

@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
  * Drives the core, one input at a time, under the contract in the description of its package.
  *
  * <p>Waking a thread costs more than most steps. So a thread that has queued inputs takes the next
- * turn itself, unless another one is at it (flat combining; Hendler et al., SPAA 2010). The loop's
- * own thread serves the timers, and what is left after such a turn.
+ * turn itself, unless another thread holds the lock (flat combining; Hendler et al., SPAA 2010).
+ * The loop's own thread runs the timers and processes any inputs that remain in the queue.
  *
  * <p>The queue is bounded: it holds up to {@link #PEER_INPUTS_MAX} peer messages, one input for
  * each admitted request and each written frame, and a few inspections.
@@ -114,7 +114,7 @@ final class CoreLoop implements Runnable {
     LockSupport.unpark(ownThread);
   }
 
-  /** Takes one turn on this thread, unless another one is at it. Call it after queueing inputs. */
+  /** Takes one turn on this thread if the lock is free. Call it after queueing inputs. */
   void work() {
     if (stopped || queue.isEmpty() || !turn.tryLock()) {
       return;
@@ -125,7 +125,7 @@ final class CoreLoop implements Runnable {
     } finally {
       turn.unlock();
     }
-    // Only after the unlock, because a thread that found the lock taken relies on this.
+    // Check after the unlock, so that no input of a thread that failed to lock is missed.
     if (!queue.isEmpty() || wakeAt < before) {
       LockSupport.unpark(ownThread);
     }

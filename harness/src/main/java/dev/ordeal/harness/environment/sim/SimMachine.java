@@ -35,7 +35,7 @@ final class SimMachine implements Machine {
   private SimProcess process;
   private int starts;
 
-  /** Of all processes, because one may start again while a fault observes it. */
+  /** The inputs that all processes have handled. The count must survive a restart. */
   private long steps;
 
   private boolean halted;

@@ -119,7 +119,7 @@ final class PaxosProcess implements SimulatedNode {
    * Recovers the log and begins the next incarnation; serves once that is durable.
    *
    * @param lowest the lowest incarnation to begin
-   * @param outdated takes that of the next process, if this one must start again
+   * @param outdated is called with the next incarnation if this process must restart
    */
   void recover(long lowest, LongConsumer outdated) {
     this.outdated = outdated;

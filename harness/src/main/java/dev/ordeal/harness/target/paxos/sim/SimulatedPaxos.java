@@ -54,7 +54,7 @@ public final class SimulatedPaxos implements SimulatedTarget {
 
   private final StateCoverage footprint = new StateCoverage();
 
-  /** What a node that starts again by itself passes on to its next incarnation. */
+  /** The lowest next incarnation of each node that is restarting itself. */
   private final Map<String, Long> lowestIncarnations = new TreeMap<>();
 
   private InvariantChecker checker;
