@@ -16,6 +16,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -120,14 +121,15 @@ final class OutboundConnection implements Closeable {
     pingedAt = heardAt;
     format = hello.format();
     byte[] dialling = hello.encode();
-    byte[] listening = ask(PeerFrame.HELLO, dialling).payload();
+    byte[] listening = ask(PeerFrame.HELLO, dialling, Set.of(PeerFrame.CHALLENGE)).payload();
     Handshake peer = Handshake.decode(listening);
     if (!peer.cluster().equals(hello.cluster()) || !peer.node().equals(expected)) {
       throw new IOException(
           "expected " + expected + " there, found " + peer.node() + " of " + peer.cluster());
     }
     PeerProof proof = new PeerProof(secret, dialling, listening);
-    PeerFrame answer = ask(PeerFrame.PROOF, proof.ofDialling());
+    PeerFrame answer =
+        ask(PeerFrame.PROOF, proof.ofDialling(), Set.of(PeerFrame.WELCOME, PeerFrame.OUTDATED));
     byte[] found = answer.payload();
     if (answer.type() == PeerFrame.OUTDATED && found.length > Long.BYTES) {
       long seen = ByteBuffer.wrap(found).getLong();
@@ -141,8 +143,8 @@ final class OutboundConnection implements Closeable {
     return peer;
   }
 
-  /** Sends a frame and waits for the answer, which must not be a refusal. */
-  private PeerFrame ask(int type, byte[] payload) throws IOException {
+  /** Sends a frame and waits for an answer of one of the given types. */
+  private PeerFrame ask(int type, byte[] payload, Set<Integer> answers) throws IOException {
     out = ByteBuffer.wrap(PeerFrame.encode(type, payload));
     while (true) {
       flush();
@@ -151,7 +153,7 @@ final class OutboundConnection implements Closeable {
       if (frame != null && frame.type() == PeerFrame.REFUSAL) {
         throw new IOException("refused: " + new String(frame.payload(), StandardCharsets.UTF_8));
       }
-      if (frame != null) {
+      if (frame != null && answers.contains(frame.type())) {
         return frame;
       }
       checkHeard();
