@@ -35,6 +35,7 @@
     <module>target-node</module>
     <module>workloads</module>
     <module>jvm-simulator</module>
+    <module>trial</module>
     <module>harness</module>
     <module>targets</module>
     <module>distribution</module>
@@ -52,7 +53,6 @@
     <assertj.version>3.27.7</assertj.version>
     <clojure.version>1.12.4</clojure.version>
     <commons-statistics.version>1.2</commons-statistics.version>
-    <docker-java.version>3.7.1</docker-java.version>
     <h2.version>2.5.252</h2.version>
     <!-- The last line whose CP subsystem is open source -->
     <hazelcast.version>5.3.8</hazelcast.version>
@@ -126,6 +126,11 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>jvm-simulator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>trial</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -502,19 +507,9 @@
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
             <!-- Strings put together by plain calls: each first use of the other way makes classes at run time. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.*</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -554,6 +549,38 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Error Prone sees only what is compiled anew, so .ci/run removes the classes first. -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>env.ORDEAL_LINT</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.*</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Public repositories want Javadoc beside each jar; .ci/release adds the signatures. -->
       <id>release</id>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>harness</artifactId>
   <name>Ordeal :: harness</name>
-  <description>The controller: environments, targets, the runner, the command line.</description>
+  <description>The command line and all that runs many trials, with every library that a trial can need.</description>
 
   <properties>
     <pages.package>dev.ordeal.harness.pages</pages.package>
@@ -19,19 +19,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
-      <artifactId>jvm-simulator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>results</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>workloads</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordeal</groupId>
-      <artifactId>nemesis</artifactId>
+      <artifactId>trial</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordeal</groupId>
@@ -57,11 +45,6 @@
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers</artifactId>
     </dependency>
-    <!-- Calls ptrace, to simulate programs in any language. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-statistics-distribution</artifactId>
@@ -77,26 +60,9 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
-    </dependency>
-    <!-- For dev.ordeal.harness.assertj and .junit: whoever uses these has them. -->
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <scope>provided</scope>
-      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
