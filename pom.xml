@@ -36,6 +36,7 @@
     <module>workloads</module>
     <module>jvm-simulator</module>
     <module>trial</module>
+    <module>systems</module>
     <module>harness</module>
     <module>targets</module>
     <module>distribution</module>
@@ -131,6 +132,11 @@
       <dependency>
         <groupId>dev.ordeal</groupId>
         <artifactId>trial</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
+        <artifactId>systems</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -25,7 +25,7 @@ class DocSnippetsTests {
     Map<String, List<String>> code =
         Map.of(
             "java",
-            texts(".java", "samples", "harness/src/test", "targets/src"),
+            texts(".java", "samples", "harness/src/test", "systems/src", "targets/src"),
             "xml",
             texts("pom.xml", "samples"));
     Map<String, String> missing = new TreeMap<>();
