@@ -91,7 +91,7 @@ class CheckCommand implements Callable<Integer> {
 
   @Mixin private MeaningOptions meaning = new MeaningOptions();
 
-  @Mixin private final EngineOption engine;
+  @Mixin private final EngineOption engine = new EngineOption();
 
   @Mixin private WitnessOption witness = new WitnessOption();
 
@@ -117,30 +117,10 @@ class CheckCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
-  /** Leaves the options to picocli. */
-  CheckCommand() {
-    engine = new EngineOption();
-  }
-
-  /** Judges these files; the options that are not given are as if they had not been. */
-  CheckCommand(
-      String model, MeaningOptions meaning, EngineOption engine, boolean json, List<Path> files) {
-    this.model = model;
-    this.meaning = meaning;
-    this.engine = engine;
-    this.json = json;
-    this.files = List.copyOf(files);
-  }
-
   @Override
   public Integer call() {
-    return call(spec.commandLine().getOut(), spec.commandLine().getErr());
-  }
-
-  /** Judges, and prints it to these. */
-  int call(PrintWriter out, PrintWriter err) {
     try (engine) {
-      return judge(out, err);
+      return judge(spec.commandLine().getOut(), spec.commandLine().getErr());
     }
   }
 

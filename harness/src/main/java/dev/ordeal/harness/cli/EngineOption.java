@@ -59,14 +59,6 @@ final class EngineOption implements AutoCloseable {
   /** Null if Knossos is not to be asked. */
   private KnossosProcess process;
 
-  /** Leaves the options to picocli. */
-  EngineOption() {}
-
-  /** Has this engine as if nothing else had been given. */
-  EngineOption(String engine) {
-    this.engine = engine;
-  }
-
   /**
    * Looks whether Knossos is there, if it is wanted.
    *

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.FailedCas;
-import dev.ordeal.history.HistoryFormat;
 import dev.ordeal.history.ReadOptions;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -31,15 +30,6 @@ final class MeaningOptions {
           "Initial value of each object as JSON, such as 0 or '[1,2]'; or unknown, to take it from"
               + " the first reads (default: nothing).")
   private InitialValue initial;
-
-  /** Leaves the options to picocli. */
-  MeaningOptions() {}
-
-  /** Has the options as if they had been given. */
-  MeaningOptions(HistoryFormat format, boolean keyed, FailedCas failedCas) {
-    this.reading = new ReadingOptions(format, keyed);
-    this.failedCas = failedCas;
-  }
 
   ReadOptions reading() {
     return reading.reading();

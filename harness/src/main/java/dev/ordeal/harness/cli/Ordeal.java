@@ -60,23 +60,18 @@ public final class Ordeal implements Runnable {
 
   /** Runs the command and ends the JVM with its exit code. */
   public static void main(String[] arguments) {
+    // JSON is for programs, even in a terminal.
+    if (!List.of(arguments).contains("--json")) {
+      Terminal.detect();
+    }
     System.exit(execute(arguments));
   }
 
   static int execute(String... arguments) {
-    return execute(
-        arguments,
-        printer(System.out, "sun.stdout.encoding"),
-        printer(System.err, "sun.stderr.encoding"));
-  }
-
-  /** Runs the command, and prints to these. */
-  static int execute(String[] arguments, PrintWriter out, PrintWriter err) {
+    PrintWriter out = printer(System.out, "sun.stdout.encoding");
+    PrintWriter err = printer(System.err, "sun.stderr.encoding");
     try {
-      CheckCommand plain = PlainCheck.of(arguments);
-      return plain == null
-          ? execute(commandLine(arguments), arguments, out, err)
-          : plain.call(out, err);
+      return commandLine(arguments).setOut(out).setErr(err).execute(arguments);
     } catch (OutOfMemoryError e) {
       return failed(
           err,
@@ -88,11 +83,6 @@ public final class Ordeal implements Runnable {
       // Left alone, it would end the JVM with exit code 1, which says invalid.
       return failed(err, ExitCode.HARNESS_FAILED, "the harness failed, no verdict: " + e);
     }
-  }
-
-  private static int execute(
-      CommandLine commandLine, String[] arguments, PrintWriter out, PrintWriter err) {
-    return commandLine.setOut(out).setErr(err).execute(arguments);
   }
 
   /** Prints in the terminal's encoding, as picocli would. */

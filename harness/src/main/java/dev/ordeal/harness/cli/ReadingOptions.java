@@ -65,15 +65,6 @@ final class ReadingOptions {
               + " a unit only the order of times counts).")
   private TimeUnit timeUnit;
 
-  /** Leaves the options to picocli. */
-  ReadingOptions() {}
-
-  /** Has the options as if they had been given; the format may be null. */
-  ReadingOptions(HistoryFormat format, boolean keyed) {
-    this.format = format;
-    this.keyed = keyed ? true : null;
-  }
-
   ReadOptions reading() {
     return new ReadOptions(format, keyed, functions, Set.copyOf(unknown), asText, timeUnit);
   }

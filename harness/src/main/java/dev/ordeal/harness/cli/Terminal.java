@@ -1,15 +1,20 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.ordeal.check.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Describes the terminal behind an output: whether there is one, its width, and whether to colour.
  *
- * <p>The launcher asks the shell and passes the answers on as system properties: since JDK 22 a JVM
- * reports a console even when its output is a pipe. {@code TERM=dumb} counts as no terminal, and
- * {@code NO_COLOR} turns colours off (see no-color.org).
+ * <p>{@code TERM=dumb} counts as no terminal, and {@code NO_COLOR} turns colours off (see
+ * no-color.org).
  *
  * @param present whether the output is a terminal that understands escape sequences
  * @param columns its width when the command started, or 0 if unknown
@@ -24,25 +29,56 @@ record Terminal(boolean present, int columns, boolean coloured) {
   /** A colour's escape sequence, or one character, which may be two Java chars. */
   private static final Pattern SYMBOL = Pattern.compile("(\033\\[[0-9;]*m)|.", Pattern.DOTALL);
 
+  private static volatile Terminal out = NONE;
+  private static volatile Terminal err = NONE;
+
+  /** Looks at the outputs of this process. Until then, both count as files. */
+  static void detect() {
+    if (!"dumb".equals(System.getenv("TERM"))) {
+      String noColour = System.getenv("NO_COLOR");
+      boolean coloured = noColour == null || noColour.isEmpty();
+      out = device(1).map(tty -> new Terminal(true, columns(tty), coloured)).orElse(NONE);
+      err = device(2).map(tty -> new Terminal(true, 0, coloured)).orElse(NONE);
+    }
+  }
+
   /** Returns the terminal behind standard output. */
   static Terminal out() {
-    return behind("ordeal.terminal");
+    return out;
   }
 
   /** Returns the terminal behind standard error. */
   static Terminal err() {
-    return behind("ordeal.terminal.err");
+    return err;
   }
 
-  private static Terminal behind(String property) {
-    if (!Boolean.getBoolean(property) || "dumb".equals(System.getenv("TERM"))) {
-      return NONE;
+  /** Asks Linux: {@code System.console()} cannot tell the outputs apart, nor pipes on JDK 22. */
+  private static Optional<Path> device(int descriptor) {
+    Path link = Path.of("/proc/self/fd/" + descriptor);
+    try {
+      String name = Files.readSymbolicLink(link).toString();
+      return name.matches("/dev/(pts/\\d+|tty\\w*|console)") ? Optional.of(link) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
     }
-    String noColour = System.getenv("NO_COLOR");
-    return new Terminal(
-        true,
-        Integer.getInteger("ordeal.terminal.columns", 0),
-        noColour == null || noColour.isEmpty());
+  }
+
+  private static int columns(Path tty) {
+    try {
+      String columns = System.getenv("COLUMNS");
+      if (columns == null || columns.isEmpty()) {
+        Process stty =
+            new ProcessBuilder("stty", "size")
+                .redirectInput(tty.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String size = new String(stty.getInputStream().readAllBytes(), US_ASCII);
+        columns = size.substring(size.indexOf(' ') + 1);
+      }
+      return Integer.parseInt(columns.strip());
+    } catch (IOException | NumberFormatException e) {
+      return 0;
+    }
   }
 
   String green(String text) {

@@ -1,12 +1,49 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class TerminalTests {
   private static final Terminal COLOURED = new Terminal(true, 10, true);
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "terminals are detected on Linux only")
+  void the_program_itself_finds_out_which_output_is_a_terminal() throws Exception {
+    assertThat(inTerminal("stty cols 57; $DETECT 2>/dev/null"))
+        .isEqualTo(new Terminal(true, 57, true) + " " + Terminal.NONE);
+    assertThat(inTerminal("NO_COLOR=1 $DETECT | cat"))
+        .isEqualTo(Terminal.NONE + " " + new Terminal(true, 0, false));
+    assertThat(inTerminal("TERM=dumb $DETECT")).isEqualTo(Terminal.NONE + " " + Terminal.NONE);
+  }
+
+  /** Prints what a program detects. */
+  static final class Detect {
+    public static void main(String[] arguments) {
+      Terminal.detect();
+      System.out.println(Terminal.out() + " " + Terminal.err());
+    }
+
+    private Detect() {}
+  }
+
+  private static String inTerminal(String command) throws Exception {
+    ProcessBuilder script = new ProcessBuilder("script", "-qec", command, "/dev/null");
+    Map<String, String> variables = script.environment();
+    variables.keySet().removeAll(List.of("COLUMNS", "NO_COLOR", "JAVA_TOOL_OPTIONS"));
+    variables.put("SHELL", "/bin/sh");
+    variables.put("TERM", "xterm");
+    variables.put("CLASSPATH", System.getProperty("java.class.path"));
+    variables.put(
+        "DETECT", System.getProperty("java.home") + "/bin/java " + Detect.class.getName());
+    return new String(script.start().getInputStream().readAllBytes(), UTF_8).strip();
+  }
 
   @Test
   void cuts_a_line_that_is_wider_than_the_terminal() {
