@@ -30,6 +30,7 @@
 
   <modules>
     <module>bom</module>
+    <module>testing</module>
     <module>results</module>
     <module>nemesis</module>
     <module>target-node</module>
@@ -47,6 +48,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- Whether tests tagged slow run, and the list of skipped tests; see the module testing -->
+    <ordeal.slow>false</ordeal.slow>
+    <ordeal.skipped>${maven.multiModuleProjectDirectory}/target/skipped/${maven.build.timestamp}.txt</ordeal.skipped>
 
     <!-- Libraries -->
     <archunit.version>1.5.0</archunit.version>
@@ -526,6 +531,10 @@
             <include>**/*Tests.java</include>
           </includes>
           <trimStackTrace>false</trimStackTrace>
+          <systemPropertyVariables>
+            <ordeal.slow>${ordeal.slow}</ordeal.slow>
+            <ordeal.skipped>${ordeal.skipped}</ordeal.skipped>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -555,6 +564,33 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Each module with tests, unless they are not even compiled. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
+          <artifactId>testing</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- Also the tests that need containers, browsers, real clusters or long searches. -->
+      <id>slow</id>
+      <properties>
+        <ordeal.slow>true</ordeal.slow>
+      </properties>
+    </profile>
     <profile>
       <!-- Error Prone sees only what is compiled anew, so .ci/run removes the classes first. -->
       <id>lint</id>

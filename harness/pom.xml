@@ -128,24 +128,6 @@
   -->
   <profiles>
     <profile>
-      <!-- The browser that tests look at pages with; there is none where tests are not even compiled. -->
-      <id>browser-for-tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>dev.ordeal</groupId>
-          <artifactId>results</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
       <id>knossos</id>
       <activation>
         <property>

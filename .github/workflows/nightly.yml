@@ -83,7 +83,7 @@ jobs:
           cache: maven
       - name: Run a hundred simulated trials of three systems twice
         env:
-          ORDEAL_REQUIRE_JDK25: "true"
+          ORDEAL_ALLOWED_SKIPS: none
         run: >-
           mvn -B -ntp verify -Dtest=RepeatedTrialTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dordeal.seeds=100
@@ -125,7 +125,28 @@ jobs:
           cache: maven
       - name: Explore every state of small Paxos clusters
         run: >-
-          mvn -B -ntp test -pl target-node -Dtest=ExhaustiveSearchTests -Dordeal.exhaustive=true
+          mvn -B -ntp test -pl target-node -am -Dtest=ExhaustiveSearchTests
+          -Dsurefire.failIfNoSpecifiedTests=false -Dordeal.exhaustive=true
+
+  # Knossos is not on Maven Central, so only this job compares our verdicts with it.
+  knossos:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Install Leiningen, which fetches Knossos
+        run: sudo apt-get update && sudo apt-get install -y leiningen
+      - name: Run the tests against Knossos
+        run: .ci/knossos
 
   # A build searches for some of the planted bugs; this searches for all.
   plants:
@@ -162,7 +183,7 @@ jobs:
           cache: maven
       - name: Run programs in five languages twenty times, and those for all workloads
         env:
-          ORDEAL_REQUIRE_LANGUAGES: "true"
+          ORDEAL_ALLOWED_SKIPS: none
         run: >-
           mvn -B -ntp verify -Dtest=RepeatedProgramTests,StdioTrialTests
           -Dsurefire.failIfNoSpecifiedTests=false
@@ -213,7 +234,7 @@ jobs:
         env:
           SEED: ${{ github.run_id }}
           ENVIRONMENT: ${{ matrix.environment }}
-          ORDEAL_REQUIRE_DOCKER: "true"
+          ORDEAL_ALLOWED_SKIPS: none
         run: sudo --preserve-env env "PATH=$PATH" .ci/faults-observed 100 "$ENVIRONMENT"
       - name: Kill trials at ten random moments and clean up
         env:

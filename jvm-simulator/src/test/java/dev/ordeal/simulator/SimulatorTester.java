@@ -56,14 +56,11 @@ final class SimulatorTester {
     }
   }
 
-  /** Aborts the test where there is no JDK 25, unless the machine must have one. */
+  /** Aborts the test where there is no JDK 25. */
   static SimulatorJvm jvm() {
     try {
       return SimulatorJvm.find();
     } catch (IllegalStateException e) {
-      if ("true".equals(System.getenv("ORDEAL_REQUIRE_JDK25"))) {
-        throw e;
-      }
       return abort(e.getMessage());
     }
   }

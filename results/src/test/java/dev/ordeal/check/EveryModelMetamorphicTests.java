@@ -83,13 +83,14 @@ class EveryModelMetamorphicTests {
     keepsVerdict(model, e -> with(e, e.process(), e.operation(), 7 + 3 * e.time()));
   }
 
-  /** This excludes models that calculate with numbers or compare them. */
+  /** The others calculate with numbers or compare them. */
+  static List<String> modelsOfOpaqueValues() {
+    return models().stream().filter(model -> !NUMERIC.contains(model)).toList();
+  }
+
   @ParameterizedTest
-  @MethodSource("models")
+  @MethodSource("modelsOfOpaqueValues")
   void keeps_the_verdict_when_values_are_renamed(String model) {
-    if (NUMERIC.contains(model)) {
-      return;
-    }
     keepsVerdict(
         model,
         e ->

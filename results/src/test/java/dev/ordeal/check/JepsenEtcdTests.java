@@ -1,7 +1,6 @@
 package dev.ordeal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.check.search.Reductions;
 import dev.ordeal.history.Call;
@@ -9,6 +8,7 @@ import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.testing.RecordedHistories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,23 +23,6 @@ import org.junit.jupiter.api.Test;
  */
 class JepsenEtcdTests {
   private static final int LOGS = 103;
-
-  /** Returns the folder next to the repository, or the one in the system property. */
-  private static Path recorded() {
-    String elsewhere = System.getProperty("ordeal.shared");
-    Path shared =
-        elsewhere != null
-            ? Path.of(elsewhere)
-            : Path.of("").toAbsolutePath().getParent().resolveSibling("shared");
-    Path histories = shared.resolve("histories");
-    boolean there = Files.exists(histories.resolve("verdicts.tsv"));
-    if (!there) {
-      System.out.println(
-          "JepsenEtcdTests: skipped, there are no recorded histories beside the repository");
-    }
-    assumeTrue(there, "no recorded histories");
-    return histories;
-  }
 
   private static Map<String, History> read(Path histories) throws IOException {
     Map<String, History> logs = new LinkedHashMap<>();
@@ -62,7 +45,7 @@ class JepsenEtcdTests {
 
   @Test
   void agrees_with_porcupine_on_every_log() throws IOException {
-    Path histories = recorded();
+    Path histories = RecordedHistories.folder();
     Map<String, History> logs = read(histories);
     Map<String, String> expected = verdicts(histories);
     Linearizability checker =
@@ -94,7 +77,7 @@ class JepsenEtcdTests {
    */
   @Test
   void ignoring_failed_cas_is_never_stricter() throws IOException {
-    Path histories = recorded();
+    Path histories = RecordedHistories.folder();
     Map<String, String> expected = verdicts(histories);
 
     for (Map.Entry<String, History> log : read(histories).entrySet()) {
@@ -110,7 +93,7 @@ class JepsenEtcdTests {
   /** Porcupine documents how many operations its own key-value histories have. */
   @Test
   void reads_every_key_value_history() throws IOException {
-    Path folder = recorded().resolve("kv");
+    Path folder = RecordedHistories.folder().resolve("kv");
     Map<String, Integer> sizes = new LinkedHashMap<>();
     for (String name :
         new String[] {"c01-bad", "c01-ok", "c10-bad", "c10-ok", "c50-bad", "c50-ok"}) {

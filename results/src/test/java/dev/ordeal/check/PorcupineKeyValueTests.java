@@ -1,12 +1,12 @@
 package dev.ordeal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
 import dev.ordeal.model.KeyValue;
+import dev.ordeal.testing.RecordedHistories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,26 +17,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks Porcupine's key-value histories and compares with its verdicts. */
 class PorcupineKeyValueTests {
-  /** Returns the folder next to the repository, or the one in the system property. */
-  private static Path recorded() {
-    String elsewhere = System.getProperty("ordeal.shared");
-    Path shared =
-        elsewhere != null
-            ? Path.of(elsewhere)
-            : Path.of("").toAbsolutePath().getParent().resolveSibling("shared");
-    Path histories = shared.resolve("histories");
-    boolean there = Files.exists(histories.resolve("verdicts.tsv"));
-    if (!there) {
-      System.out.println(
-          "PorcupineKeyValueTests: skipped, there are no recorded histories beside the repository");
-    }
-    assumeTrue(there, "no recorded histories");
-    return histories;
-  }
-
   @Test
   void agrees_with_porcupine_on_every_history() throws IOException {
-    Path histories = recorded();
+    Path histories = RecordedHistories.folder();
     Map<String, String> expected = new LinkedHashMap<>();
     Map<String, String> found = new LinkedHashMap<>();
     for (String line : Files.readAllLines(histories.resolve("verdicts.tsv"))) {

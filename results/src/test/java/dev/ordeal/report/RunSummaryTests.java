@@ -83,7 +83,7 @@ class RunSummaryTests {
   }
 
   @Test
-  void tolerates_any_damaged_file() throws IOException {
+  void no_damaged_file_makes_it_throw() throws IOException {
     RunDirectory run = SampleRuns.hostile(store());
     HtmlReport.write(run);
     Random random = new Random(7);
@@ -181,15 +181,15 @@ class RunSummaryTests {
   }
 
   @Test
+  @SuppressWarnings("try")
   void knows_a_running_trial_from_an_interrupted_one() throws IOException {
     RunDirectory run = store().create("running", Instant.EPOCH);
     run.write(run.trial(), "{}");
 
     try (RunLock lock = RunLock.on(run)) {
-      assertThat(lock).isNotNull();
       // A process that this one has started marks the run as well.
       try (RunLock inner = RunLock.on(run)) {
-        assertThat(inner).isNotNull();
+        assertThat(RunSummary.read(run).state()).isEqualTo(RunState.RUNNING);
       }
       assertThat(RunSummary.read(run).state()).isEqualTo(RunState.RUNNING);
     }

@@ -30,14 +30,14 @@ class PublishedFindingsTests {
   /** These run at the same time, since load cannot change a simulation. */
   @Test
   void each_fails_and_passes_on_simulated_nodes() throws Exception {
-    require("ORDEAL_REQUIRE_JDK25", SimulatorJvm::find);
+    require(SimulatorJvm::find);
     show("zookeeper", "jgroups-raft", "microraft", "kafka");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"redis-split-brain", "postgres-write-skew"})
   void some_fail_and_pass_in_containers(String finding) throws Exception {
-    require("ORDEAL_REQUIRE_DOCKER", () -> Environments.docker().check(new EtcdTarget()));
+    require(() -> Environments.docker().check(new EtcdTarget()));
     show(finding);
   }
 
@@ -80,14 +80,11 @@ class PublishedFindingsTests {
     void run() throws Exception;
   }
 
-  /** Skips the test if something is missing, unless a variable requires it. */
-  private static void require(String variable, Check check) throws Exception {
+  /** Skips the test if something is missing. */
+  private static void require(Check check) {
     try {
       check.run();
     } catch (Exception e) {
-      if ("true".equals(System.getenv(variable))) {
-        throw e;
-      }
       abort(e.getMessage());
     }
   }

@@ -22,9 +22,6 @@ class MemcachedTests {
     try {
       docker().check(new MemcachedTarget());
     } catch (EnvironmentException e) {
-      if ("true".equals(System.getenv("ORDEAL_REQUIRE_DOCKER"))) {
-        throw e;
-      }
       abort(e.getMessage());
     }
   }

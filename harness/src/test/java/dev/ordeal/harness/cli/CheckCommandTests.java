@@ -1,10 +1,10 @@
 package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.testing.RecordedHistories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,27 +45,10 @@ class CheckCommandTests {
     return run(arguments);
   }
 
-  /** Beside the repository, or where the property says. */
-  private static Path recorded() {
-    String elsewhere = System.getProperty("ordeal.shared");
-    Path shared =
-        elsewhere != null
-            ? Path.of(elsewhere)
-            : Path.of("").toAbsolutePath().getParent().resolveSibling("shared");
-    Path histories = shared.resolve("histories");
-    boolean there = Files.exists(histories.resolve("verdicts.tsv"));
-    if (!there) {
-      System.out.println(
-          "CheckCommandTests: skipped, there are no recorded histories beside the repository");
-    }
-    assumeTrue(there, "no recorded histories");
-    return histories;
-  }
-
   @Test
   void every_log_that_jepsen_recorded_of_etcd_has_the_verdict_that_porcupine_gave()
       throws IOException {
-    Path histories = recorded();
+    Path histories = RecordedHistories.folder();
     Map<String, String> expected = new TreeMap<>();
     for (String line : Files.readAllLines(histories.resolve("verdicts.tsv"))) {
       if (line.startsWith("jepsen-etcd/")) {
@@ -118,7 +101,7 @@ class CheckCommandTests {
 
   @Test
   void every_key_value_history_has_the_verdict_that_porcupine_gave() throws IOException {
-    Path histories = recorded();
+    Path histories = RecordedHistories.folder();
     List<String> expected = new ArrayList<>();
     List<String> arguments = new ArrayList<>(List.of("check"));
     for (String line : Files.readAllLines(histories.resolve("verdicts.tsv"))) {
@@ -138,7 +121,7 @@ class CheckCommandTests {
 
   @Test
   void every_key_value_history_has_a_proof_that_is_accepted() throws IOException {
-    Path histories = recorded().resolve("kv");
+    Path histories = RecordedHistories.folder().resolve("kv");
     for (String name : List.of("c01-bad", "c01-ok", "c10-bad", "c10-ok", "c50-bad", "c50-ok")) {
       String history = histories.resolve(name + ".txt").toString();
       String witness = folder.resolve(name).toString();

@@ -43,9 +43,6 @@ class KnossosEngineTests {
     String variable = System.getenv("ORDEAL_KNOSSOS_CLASSPATH");
     String entries = variable == null || variable.isEmpty() ? "/nowhere" : variable;
     String missing = KnossosClassPath.of(entries).missing();
-    if (missing != null) {
-      System.out.println("KnossosEngineTests: skipped: " + missing);
-    }
     assumeTrue(missing == null, missing);
     return "--knossos-classpath=" + entries;
   }

@@ -374,7 +374,7 @@ class NightlyCommandTests {
     Files.move(lost, directory.resolve("lost"));
     Result without = run(file, "--merge", shards.toString());
     assertThat(without.out()).contains("note: shard 2/3 has no results").contains("harness error");
-    assertThat(without.exitCode()).isIn(1, 255);
+    assertThat(without.exitCode()).as("an invalid trial comes before a lost shard").isOne();
     assertThat(
             run(file(PLANTED.replace("seeds: 2", "seeds: 3")), "--merge", shards.toString()).err())
         .startsWith("ordeal: shard ")

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.serve.RunStoreServer;
-import dev.ordeal.report.page.HeadlessBrowser;
+import dev.ordeal.testing.HeadlessBrowser;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -130,12 +129,7 @@ class ServeCommandTests {
 
   /** In an origin of its own a report draws as it does from the disk, and its links lead on. */
   private void reportDraws(URI home, String run) throws Exception {
-    Optional<Path> browser = HeadlessBrowser.find();
-    if (browser.isEmpty()) {
-      System.out.println("the report is not looked at: there is no chromium on the PATH");
-      return;
-    }
-    try (HeadlessBrowser chrome = HeadlessBrowser.open(browser.get(), directory, 1200, 900)) {
+    try (HeadlessBrowser chrome = HeadlessBrowser.open(directory, 1200, 900)) {
       chrome.open(
           home.resolve("store/" + run + "/report.html"),
           "document.documentElement.dataset.operations");

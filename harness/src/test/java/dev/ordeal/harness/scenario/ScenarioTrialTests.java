@@ -48,9 +48,6 @@ class ScenarioTrialTests {
     try {
       SimulatorJvm.find();
     } catch (IllegalStateException e) {
-      if ("true".equals(System.getenv("ORDEAL_REQUIRE_JDK25"))) {
-        throw e;
-      }
       abort(e.getMessage());
     }
   }

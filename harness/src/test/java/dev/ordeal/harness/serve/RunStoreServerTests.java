@@ -83,6 +83,7 @@ class RunStoreServerTests {
   }
 
   @Test
+  @SuppressWarnings("try")
   void lists_damaged_runs() throws IOException {
     sample.runs(3);
     sample.damaged();
@@ -113,7 +114,6 @@ class RunStoreServerTests {
     assertThat(page("/run/running/" + LATE)).contains("The trial was interrupted");
     RunDirectory running = sample.store().find("running", LATE).orElseThrow();
     try (RunLock lock = RunLock.on(running)) {
-      assertThat(lock).isNotNull();
       assertThat(page("/run/running/" + LATE)).contains("The trial is still running");
     }
     assertThat(page("/compare?run=empty/" + LATE + "&run=odd/" + LATE))

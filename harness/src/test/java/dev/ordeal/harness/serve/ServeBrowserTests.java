@@ -1,15 +1,13 @@
 package dev.ordeal.harness.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordeal.report.page.HeadlessBrowser;
+import dev.ordeal.testing.HeadlessBrowser;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,11 +22,6 @@ class ServeBrowserTests {
 
   @Test
   void fits_every_screen_without_errors() throws Exception {
-    Optional<Path> browser = HeadlessBrowser.find();
-    if (browser.isEmpty()) {
-      System.out.println("ServeBrowserTests are skipped: there is no chromium on the PATH");
-    }
-    assumeTrue(browser.isPresent(), "no chromium on the PATH");
     SampleStore sample = new SampleStore(directory.resolve("runs"));
     sample.runs(120);
     sample.nights(12);
@@ -38,7 +31,7 @@ class ServeBrowserTests {
         named + "/" + sample.run(named, SampleStore.STARTED, "unknown", 6).path().getFileName();
     String hostile = "hostile/" + sample.hostile().path().getFileName();
     try (RunStoreServer serving = RunStoreServer.start(sample.store().root(), 0);
-        HeadlessBrowser chrome = HeadlessBrowser.open(browser.get(), directory, 1600, 1000)) {
+        HeadlessBrowser chrome = HeadlessBrowser.open(directory, 1600, 1000)) {
       URI home = serving.address();
       Map<String, String> pages = new LinkedHashMap<>();
       pages.put("list", "");

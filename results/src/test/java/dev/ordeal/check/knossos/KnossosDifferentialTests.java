@@ -1,7 +1,6 @@
 package dev.ordeal.check.knossos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Engine;
@@ -13,6 +12,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
 import dev.ordeal.model.Model;
 import dev.ordeal.model.Models;
+import dev.ordeal.testing.RecordedHistories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,28 +98,13 @@ class KnossosDifferentialTests {
     assertThat(found.getOrDefault(Verdict.Status.INVALID, 0)).isGreaterThan(histories / 20);
   }
 
-  /** Returns the folder next to the repository, or the one in the system property. */
-  private static Path recorded() {
-    String elsewhere = System.getProperty("ordeal.shared");
-    Path shared =
-        elsewhere != null
-            ? Path.of(elsewhere)
-            : Path.of("").toAbsolutePath().getParent().resolveSibling("shared");
-    Path folder = shared.resolve("histories").resolve("jepsen-etcd");
-    if (!Files.isDirectory(folder)) {
-      System.out.println("KnossosDifferentialTests: skipped, there are no recorded histories");
-    }
-    assumeTrue(Files.isDirectory(folder), "no recorded histories");
-    return folder;
-  }
-
   @Test
   void finds_what_our_engines_find_in_what_jepsen_recorded() throws IOException {
     KnossosClassPath classPath = RealKnossos.classPath(getClass());
     Model<?> model = Models.named("cas-register");
     Map<Verdict.Status, Integer> found = new EnumMap<>(Verdict.Status.class);
     try (KnossosProcess process = new KnossosProcess(classPath);
-        var files = Files.list(recorded())) {
+        var files = Files.list(RecordedHistories.folder().resolve("jepsen-etcd"))) {
       for (Path file : files.sorted().toList()) {
         History history = Histories.read(file, ReadOptions.DETECT);
 

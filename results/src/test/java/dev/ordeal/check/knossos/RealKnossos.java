@@ -16,9 +16,6 @@ final class RealKnossos {
             ? KnossosClassPath.ours()
             : KnossosClassPath.of(entries);
     String missing = classPath.missing();
-    if (missing != null) {
-      System.out.println(test.getSimpleName() + ": skipped: " + missing);
-    }
     assumeTrue(missing == null, missing);
     return classPath;
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
-import java.io.IOException;
+import dev.ordeal.testing.HeadlessBrowser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -39,9 +39,7 @@ final class PageSpeed {
     say("history of %s", Quantities.bytes(Files.size(run.history())));
     say("written in %s", Quantities.duration(System.nanoTime() - begun));
     say("page of %s", Quantities.bytes(Files.size(run.report())));
-    Path browser =
-        HeadlessBrowser.find().orElseThrow(() -> new IOException("no chromium on the PATH"));
-    try (HeadlessBrowser chrome = HeadlessBrowser.open(browser, directory, 1200, 900)) {
+    try (HeadlessBrowser chrome = HeadlessBrowser.open(directory, 1200, 900)) {
       chrome.before(WATCH);
       double[] opened = new double[TIMES];
       for (int i = 0; i < TIMES; i++) {

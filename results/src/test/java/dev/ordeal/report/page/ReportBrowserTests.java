@@ -1,17 +1,16 @@
 package dev.ordeal.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.SampleHistory;
+import dev.ordeal.testing.HeadlessBrowser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,12 +34,7 @@ class ReportBrowserTests {
 
   @BeforeAll
   static void open_the_browser() throws Exception {
-    Optional<Path> found = HeadlessBrowser.find();
-    if (found.isEmpty()) {
-      System.out.println("BrowserTests are skipped: there is no chromium on the PATH");
-    }
-    assumeTrue(found.isPresent(), "no chromium on the PATH");
-    chrome = HeadlessBrowser.open(found.get(), profiles, 1200, 900);
+    chrome = HeadlessBrowser.open(profiles, 1200, 900);
   }
 
   @AfterAll

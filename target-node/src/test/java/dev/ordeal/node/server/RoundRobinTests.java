@@ -33,6 +33,7 @@ class RoundRobinTests {
   }
 
   @Test
+  @SuppressWarnings("try")
   void each_request_may_go_to_any_node_and_a_repeated_one_takes_effect_once() throws Exception {
     try (ServerCluster cluster = new ServerCluster(directory, FIRST_ADDRESS, PORT).start();
         TcpProxy proxy =
@@ -41,7 +42,6 @@ class RoundRobinTests {
                 Loopback.address(FIRST_ADDRESS, PORT),
                 Loopback.address(FIRST_ADDRESS + 1, PORT),
                 Loopback.address(FIRST_ADDRESS + 2, PORT))) {
-      assertThat(proxy).isNotNull();
       countsTo(10, 0);
 
       cluster.stop(1);

@@ -4,7 +4,7 @@ import static dev.ordeal.harness.Environments.docker;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static dev.ordeal.workload.Workloads.register;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -87,7 +87,7 @@ class EtcdTargetTests {
     try {
       docker().check(new EtcdTarget());
     } catch (EnvironmentException e) {
-      assumeTrue("true".equals(System.getenv("ORDEAL_REQUIRE_DOCKER")), e.getMessage());
+      abort(e.getMessage());
     }
   }
 }

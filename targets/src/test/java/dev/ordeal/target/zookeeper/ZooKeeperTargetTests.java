@@ -60,7 +60,7 @@ class ZooKeeperTargetTests {
             .timeLimit(Duration.ofSeconds(10))
             .run();
 
-    assertThat(result).isValid().history().hasOperation("add", Call.Outcome.OK);
+    assertThat(result).isValid().history().hasFault("kill").hasOperation("add", Call.Outcome.OK);
   }
 
   @Test

@@ -33,10 +33,7 @@ class LocalClocksTests {
 
   @BeforeEach
   void compile() throws Exception {
-    assumeTrue(
-        Files.isExecutable(Path.of("/usr/bin/cc"))
-            || "true".equals(System.getenv("ORDEAL_REQUIRE_LANGUAGES")),
-        "no C compiler");
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/cc")), "no C compiler");
     clocks = LocalClocks.create(directory.resolve("clocks"), List.of("n1"));
     Path source = directory.resolve("wait.c");
     try (InputStream content = LocalClocksTests.class.getResourceAsStream("wait.c")) {

@@ -94,6 +94,7 @@ class ObservedFaultsTests {
       }
     }
     assertThat(disagreements).isEmpty();
+    assumeTrue(canSetClocks(environment), "no C compiler, so clock:wall was left out");
   }
 
   /** Returns those of the chosen faults that the environment supports. */
@@ -119,9 +120,7 @@ class ObservedFaultsTests {
 
   /** Without containers, that needs a C compiler, which CI has and a user may not have. */
   private static boolean canSetClocks(Environment environment) {
-    return environment instanceof DockerEnvironment
-        || "true".equals(System.getenv("ORDEAL_REQUIRE_LANGUAGES"))
-        || Files.isExecutable(Path.of("/usr/bin/cc"));
+    return environment instanceof DockerEnvironment || Files.isExecutable(Path.of("/usr/bin/cc"));
   }
 
   private static void inject(Fault fault, List<Fault> others, Comparison comparison) {

@@ -27,8 +27,7 @@ final class Programs {
   }
 
   /**
-   * Returns the command for a program. If its language is not installed, the test is skipped, or
-   * fails if {@code ORDEAL_REQUIRE_LANGUAGES} is {@code true}.
+   * Returns the command for a program. If its language is not installed, the test is skipped.
    *
    * @param program a file, or {@code java}, with arguments after blanks
    */
@@ -52,9 +51,6 @@ final class Programs {
     boolean isInstalled =
         Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(each -> Files.isExecutable(Path.of(each, interpreter)));
-    if ("true".equals(System.getenv("ORDEAL_REQUIRE_LANGUAGES"))) {
-      assertThat(isInstalled).as("%s is installed", interpreter).isTrue();
-    }
     assumeTrue(isInstalled, interpreter + " is not installed");
     return interpreter;
   }

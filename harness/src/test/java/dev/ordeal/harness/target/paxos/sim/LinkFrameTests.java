@@ -33,6 +33,7 @@ class LinkFrameTests {
           LinkFrame.decode(LinkFrame.encode(kind, FormatVersion.V3, sender, receiver, payload));
 
       assertThat(read.kind()).isEqualTo(kind);
+      assertThat(read.format()).isEqualTo(FormatVersion.V3);
       assertThat(List.of(read.sender(), read.receiver())).containsExactly(sender, receiver);
       assertThat(read.payload()).isEqualTo(payload);
     }

@@ -1,4 +1,6 @@
-package dev.ordeal.report.page;
+package dev.ordeal.testing;
+
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -17,15 +19,12 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Controls a real browser through its DevTools protocol. The tests of other modules use it, too.
- */
+/** Controls a real browser through its DevTools protocol. */
 public final class HeadlessBrowser implements AutoCloseable {
   private static final long SECONDS_MAX = 60;
   private static final long POLL_MILLIS = 50;
@@ -70,19 +69,19 @@ public final class HeadlessBrowser implements AutoCloseable {
     call("Page.enable", JSON.createObjectNode());
   }
 
-  /** Returns the path of the browser, if one is installed. */
-  public static Optional<Path> find() {
+  private static Path find() {
     return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
         .flatMap(
             folder ->
                 List.of("chromium", "chromium-browser").stream().map(Path.of(folder)::resolve))
         .filter(Files::isExecutable)
-        .findFirst();
+        .findFirst()
+        .orElseGet(() -> abort("no chromium on the PATH"));
   }
 
-  /** Starts a browser whose window has this size, in pixels. */
-  public static HeadlessBrowser open(Path browser, Path directory, int width, int height)
-      throws Exception {
+  /** Starts a browser whose window has this size, in pixels; skips the test if there is none. */
+  public static HeadlessBrowser open(Path directory, int width, int height) throws Exception {
+    Path browser = find();
     Path profile = Files.createTempDirectory(directory, "profile");
     List<String> command =
         List.of(

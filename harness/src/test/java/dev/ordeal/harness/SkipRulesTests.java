@@ -1,0 +1,82 @@
+package dev.ordeal.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
+
+import dev.ordeal.testing.SkipLog;
+import dev.ordeal.testing.SkipRules;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
+
+class SkipRulesTests {
+  static class Lacking {
+    @RegisterExtension static final SkipRules RULES = new SkipRules("Knossos, a swarm,");
+
+    @Test
+    void allowed() {
+      abort("this needs a swarm");
+    }
+
+    @Test
+    void not_allowed() {
+      abort("no chromium");
+    }
+
+    @Tag("slow")
+    @Test
+    void slow() {}
+  }
+
+  static class LackingFromTheStart {
+    @RegisterExtension static final SkipRules RULES = new SkipRules("");
+
+    @BeforeAll
+    static void lacks() {
+      abort("no chromium");
+    }
+
+    @Test
+    void never_runs() {}
+  }
+
+  private static Events run(Class<?> tests, Map<String, String> parameters) {
+    return EngineTestKit.engine("junit-jupiter")
+        .selectors(selectClass(tests))
+        .configurationParameters(parameters)
+        .execute()
+        .allEvents();
+  }
+
+  @Test
+  void a_skip_that_is_not_allowed_fails() {
+    Events events = run(Lacking.class, Map.of());
+
+    assertThat(events.aborted().map(each -> each.getTestDescriptor().getDisplayName()))
+        .containsExactly("allowed()");
+    assertThat(events.failed().map(each -> each.getTestDescriptor().getDisplayName()))
+        .containsExactly("not_allowed()");
+    assertThat(run(LackingFromTheStart.class, Map.of()).failed().count()).isOne();
+  }
+
+  @Test
+  void slow_tests_are_left_out_only_if_they_are_not_asked_for() {
+    assertThat(run(Lacking.class, Map.of("ordeal.slow", "false")).skipped().count()).isOne();
+    assertThat(run(Lacking.class, Map.of("ordeal.slow", "true")).skipped().count()).isZero();
+    assertThat(run(Lacking.class, Map.of("ordeal.slow", "false", "test", "L*")).skipped().count())
+        .isZero();
+  }
+
+  @Test
+  void the_summary_names_each_test_once_under_its_reason() {
+    assertThat(SkipLog.summary(List.of("B.b\tno engine", "C\tno JDK", "A\tno engine", "C\tno JDK")))
+        .containsExactly("skipped (no JDK): C", "skipped (no engine): A, B.b");
+    assertThat(SkipLog.summary(List.of())).containsExactly("no test was skipped");
+  }
+}
