@@ -12,24 +12,30 @@ import java.util.OptionalDouble;
  * @param info operations with an unknown outcome
  * @param nanos the length of the period
  */
-public record OperationCounts(long ok, long refused, long fail, long info, long nanos) {
+@SuppressWarnings("deprecation")
+public record OperationCounts(long ok, long refused, long fail, long info, long nanos)
+    implements Tally {
 
   /** Returns the number of all operations. */
+  @Override
   public long operations() {
     return ok + refused + fail + info;
   }
 
   /** Returns the share of successful operations, or nothing without operations. */
+  @Override
   public OptionalDouble okRate() {
     return share(ok);
   }
 
   /** Returns the share of operations that the system answered. */
+  @Override
   public OptionalDouble answeredRate() {
     return share(ok + refused);
   }
 
   /** Returns the successful operations per second, or nothing for an empty period. */
+  @Override
   public OptionalDouble okPerSecond() {
     return nanos <= 0 ? OptionalDouble.empty() : OptionalDouble.of(ok * 1e9 / nanos);
   }
@@ -48,5 +54,17 @@ public record OperationCounts(long ok, long refused, long fail, long info, long 
   private OptionalDouble share(long part) {
     long all = operations();
     return all == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) part / all);
+  }
+
+  /**
+   * Returns the number of operations that the present state did not allow.
+   *
+   * @deprecated use {@link #refused}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  @Override
+  public long casMismatch() {
+    return refused();
   }
 }

@@ -67,6 +67,17 @@ public record RunDirectory(Path path, String trialName, Instant started) {
     return path.resolve("moments.jsonl");
   }
 
+  /**
+   * When the trial began, and who led.
+   *
+   * @deprecated use {@link #events}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Path moments() {
+    return events();
+  }
+
   /** The messages between simulated nodes that led to a violation. */
   public Path messages() {
     return path.resolve("messages.json");

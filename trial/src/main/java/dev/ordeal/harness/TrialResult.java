@@ -2,6 +2,7 @@ package dev.ordeal.harness;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.environment.Sighting;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
@@ -63,5 +64,17 @@ public record TrialResult(
    */
   public String account() {
     return FailureMessage.of(this);
+  }
+
+  /**
+   * Returns the first violation of each invariant.
+   *
+   * @deprecated use {@link #violations}
+   */
+  @Deprecated
+  public List<Sighting> sightings() {
+    return violations.stream()
+        .map(each -> new Sighting(each.violation(), each.timeNanos(), each.event()))
+        .toList();
   }
 }

@@ -94,6 +94,17 @@ public final class Explorer {
     }
   }
 
+  /**
+   * Explores the register workload.
+   *
+   * @deprecated use {@link #run(ExplorationSpace, Bounds, Consumer)}
+   */
+  @Deprecated
+  public static Tally run(Choices choices, Bounds bounds, Consumer<Tally> listener)
+      throws TrialException, InterruptedException {
+    return Tally.of(run(choices.space(), bounds, progress -> listener.accept(Tally.of(progress))));
+  }
+
   private ExplorationProgress run(Consumer<ExplorationProgress> listener)
       throws TrialException, InterruptedException {
     List<Thread> threads = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.history.Event;
@@ -133,5 +134,26 @@ public record Scenario(
   public Scenario with(
       List<TimedOperation> newOperations, List<TimedSchedule.Entry> newInjections) {
     return new Scenario(plan, newOperations, newInjections, expected);
+  }
+
+  /**
+   * Returns the script for the runner.
+   *
+   * @deprecated use {@link #script}
+   */
+  @Deprecated
+  public Conduct conduct() {
+    return Conduct.scripted(plan, operations, TimedSchedule.of(injections));
+  }
+
+  /**
+   * Returns the beginnings and ends of faults.
+   *
+   * @deprecated use {@link #injections}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public List<TimedSchedule.Entry> strikes() {
+    return injections();
   }
 }

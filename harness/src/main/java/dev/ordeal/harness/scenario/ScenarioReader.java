@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ public final class ScenarioReader {
   private final Map<String, Option> options = new LinkedHashMap<>();
   private final List<EventLine> events = new ArrayList<>();
   private final Registry registry;
+  private final Function<String, Target> targets;
 
   /** The line to report in case of an error; zero if the error is not in a single line. */
   private int number;
@@ -50,7 +52,8 @@ public final class ScenarioReader {
 
   private record EventLine(int line, long at, String text) {}
 
-  private ScenarioReader(Registry registry) {
+  private ScenarioReader(Registry registry, Function<String, Target> targets) {
+    this.targets = targets;
     this.registry = registry;
   }
 
@@ -63,7 +66,19 @@ public final class ScenarioReader {
    */
   public static Scenario read(String text, Registry registry, Environment environment)
       throws ScenarioException {
-    return new ScenarioReader(registry).parse(text, environment);
+    return new ScenarioReader(registry, registry::target).parse(text, environment);
+  }
+
+  /**
+   * Reads a scenario whose target a function looks up by name.
+   *
+   * @deprecated use {@link #read(String, Registry, Environment)}
+   */
+  @Deprecated
+  public static Scenario read(
+      String text, Function<String, Target> targets, Environment environment)
+      throws ScenarioException {
+    return new ScenarioReader(Registry.load(), targets).parse(text, environment);
   }
 
   private Scenario parse(String text, Environment environment) throws ScenarioException {
@@ -123,7 +138,7 @@ public final class ScenarioReader {
       }
     }
     String[] system = required("target").split(" +", 2);
-    Target target = registry.target(system[0]);
+    Target target = targets.apply(system[0]);
     Trial trial =
         Trial.named("scenario")
             .nemesis(NemesisPlan.random("none", List.of()))

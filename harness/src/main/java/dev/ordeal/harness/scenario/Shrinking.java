@@ -84,6 +84,18 @@ public final class Shrinking {
     }
   }
 
+  /**
+   * Shrinks a scenario with a simulator of its own.
+   *
+   * @deprecated use {@link #of(Scenario, int, BooleanSupplier, TrialSimulator)}
+   */
+  @Deprecated
+  public static Scenario of(Scenario failing, int runsMax, BooleanSupplier enough) {
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      return of(failing, runsMax, enough, simulator);
+    }
+  }
+
   private Scenario run() {
     dropAfterFailure();
     startLater();

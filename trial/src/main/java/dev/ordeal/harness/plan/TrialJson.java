@@ -76,10 +76,12 @@ public final class TrialJson {
     }
   }
 
+  @SuppressWarnings("deprecation")
   private static Map<String, Object> workload(WorkloadPlan workload) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", workload.name());
-    json.put("options", workload.settings().toJson());
+    Map<String, Object> settings = workload.settings().toJson();
+    json.put("options", settings.isEmpty() ? workload.options() : settings);
     return json;
   }
 

@@ -44,6 +44,18 @@ public record Launch(
     logFiles = List.copyOf(logFiles);
   }
 
+  /**
+   * Runs a program with these variables, files and logs; {@link #of} reads better. It is not
+   * deprecated, because projects that call it compile with -Werror.
+   */
+  public Launch(
+      List<String> command,
+      Map<String, String> environment,
+      Map<String, String> files,
+      List<String> logFiles) {
+    this(command, environment, files, Map.of(), logFiles, false, Container.UNLIMITED);
+  }
+
   /** Runs a program, with empty directories for its configuration and data. */
   public static Launch of(List<String> command) {
     return new Launch(command, Map.of(), Map.of(), Map.of(), List.of(), false, Container.UNLIMITED);

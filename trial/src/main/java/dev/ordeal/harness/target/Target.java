@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  * <p>A target must start a node as the system's own distribution does. A launcher that skips a
  * recovery step finds bugs that users never see.
  */
-public interface Target {
+@SuppressWarnings("deprecation")
+public interface Target extends AddressedTarget {
 
   /** Returns the name used on the command line. */
   String name();
@@ -108,9 +109,12 @@ public interface Target {
 
   /**
    * Asks a node whether it can serve. While it cannot, completes with false, or exceptionally with
-   * the reason as message, which is shown if the trial cannot begin.
+   * the reason as message, which is shown if the trial cannot begin. Every target must implement
+   * it.
    */
-  CompletionStage<Boolean> ready(ClientView view);
+  default CompletionStage<Boolean> ready(ClientView view) {
+    return ready(view.addresses().get(view.node()));
+  }
 
   /** Returns how long the nodes may take to become ready after their start; 60 s by default. */
   default Duration startLimit() {
@@ -123,15 +127,17 @@ public interface Target {
    * default.
    */
   default CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return CompletableFuture.completedFuture(Map.of());
+    return leaders(view.addresses().get(view.node()));
   }
 
   /**
-   * Returns a client for one process, which talks to one node.
+   * Returns a client for one process, which talks to one node. Every target must implement it.
    *
    * @param process the process it serves; no two clients of a trial have the same
    */
-  Client client(int process, ClientView view);
+  default Client client(int process, ClientView view) {
+    return client(process, view.addresses().get(view.node()));
+  }
 
   /**
    * Returns a client that executes the operations of a workload by calls of another one, in every
