@@ -592,14 +592,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone sees only what is compiled anew, so .ci/run removes the classes first. -->
+      <!-- Error Prone. It sees only what is compiled anew: mvn clean test-compile -Plint -->
       <id>lint</id>
-      <activation>
-        <property>
-          <name>env.ORDEAL_LINT</name>
-          <value>true</value>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>

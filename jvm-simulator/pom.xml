@@ -12,6 +12,11 @@
   <name>Ordeal :: jvm-simulator</name>
   <description>Runs unmodified Java programs on simulated hosts, on one thread and in virtual time.</description>
 
+  <properties>
+    <!-- The tests here only compute, so two JVMs take half the time. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ow2.asm</groupId>

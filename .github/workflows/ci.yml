@@ -32,9 +32,11 @@ jobs:
           cache: maven
       - name: Build and test
         env:
-          ORDEAL_REQUIRE_JDK25: "true"
-          ORDEAL_REQUIRE_LANGUAGES: "true"
-        run: mvn -B -ntp verify
+          # What a hosted runner may lack, and what only a night has time for.
+          ORDEAL_ALLOWED_SKIPS: >-
+            need root, mount namespace, ORDEAL_ENGINES, Knossos cannot be asked, no promtool,
+            no recorded histories, no chromium, run only with -D
+        run: mvn -B -ntp verify -Plint,slow
       - name: A short trial of what was built
         env:
           SEED: ${{ github.run_id }}
