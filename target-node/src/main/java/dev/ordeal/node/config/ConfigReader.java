@@ -92,7 +92,7 @@ public final class ConfigReader {
             members,
             fields.has("founders") ? names("founders") : members,
             peers(node, members),
-            secret(members),
+            secret(),
             path("dataDirectory"),
             fields.flag("rejoinEmpty"),
             fields.has("trace") ? Optional.of(path("trace")) : Optional.empty(),
@@ -188,8 +188,8 @@ public final class ConfigReader {
     throw peers.error(member, "expected \"host:port\"");
   }
 
-  private Optional<ClusterSecret> secret(List<String> members) throws BadConfigException {
-    if (members.size() == 1 && !fields.has("secret")) {
+  private Optional<ClusterSecret> secret() throws BadConfigException {
+    if (!fields.has("secret")) {
       return Optional.empty();
     }
     try {

@@ -23,8 +23,8 @@ import java.util.OptionalInt;
  * }</pre>
  *
  * Fields after {@code dataDirectory} are optional and have the defaults shown. {@code admin},
- * {@code founders}, {@code rejoinEmpty}, {@code trace}, {@code clockDriftPercent} and {@code plant}
- * are optional too.
+ * {@code secret}, {@code founders}, {@code rejoinEmpty}, {@code trace}, {@code clockDriftPercent}
+ * and {@code plant} are optional too.
  *
  * @param client the address for clients
  * @param peer the address for other nodes
@@ -33,7 +33,7 @@ import java.util.OptionalInt;
  * @param members all nodes of the cluster; may change from start to start
  * @param founders the nodes with which the cluster began; by default, these are the members
  * @param peers the address at which this node reaches each other member; may lead to a proxy
- * @param secret the secret that every peer must know; empty only in a cluster of one node
+ * @param secret the secret that every peer must know; without one, any program can be a peer
  * @param dataDirectory the directory of the log; no other node may use it
  * @param rejoinEmpty whether this node may take part again if its data is lost; false by default,
  *     since its disk may only be missing
@@ -43,7 +43,8 @@ import java.util.OptionalInt;
  *     FormatVersion}
  * @param replicas members of each group; all nodes if there are fewer
  * @param tags whether the text in braces decides the partition of a key. Must be the same on all
- *     nodes and never change; see {@code docs/target-node.md} on upgrades
+ *     nodes and never change. A log that began in version 1 overrules it; see {@code
+ *     docs/target-node.md} on upgrades
  * @param reads how reads are served that do not choose a way themselves
  * @param clockDriftPercent how much faster or slower than real time the clock of a node may run; if
  *     absent, the cluster has no leases

@@ -40,8 +40,8 @@ final class DiskRegistry {
   /** By group, the last epoch in which the lost disk may have voted; empty if there is none. */
   private List<Integer> forgotten = List.of();
 
-  /** Set if another node knows other founders than this one. */
-  private Optional<String> otherFounders = Optional.empty();
+  /** Set if another node knows other founders than this one, or places keys differently. */
+  private Optional<String> otherSettings = Optional.empty();
 
   /** The groups that this node belonged to before it lost its disk, as its peers know them. */
   private final TreeSet<Integer> memberOf = new TreeSet<>();
@@ -155,7 +155,12 @@ final class DiskRegistry {
       return;
     }
     if (isOther(reply.founders())) {
-      otherFounders = Optional.of(founders(reply.founders()));
+      otherSettings = Optional.of(founders(reply.founders()));
+      return;
+    }
+    if (reply.own() == LogRecord.Disks.OF_VERSION_1 && settings.hasTags()) {
+      otherSettings =
+          Optional.of("tags: expected false, because the log of " + from + " began in version 1");
       return;
     }
     if (!reply.accepted()) {
@@ -196,8 +201,8 @@ final class DiskRegistry {
           ? Optional.of("this node has lost its data, and waits until it may vote again")
           : Optional.empty();
     }
-    if (otherFounders.isPresent()) {
-      return otherFounders;
+    if (otherSettings.isPresent()) {
+      return otherSettings;
     }
     if (!refused.isEmpty()) {
       return Optional.of(

@@ -190,6 +190,13 @@ public sealed interface LogRecord {
       List<Integer> forgotten,
       List<String> founders)
       implements LogRecord {
+
+    /**
+     * The number of every disk whose log began in version 1, which had no such numbers. Spells
+     * "ORDEALV1".
+     */
+    public static final long OF_VERSION_1 = 0x4F524445414C5631L;
+
     public Disks {
       known = List.copyOf(known);
       forgotten = List.copyOf(forgotten);

@@ -30,16 +30,22 @@ final class KeyValueHandler implements HttpCall.Handler {
   private final Consumer<Input> core;
   private final NodeMetrics metrics;
   private final NodeConfig config;
+  private final boolean hasTags;
 
   /**
    * @param core takes the submitted requests
    */
   KeyValueHandler(
-      PendingCalls<Outcome> calls, Consumer<Input> core, NodeMetrics metrics, NodeConfig config) {
+      PendingCalls<Outcome> calls,
+      Consumer<Input> core,
+      NodeMetrics metrics,
+      NodeConfig config,
+      boolean hasTags) {
     this.calls = calls;
     this.core = core;
     this.metrics = metrics;
     this.config = config;
+    this.hasTags = hasTags;
   }
 
   @Override
@@ -61,15 +67,16 @@ final class KeyValueHandler implements HttpCall.Handler {
     for (String key : keys.subList(1, keys.size())) {
       if (partitionOf(key) != partitionOf(keys.get(0))) {
         throw new BadRequestException(
-            "the keys %s and %s are in different partitions; a transaction needs keys with the same"
-                    .formatted(keys.get(0), key)
-                + " text in braces, such as {a}x and {a}y");
+            "the keys %s and %s are in different partitions; ".formatted(keys.get(0), key)
+                + (hasTags
+                    ? "a transaction needs keys with the same text in braces, such as {a}x and {a}y"
+                    : "this cluster has no tags, so braces do not bring them together"));
       }
     }
   }
 
   private int partitionOf(String key) {
-    return Ring.partitionOf(key, config.partitions(), config.tags());
+    return Ring.partitionOf(key, config.partitions(), hasTags);
   }
 
   private void submit(KeyValueRequest parsed, HttpCall.Answer answer, long arrived) {

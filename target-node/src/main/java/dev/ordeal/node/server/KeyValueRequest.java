@@ -244,11 +244,13 @@ record KeyValueRequest(Request request, Optional<Integer> timeoutMillis) {
       throw new BadRequestException(
           "Ordeal-Client: expected 1 to " + KEY_BYTES_MAX + " characters");
     }
-    if (client.startsWith(RequestId.SESSION_PREFIX)) {
-      throw new BadRequestException(
-          "Ordeal-Client: expected no " + RequestId.SESSION_PREFIX + " at the beginning");
-    }
-    return Optional.of(new RequestId(client, request));
+    return Optional.of(idOfClient(client, request));
+  }
+
+  /** A name that begins like that of a session gets the prefix again, which no session has. */
+  static RequestId idOfClient(String client, long number) {
+    String prefix = client.startsWith(RequestId.SESSION_PREFIX) ? RequestId.SESSION_PREFIX : "";
+    return new RequestId(prefix + client, number);
   }
 
   private static Optional<Integer> timeout(UnaryOperator<String> header)

@@ -37,6 +37,7 @@ public final class NodeServer implements AutoCloseable {
 
   private final NodeConfig config;
   private final Policies policies;
+  private final boolean hasTags;
   private final NodeMetrics metrics = new NodeMetrics();
   private final PendingCalls<Outcome> calls = new PendingCalls<>();
   private final PendingCalls<EventualOutcome> eventualCalls = new PendingCalls<>();
@@ -64,6 +65,7 @@ public final class NodeServer implements AutoCloseable {
       throws IOException {
     this.config = config;
     this.policies = policies;
+    this.hasTags = boot.hasTags();
     this.http = http;
     this.admin = admin;
     long incarnation = boot.wal().incarnation();
@@ -71,7 +73,7 @@ public final class NodeServer implements AutoCloseable {
         new PeerNetwork(
             peers,
             Handshake.create(config.format(), config.cluster(), config.node(), incarnation),
-            config.secret().orElseGet(ClusterSecret::random),
+            secret(config),
             config.peers(),
             policies.links(),
             this::receive,
@@ -118,6 +120,9 @@ public final class NodeServer implements AutoCloseable {
         admin = Optional.of(HttpFront.bind("admin", config.admin().get()));
       }
       peers = PeerNetwork.bind(config.peer());
+      if (config.trace().isPresent()) {
+        NodeRecovery.checkTrace(config.trace().get());
+      }
       NodeRecovery boot =
           NodeRecovery.recover(
               config,
@@ -172,12 +177,12 @@ public final class NodeServer implements AutoCloseable {
     writerThread = NodeThreads.start("log", writer);
     loopThread = NodeThreads.start("core", loop);
     network.start();
-    HttpCall.Handler keyValue = new KeyValueHandler(calls, this::submit, metrics, config);
+    HttpCall.Handler keyValue = new KeyValueHandler(calls, this::submit, metrics, config, hasTags);
     HttpCall.Handler eventual = new EventualHandler(eventualCalls, this::submit, metrics);
     HttpCall.Handler inspection =
         new InspectionHandler(
             new CoreInspection(),
-            new StatusPage(config, policies.plant(), network::links),
+            new StatusPage(config, hasTags, policies.plant(), network::links),
             metrics);
     http.start(
         (call, answer) -> {
@@ -192,6 +197,17 @@ public final class NodeServer implements AutoCloseable {
             plant ->
                 LOG.warn(
                     "BROKEN ON PURPOSE: planted bug {}; do not keep data in this node", plant));
+    if (config.secret().isEmpty() && !config.peers().isEmpty()) {
+      LOG.warn(
+          "NO SECRET: any program that reaches {} can act as a node, and read and change all data;"
+              + " give all nodes the same \"secret\" of at least 16 characters",
+          config.peer());
+    }
+    if (hasTags != config.tags()) {
+      LOG.warn(
+          "braces do not decide the partition of a key, because this cluster began with log"
+              + " version 1; give all nodes \"tags\": false, since an empty disk does not tell");
+    }
     LOG.info(
         "started: cluster {}, node {}, clients at {}, peers at {}, storage {}",
         config.cluster(),
@@ -202,7 +218,7 @@ public final class NodeServer implements AutoCloseable {
   }
 
   private NodeCore core(NodeConfig config, Policies policies, NodeRecovery boot) {
-    NodeSettings settings = settings(config, policies, boot.wal().incarnation());
+    NodeSettings settings = settings(config, policies, boot);
     int replicas = Math.min(settings.replicas(), settings.founders().size());
     trace.recovered(
         settings.incarnation(),
@@ -213,7 +229,7 @@ public final class NodeServer implements AutoCloseable {
         boot.records());
     try {
       return new NodeCore(
-          settings, policies.rules(), policies.placement(), boot.records(), random(config), now());
+          settings, policies.rules(), policies.placement(), boot.state(), random(config), now());
     } catch (RuntimeException e) {
       trace.failed(e);
       throw e;
@@ -331,10 +347,10 @@ public final class NodeServer implements AutoCloseable {
     }
   }
 
-  private static NodeSettings settings(NodeConfig config, Policies policies, long incarnation) {
+  private static NodeSettings settings(NodeConfig config, Policies policies, NodeRecovery boot) {
     return new NodeSettings(
         config.node(),
-        incarnation,
+        boot.wal().incarnation(),
         config.members(),
         config.founders(),
         config.partitions(),
@@ -350,8 +366,19 @@ public final class NodeServer implements AutoCloseable {
         config.format().allowsOlderNodes()
             ? Optional.empty()
             : Optional.of(new EventualSettings(config.stamps(), policies.eventual())),
-        config.tags(),
+        boot.hasTags(),
         config.rejoinEmpty());
+  }
+
+  /** Nodes without a secret share one that anybody can know; a single node needs no peers. */
+  private static ClusterSecret secret(NodeConfig config) {
+    return config
+        .secret()
+        .orElseGet(
+            () ->
+                config.peers().isEmpty()
+                    ? ClusterSecret.random()
+                    : new ClusterSecret("no secret in the cluster " + config.cluster()));
   }
 
   /** Differs between nodes and starts, so that nodes do not campaign at the same time. */

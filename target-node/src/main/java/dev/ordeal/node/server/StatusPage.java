@@ -19,11 +19,17 @@ import java.util.function.Supplier;
 final class StatusPage {
 
   private final NodeConfig config;
+  private final boolean hasTags;
   private final Optional<String> plant;
   private final Supplier<Collection<PeerLink>> links;
 
-  StatusPage(NodeConfig config, Optional<String> plant, Supplier<Collection<PeerLink>> links) {
+  StatusPage(
+      NodeConfig config,
+      boolean hasTags,
+      Optional<String> plant,
+      Supplier<Collection<PeerLink>> links) {
     this.config = config;
+    this.hasTags = hasTags;
     this.plant = plant;
     this.links = links;
   }
@@ -68,7 +74,7 @@ final class StatusPage {
     body.put("partitions", ring.partitions());
     body.put("replicas", config.replicas());
     body.put("virtualNodes", config.virtualNodes());
-    body.put("tags", config.tags());
+    body.put("tags", hasTags);
     body.put("placement", placement);
     return body;
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.node.storage;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * A log as recovery has read it, and the place where it continues.
@@ -13,6 +14,8 @@ import java.util.List;
  * @param frames the number of frames, which is also the number of the last one
  * @param chain the chain crc of the last frame; 0 if there is none
  * @param repairs descriptions of what recovery has cut or dropped; mostly empty
+ * @param recordsOfVersion1 how many of the first records are in segments of version 1; empty if the
+ *     log has no such segment
  */
 public record RecoveredLog(
     List<RecoveredRecord> records,
@@ -22,7 +25,8 @@ public record RecoveredLog(
     long incarnation,
     long frames,
     int chain,
-    List<String> repairs) {
+    List<String> repairs,
+    OptionalInt recordsOfVersion1) {
 
   private static final long YEAR_2020_MILLIS = 1_577_836_800_000L;
 
@@ -30,6 +34,28 @@ public record RecoveredLog(
   public RecoveredLog {
     records = List.copyOf(records);
     repairs = List.copyOf(repairs);
+  }
+
+  /** A log without segments of version 1. */
+  public RecoveredLog(
+      List<RecoveredRecord> records,
+      long skipped,
+      long oldest,
+      long segments,
+      long incarnation,
+      long frames,
+      int chain,
+      List<String> repairs) {
+    this(
+        records,
+        skipped,
+        oldest,
+        segments,
+        incarnation,
+        frames,
+        chain,
+        repairs,
+        OptionalInt.empty());
   }
 
   /**
@@ -46,6 +72,7 @@ public record RecoveredLog(
   /** The same log, whose next incarnation is at least the given one. */
   public RecoveredLog continuedAt(long next) {
     long latest = Math.max(incarnation, next - 1);
-    return new RecoveredLog(records, skipped, oldest, segments, latest, frames, chain, repairs);
+    return new RecoveredLog(
+        records, skipped, oldest, segments, latest, frames, chain, repairs, recordsOfVersion1);
   }
 }

@@ -64,7 +64,7 @@ public enum RecoveryRule {
       When.ALWAYS,
       Action.REFUSE,
       "the log has a version this program does not read",
-      "start it with the version of the program that wrote it"),
+      "nothing was changed; start it with the version of the program that wrote it"),
   FRAME_SOUND(
       Subject.FRAME, EnumSet.of(Evidence.SOUND), When.ALWAYS, Action.TAKE, "sound frame", ""),
   /** The segment ends here; the header of the next one tells whether that is correct. */

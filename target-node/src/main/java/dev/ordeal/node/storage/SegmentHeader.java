@@ -5,6 +5,7 @@ import dev.ordeal.node.storage.RecoveryRule.Evidence;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.zip.CRC32C;
 
 /**
@@ -18,7 +19,11 @@ import java.util.zip.CRC32C;
  *   | cluster: length u16, UTF-8 | node: length u16, UTF-8 | zeroes ... | header crc u32 |
  * </pre>
  *
- * @param format the version of the segment and its records
+ * Version 1 lacks {@code oldest} and {@code first record}, because it dropped no segments. Every
+ * later version must keep the magic, the version and the header crc in their places, so that older
+ * programs can tell it from damage.
+ *
+ * @param version the version of the segment
  * @param number the number of the segment, from 1
  * @param incarnation the incarnation of the node, which grows with every start; each begins a
  *     segment
@@ -28,7 +33,7 @@ import java.util.zip.CRC32C;
  * @param firstRecord the number of records before this segment, including those in dropped segments
  */
 record SegmentHeader(
-    FormatVersion format,
+    int version,
     LogIdentity identity,
     long number,
     long incarnation,
@@ -36,6 +41,9 @@ record SegmentHeader(
     int chain,
     long oldest,
     long firstRecord) {
+
+  /** The first version, which is only read. Its records are a subset of those of version 2. */
+  static final int FIRST_VERSION = 1;
 
   /** Spells "ORDEALOG". */
   private static final long MAGIC = 0x4F524445414C4F47L;
@@ -50,11 +58,30 @@ record SegmentHeader(
     }
   }
 
+  /** The format of the records in the segment. */
+  FormatVersion format() {
+    return formatOf(version).orElseThrow();
+  }
+
+  private static Optional<FormatVersion> formatOf(int version) {
+    return version == FIRST_VERSION ? Optional.of(FormatVersion.V3) : FormatVersion.ofLog(version);
+  }
+
+  /** Names the version of a file whose header is sound, and the versions that can be read. */
+  static String versions(byte[] file) {
+    StringJoiner readable = new StringJoiner(", ").add(Integer.toString(FIRST_VERSION));
+    for (FormatVersion each : FormatVersion.values()) {
+      readable.add(Integer.toString(each.log()));
+    }
+    int found = ByteBuffer.wrap(Sectors.read(file, 0, 1)).getChar(Long.BYTES);
+    return "found version " + found + "; readable versions: " + readable;
+  }
+
   /** Encodes the header as one sector. */
   byte[] encode() {
     byte[] sector = Sectors.roomFor(Sectors.CONTENT_BYTES);
     ByteBuffer buffer = Sectors.contentOf(sector);
-    buffer.putLong(MAGIC).putShort((short) format.log());
+    buffer.putLong(MAGIC).putShort((short) version);
     buffer.putLong(number).putLong(incarnation).putLong(firstFrame).putInt(chain);
     buffer.putLong(oldest).putLong(firstRecord);
     putName(buffer, identity.cluster());
@@ -83,23 +110,23 @@ record SegmentHeader(
     if (!sound || buffer.getLong() != MAGIC) {
       return FoundHeader.nothing(Evidence.CORRUPT);
     }
-    Optional<FormatVersion> format = FormatVersion.ofLog(buffer.getShort());
-    if (format.isEmpty()) {
+    int version = buffer.getChar();
+    if (formatOf(version).isEmpty()) {
       return FoundHeader.nothing(Evidence.VERSION);
     }
     long number = buffer.getLong();
     long incarnation = buffer.getLong();
     long firstFrame = buffer.getLong();
     int chain = buffer.getInt();
-    long oldest = buffer.getLong();
-    long firstRecord = buffer.getLong();
+    long oldest = version == FIRST_VERSION ? 1 : buffer.getLong();
+    long firstRecord = version == FIRST_VERSION ? 0 : buffer.getLong();
     String cluster = name(buffer);
     String node = name(buffer);
     return new FoundHeader(
         Evidence.SOUND,
         Optional.of(
             new SegmentHeader(
-                format.get(),
+                version,
                 new LogIdentity(cluster, node),
                 number,
                 incarnation,

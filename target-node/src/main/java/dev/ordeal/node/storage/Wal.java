@@ -175,7 +175,7 @@ public final class Wal implements Closeable {
   private void beginSegment() throws IOException {
     SegmentHeader header =
         new SegmentHeader(
-            format, identity, segment + 1, incarnation, frame + 1, chain, oldest, records);
+            format.log(), identity, segment + 1, incarnation, frame + 1, chain, oldest, records);
     file = WalRecovery.segmentName(segment + 1);
     byte[] bytes = header.encode();
     disk.append(file, bytes);

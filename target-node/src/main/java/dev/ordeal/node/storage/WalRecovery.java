@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -37,6 +37,7 @@ public final class WalRecovery {
   private long incarnation;
   private long frames;
   private int chain;
+  private OptionalInt recordsOfVersion1 = OptionalInt.empty();
 
   private WalRecovery(Disk disk, LogIdentity identity, LogRules rules) {
     this.disk = disk;
@@ -87,18 +88,31 @@ public final class WalRecovery {
       }
     }
     return new RecoveredLog(
-        records, skipped, oldest, segments, incarnation, frames, chain, repairs);
+        records, skipped, oldest, segments, incarnation, frames, chain, repairs, recordsOfVersion1);
   }
 
-  /** The last sound header says which segments are needed; older ones may still exist. */
+  /**
+   * The last sound header says which segments are needed; older ones may still exist. Without it
+   * those could look damaged, so a version that cannot be read is refused first.
+   */
   private void findOldest(List<String> names) throws IOException {
     for (int i = names.size() - 1; i >= 0; i--) {
-      Optional<SegmentHeader> header = SegmentHeader.find(disk.read(names.get(i))).header();
-      if (header.isPresent()) {
-        oldest = header.get().oldest();
+      SegmentHeader.FoundHeader found = header(names.get(i), disk.read(names.get(i)));
+      if (found.header().isPresent()) {
+        oldest = found.header().get().oldest();
         return;
       }
     }
+  }
+
+  private static SegmentHeader.FoundHeader header(String name, byte[] file)
+      throws LogRefusedException {
+    SegmentHeader.FoundHeader found = SegmentHeader.find(file);
+    if (found.evidence() == Evidence.VERSION) {
+      throw new LogRefusedException(
+          name, 0, RecoveryRule.HEADER_VERSION, SegmentHeader.versions(file));
+    }
+    return found;
   }
 
   private boolean isDropped(String name) {
@@ -118,15 +132,19 @@ public final class WalRecovery {
 
   private void readSegment(String name, boolean last) throws IOException {
     byte[] file = disk.read(name);
-    SegmentHeader.FoundHeader found = SegmentHeader.find(file);
+    SegmentHeader.FoundHeader found = header(name, file);
     boolean more = !last || Frames.anyFrom(file, 0);
     Evidence evidence = found.header().map(h -> place(name, h)).orElse(found.evidence());
     RecoveryRule rule = RecoveryRule.of(Subject.HEADER, evidence, more);
     switch (rules.actionOn(rule)) {
       case TAKE -> {
         segments++;
-        incarnation = found.header().orElseThrow().incarnation();
-        readFrames(name, file, found.header().get().format(), last);
+        SegmentHeader header = found.header().orElseThrow();
+        incarnation = header.incarnation();
+        readFrames(name, file, header.format(), last);
+        if (header.version() == SegmentHeader.FIRST_VERSION) {
+          recordsOfVersion1 = OptionalInt.of(records.size());
+        }
       }
       case DROP_FILE -> drop(name, rule);
       default ->

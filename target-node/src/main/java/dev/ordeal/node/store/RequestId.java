@@ -10,7 +10,7 @@ import java.util.Objects;
  */
 public record RequestId(String client, long number) {
 
-  /** The names of sessions begin with this, and no others may. */
+  /** The name of a session is this and its number; no other name may have that form. */
   public static final String SESSION_PREFIX = "#";
 
   /** The highest number of a session, which always fits a long. */

@@ -1,5 +1,6 @@
 package dev.ordeal.node.trace;
 
+import dev.ordeal.node.format.FormatVersion;
 import dev.ordeal.node.paxos.LogRecord;
 import dev.ordeal.node.wire.LogRecordCodec;
 import java.util.List;
@@ -11,12 +12,12 @@ final class RecordsHash {
 
   private RecordsHash() {}
 
-  /** The hash of these records; 0 if there are none. */
-  static long of(List<LogRecord> records) {
+  /** The hash of these records as a format encodes them; 0 if there are none. */
+  static long of(List<LogRecord> records, FormatVersion format) {
     long hash = 0;
     for (LogRecord each : records) {
       CRC32C crc = new CRC32C();
-      crc.update(LogRecordCodec.encode(RecordJson.traced(each)));
+      crc.update(LogRecordCodec.encode(RecordJson.traced(each), format));
       hash = (hash ^ crc.getValue()) * MULTIPLIER + 1;
     }
     return hash;

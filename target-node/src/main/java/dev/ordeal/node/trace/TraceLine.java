@@ -15,6 +15,9 @@ import java.util.Map;
  */
 record TraceLine(Map<?, ?> fields) {
 
+  /** The version of a line that names none. A later one must be in each {@code process} line. */
+  private static final int VERSION = 1;
+
   static TraceLine parse(String text) {
     try {
       return of(JsonReader.read(text.getBytes(StandardCharsets.UTF_8)));
@@ -28,6 +31,14 @@ record TraceLine(Map<?, ?> fields) {
       return new TraceLine(map);
     }
     throw new IllegalArgumentException("expected a JSON object, found " + value);
+  }
+
+  /** Throws {@link IllegalArgumentException} if the line names a version that cannot be read. */
+  void checkVersion() {
+    if (has("version") && count("version") != VERSION) {
+      throw new IllegalArgumentException(
+          "found trace version " + count("version") + "; readable versions: " + VERSION);
+    }
   }
 
   boolean has(String name) {

@@ -1,5 +1,6 @@
 package dev.ordeal.node.trace;
 
+import dev.ordeal.node.format.FormatVersion;
 import dev.ordeal.node.invariant.NodeObserver;
 import dev.ordeal.node.paxos.Ballot;
 import dev.ordeal.node.paxos.GroupView;
@@ -8,6 +9,7 @@ import dev.ordeal.node.paxos.Message;
 import dev.ordeal.node.paxos.Output;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +86,28 @@ final class TraceReader {
   static TraceLine first(Path file) throws IOException {
     try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
       String text = in.readLine();
-      return text == null ? null : TraceLine.parse(text);
+      if (text == null) {
+        return null;
+      }
+      TraceLine line = TraceLine.parse(text);
+      line.checkVersion();
+      return line;
+    } catch (IllegalArgumentException e) {
+      throw new IOException(file + ", line 1: " + e.getMessage(), e);
+    }
+  }
+
+  /** Refuses a file whose first line names another version. That line may also be cut off. */
+  static void checkVersion(Path file) throws IOException {
+    // Not Files.newBufferedReader, which fails on a character that a kill has cut in two.
+    try (BufferedReader in =
+        new BufferedReader(
+            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+      String text = in.readLine();
+      TraceLine line = text == null ? null : parse(text);
+      if (line != null) {
+        line.checkVersion();
+      }
     } catch (IllegalArgumentException e) {
       throw new IOException(file + ", line 1: " + e.getMessage(), e);
     }
@@ -138,6 +161,7 @@ final class TraceReader {
   }
 
   private void recovered(TraceLine line) throws GapException {
+    line.checkVersion();
     boolean isNewDisk = line.has(TraceWriter.NEW_DISK) && line.flag(TraceWriter.NEW_DISK);
     if (isNewDisk && hasStarted && wipes > 0) {
       wipes--;
@@ -146,8 +170,9 @@ final class TraceReader {
       writtenFrom = 0;
     }
     hasStarted = true;
-    // Traces from before there were snapshots lack it.
-    long skipped = line.has("skipped") ? line.count("skipped") : 0;
+    // Traces from before there were snapshots lack it, and hash records without epochs.
+    boolean isOld = !line.has("skipped");
+    long skipped = isOld ? 0 : line.count("skipped");
     int known = line.number("known");
     long from = skipped - writtenFrom;
     if (known > 0 && (from < 0 || from + known > written.size())) {
@@ -159,7 +184,7 @@ final class TraceReader {
     if (known > 0) {
       found.addAll(written.subList((int) from, (int) from + known));
     }
-    if (RecordsHash.of(found) != line.hex("hash")) {
+    if (RecordsHash.of(found, isOld ? FormatVersion.V3 : FormatVersion.V4) != line.hex("hash")) {
       throw new GapException(
           "recovered " + known + " log records that differ from those in its trace");
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.node.trace;
 
+import dev.ordeal.node.format.FormatVersion;
 import dev.ordeal.node.json.CanonicalJson;
 import dev.ordeal.node.paxos.Ballot;
 import dev.ordeal.node.paxos.GroupView;
@@ -63,6 +64,17 @@ public final class TraceWriter {
   }
 
   /**
+   * Checks that this program can continue a trace, which need not exist.
+   *
+   * @throws IOException if it has a later version, or cannot be read
+   */
+  public static void checkVersion(Path path) throws IOException {
+    if (Files.isRegularFile(path)) {
+      TraceReader.checkVersion(path);
+    }
+  }
+
+  /**
    * Opens a trace, and continues it if earlier processes of the node have written to it.
    *
    * @throws IOException if the file cannot be written
@@ -105,7 +117,7 @@ public final class TraceWriter {
     json.put("replicas", replicas);
     json.put("skipped", skipped);
     json.put("known", known);
-    json.put("hash", Long.toHexString(RecordsHash.of(records.subList(0, known))));
+    json.put("hash", Long.toHexString(RecordsHash.of(records.subList(0, known), FormatVersion.V4)));
     json.put("recovered", write(records.subList(known, records.size())));
     append(line(json));
   }

@@ -110,7 +110,6 @@ class ConfigReaderTests {
         "[\"n1\",\"n2\"]   | [\"n1\",\"n1\"] | members: expected each node once, found [n1, n1]",
         "{\"n2\":          | {\"n3\":     | peers.n2: missing",
         "127.41.1.2:7002   | 127.41.1.2   | peers.n2: expected \"host:port\", found 127.41.1.2",
-        "\"secret\":\"sixteen letters!\", | | secret: missing",
         "sixteen letters!  | too short    | secret: expected at least 16 characters",
         "\"data\"          | 3            | dataDirectory: expected a text, found 3",
         "\"data\"}| \"d\",\"storage\":\"ram\"}| storage: expected durable or writeback, found ram",

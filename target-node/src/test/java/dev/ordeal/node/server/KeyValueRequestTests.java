@@ -178,9 +178,9 @@ class KeyValueRequestTests {
     assertThat(parse("DELETE", "k", "", headers).request().command().id())
         .contains(RequestId.ofSession(31, 4));
 
-    assertThatThrownBy(
-            () -> parse("DELETE", "k", "", Map.of("Ordeal-Client", "#31", "Ordeal-Request", "4")))
-        .hasMessage("Ordeal-Client: expected no # at the beginning");
+    Map<String, String> named = Map.of("Ordeal-Client", "#31", "Ordeal-Request", "4");
+    assertThat(parse("DELETE", "k", "", named).request().command().id())
+        .contains(new RequestId("##31", 4));
     assertThatThrownBy(
             () -> parse("DELETE", "k", "", Map.of("Ordeal-Session", "0", "Ordeal-Request", "4")))
         .hasMessageStartingWith("Ordeal-Session: expected a whole number from 1 to");

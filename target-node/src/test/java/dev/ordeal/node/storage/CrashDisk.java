@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * A disk in memory that can fail at a chosen operation. Afterwards it produces images that a power
  * loss may leave: any subset of the unforced sectors, zeroes for the others, and any file length.
  */
-final class CrashDisk implements Disk {
+public final class CrashDisk implements Disk {
 
   /** A power loss or a device error; the caller cannot tell them apart. */
   static final class Failed extends IOException {
@@ -33,12 +33,12 @@ final class CrashDisk implements Disk {
   private int operationsLeft = Integer.MAX_VALUE;
 
   /** Fails every change after the next {@code operations} ones. */
-  void failAfter(int operations) {
+  public void failAfter(int operations) {
     operationsLeft = operations;
   }
 
   /** A random image that a power loss at this moment may leave. */
-  CrashDisk crash(SplittableRandom random) {
+  public CrashDisk crash(SplittableRandom random) {
     CrashDisk image = new CrashDisk();
     files.forEach(
         (name, content) -> {
@@ -56,14 +56,14 @@ final class CrashDisk implements Disk {
   }
 
   /** A copy in which everything is durable. */
-  CrashDisk copy() {
+  public CrashDisk copy() {
     CrashDisk copy = new CrashDisk();
     files.forEach((name, content) -> copy.put(name, content.now.clone()));
     return copy;
   }
 
   /** Sets the durable content of a file. */
-  void put(String name, byte[] bytes) {
+  public void put(String name, byte[] bytes) {
     files.put(name, content(bytes));
   }
 
