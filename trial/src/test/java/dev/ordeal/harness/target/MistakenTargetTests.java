@@ -75,7 +75,7 @@ class MistakenTargetTests {
   void a_reason_that_ready_throws_is_told() {
     Target target = new Mistaken();
 
-    assertThat(Unready.ask(() -> target.ready(null)).toCompletableFuture().join())
+    assertThat(Unready.ask(() -> target.ready((ClientView) null)).toCompletableFuture().join())
         .contains("no leader yet");
   }
 
