@@ -502,7 +502,8 @@ class DockerEnvironmentTests {
     assertThat(Await.result(cluster.resume(Set.of("n2"))).status()).isEqualTo(Status.INSTALLED);
     assertThat(Await.result(cluster.pause(Set.of("n2"))).status()).isEqualTo(Status.REFUSED);
     assertThat(Await.result(cluster.start(Set.of("n1"))).status()).isEqualTo(Status.INSTALLED);
-    assertThat(Await.result(cluster.kill(Set.of("n9"))).status()).isEqualTo(Status.REFUSED);
+    assertThat(Await.result(cluster.kill(Set.of("n1", "n9"))).status()).isEqualTo(Status.REFUSED);
+    assertThat(node("n1").ask("PING")).isEqualTo("n1\n");
   }
 
   @Test

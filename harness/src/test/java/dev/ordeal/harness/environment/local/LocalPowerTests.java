@@ -110,6 +110,13 @@ class LocalPowerTests {
       assertThat(status(trial.cluster.powerOff(Set.of("n1")))).isEqualTo(INSTALLED);
       assertThat(status(trial.cluster.start(Set.of("n1")))).isEqualTo(INSTALLED);
       assertThat(in(trial, "n1", write)).as("still full after a boot").endsWith("refused");
+
+      trial.say("n1", "exit 7");
+      Await.until("it has exited", () -> !trial.deployment.exited().isEmpty());
+      assertThat(status(trial.cluster.kill(Set.of("n1")))).isEqualTo(INSTALLED);
+      assertThat(status(trial.cluster.restore(DiskFault.Kind.FULL, Set.of("n1"))))
+          .isEqualTo(INSTALLED);
+      assertThat(trial.say("n1", "get")).as("the kill is in force").contains("refused");
     }
   }
 

@@ -3,6 +3,8 @@ package dev.ordeal.harness.environment.docker;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.real.NodeQuery;
+import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
@@ -15,7 +17,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
 
 /**
  * A trial's view of containers that belong to somebody else. Closing it leaves them running.
@@ -28,8 +29,7 @@ record BorrowedDeployment(
     String prefix,
     Map<String, ClientView> views,
     Map<String, NodeContainer> processes,
-    DockerCluster containers,
-    ExecutorService workers,
+    RealCluster containers,
     RealTimeLoop loop)
     implements Deployment {
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
@@ -74,10 +74,10 @@ record BorrowedDeployment(
   /** Ends faults that an interrupted trial left in force. */
   @Override
   public void close() {
+    containers.close();
     for (NodeContainer process : processes.values()) {
       process.resume();
       process.start();
     }
-    workers.shutdown();
   }
 }

@@ -5,6 +5,11 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeClock;
+import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.harness.environment.real.NodeQuery;
+import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.harness.environment.real.RealNode;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
@@ -12,6 +17,7 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,16 +116,28 @@ final class ClusterLauncher {
     PacketRules rules = new PacketRules(networks, workers);
     CutLinks links = new CutLinks(networks.keySet(), rules, probes, workers, clients);
     ImpairedLinks impaired = new ImpairedLinks(networks.keySet(), rules, probes, clocks, workers);
+    List<NodeParts> nodes = new ArrayList<>();
+    for (String node : plan.nodes()) {
+      NodeContainer process = processes.get(node);
+      nodes.add(
+          new NodeParts(
+              process,
+              views.get(node),
+              Optional.ofNullable(disks.get(node)),
+              Optional.ofNullable(nodeClocks.get(node)),
+              upgrade.nextVersion(process),
+              disks.isEmpty() ? Optional.empty() : Optional.of(() -> deletion.erase(process))));
+    }
     return new DockerDeployment(
         target,
         parts,
-        new DockerCluster(
+        new RealCluster(
             target,
-            machines,
-            views,
-            processes,
-            new DockerCluster.Parts(disks, nodeClocks, deletion, upgrade, links, impaired),
-            workers));
+            nodes,
+            List.copyOf(machines.byEngine().values()),
+            Optional.of(new RealLinks(links, impaired, clients.isPresent())),
+            DockerEnvironment.capabilities(machines.areSeveral()),
+            EngineError::of));
   }
 
   /**
@@ -166,7 +184,7 @@ final class ClusterLauncher {
       throw new EnvironmentException("cannot start a node: " + EngineError.of(e), e);
     }
     for (NodeContainer process : processes.values()) {
-      if (!process.runs()) {
+      if (process.state() == RealNode.State.ENDED) {
         throw new EnvironmentException(
             "%s exited right after its start (%s): %s"
                 .formatted(

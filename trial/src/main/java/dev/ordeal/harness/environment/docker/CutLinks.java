@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -10,14 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 
 /**
  * Cuts links between nodes, and tests every link in each direction: all nodes send probes to each
  * other, and then each reports the probes that it received.
  */
-final class CutLinks {
+final class CutLinks implements RealLinks.Cuts {
   private static final int PROBES = 3;
 
   /** Enough that some arrive although links lose packets. */
@@ -52,20 +52,8 @@ final class CutLinks {
     this.workers = workers;
   }
 
-  /** Cuts exactly the links that the grudge names, and returns what each node observed. */
-  Evidence cut(Grudge grudge) {
-    Set<String> unknown = new TreeSet<>(grudge.deaf().keySet());
-    grudge.deaf().values().forEach(unknown::addAll);
-    unknown.removeAll(nodes);
-    if (clients.isPresent()) {
-      nodes.forEach(node -> unknown.remove(Grudge.clientsOf(node)));
-    }
-    if (!unknown.isEmpty()) {
-      return Evidence.same(
-          nodes,
-          Status.REFUSED,
-          "nothing was changed: the cluster has no node " + String.join(", ", unknown));
-    }
+  @Override
+  public Evidence cut(Grudge grudge) {
     Map<String, String> errors = rules.cut(grudge);
     ProbeSender.Round round =
         probes.send(rules.anyLoss() ? PROBES_DESPITE_LOSS : PROBES, (from, to) -> true);

@@ -2,8 +2,6 @@ package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
-import dev.ordeal.nemesis.Evidence.Effect;
-import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -11,7 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Kills nodes and deletes their data, and remembers whose. */
+/** Deletes the data of nodes, and remembers whose. */
 final class DataDeletion {
   private final Map<String, NodeDisk> disks;
   private final Map<String, Launch> launches;
@@ -23,26 +21,20 @@ final class DataDeletion {
     this.launches = launches;
   }
 
-  /** Kills a node, and leaves it only the files that it expects in an empty directory. */
-  Effect of(NodeContainer process) {
-    Effect killed = process.kill();
-    if (killed.status() != Status.INSTALLED) {
-      return killed;
-    }
+  /**
+   * Leaves an ended node only the files that it expects in an empty directory, and returns how many
+   * it had.
+   */
+  int erase(NodeContainer process) {
     String node = process.node();
-    try {
-      int files = disks.get(node).erase();
-      deleted.add(node);
-      Map<String, String> expected = launches.get(node).dataFiles();
-      if (!expected.isEmpty()) {
-        process.add(new TarArchive().files(DockerNodeView.DATA, expected));
-        disks.get(node).sync(); // As when a trial begins.
-      }
-      return killed.and(new Effect(Status.INSTALLED, files + " files are deleted"));
-    } catch (RuntimeException e) { // Such as a disk that is full or has failed.
-      return killed.and(
-          new Effect(Status.REFUSED, "cannot replace its files: " + EngineError.of(e)));
+    int files = disks.get(node).erase();
+    deleted.add(node);
+    Map<String, String> expected = launches.get(node).dataFiles();
+    if (!expected.isEmpty()) {
+      process.add(new TarArchive().files(DockerNodeView.DATA, expected));
+      disks.get(node).sync(); // As when a trial begins.
     }
+    return files;
   }
 
   /** Adds a line to the log of a node for each time that its data was deleted. */

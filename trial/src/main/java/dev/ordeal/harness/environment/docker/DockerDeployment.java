@@ -5,6 +5,9 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.real.NodeQuery;
+import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.harness.environment.real.RealNode;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
@@ -30,11 +33,11 @@ final class DockerDeployment implements Deployment {
 
   private final Target target;
   private final Parts parts;
-  private final DockerCluster cluster;
+  private final RealCluster cluster;
   private final RealTimeLoop loop = new RealTimeLoop();
   private final AtomicBoolean settled = new AtomicBoolean();
 
-  DockerDeployment(Target target, Parts parts, DockerCluster cluster) {
+  DockerDeployment(Target target, Parts parts, RealCluster cluster) {
     this.target = target;
     this.parts = parts;
     this.cluster = cluster;
@@ -155,7 +158,7 @@ final class DockerDeployment implements Deployment {
   public void freeze() throws IOException {
     Evidence paused = cluster.pause(parts.processes().keySet()).toCompletableFuture().join();
     for (NodeContainer process : parts.processes().values()) {
-      if (process.isActive()) {
+      if (process.state() == RealNode.State.RUNNING) {
         throw new IOException(process.node() + ": " + paused.effects().get(process.node()).seen());
       }
     }
@@ -183,6 +186,7 @@ final class DockerDeployment implements Deployment {
   @Override
   public void close() throws EnvironmentException {
     parts.processes().values().forEach(NodeContainer::expectExit);
+    cluster.close();
     parts.exits().close();
     parts.clients().ifPresent(ClientRelays::close);
     parts.engines().close();

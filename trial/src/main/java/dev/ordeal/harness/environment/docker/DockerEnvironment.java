@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.Uninterrupted;
+import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
@@ -81,7 +82,14 @@ public final class DockerEnvironment implements Environment {
 
   @Override
   public Set<Capability> capabilities() {
-    return DockerCluster.capabilities(addresses.size() > 1);
+    return capabilities(addresses.size() > 1);
+  }
+
+  /** Returns what can be done to clusters on one or on several machines. */
+  static Set<Capability> capabilities(boolean severalMachines) {
+    return severalMachines
+        ? RealCluster.capabilitiesWith(Capability.LOSS, Capability.MACHINES)
+        : RealCluster.capabilitiesWith(Capability.LOSS);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.ImpairmentEvidence;
 import dev.ordeal.harness.environment.ImpairmentEvidence.Probes;
+import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** Adds packet loss or delay to links between nodes, and measures the effect with probes. */
-final class ImpairedLinks {
+final class ImpairedLinks implements RealLinks.Impairments {
   /** Enough to estimate the share of lost packets. */
   private static final int PROBES = 100;
 
@@ -41,13 +42,13 @@ final class ImpairedLinks {
     this.workers = workers;
   }
 
-  /** Replaces the current loss or delay and measures the effect. */
-  Evidence begin(Impairment impairment) {
+  @Override
+  public Evidence begin(Impairment impairment) {
     return observe(impairment, true, rules.begin(impairment));
   }
 
-  /** Ends the current impairment of this kind and measures the links that it named. */
-  Evidence end(Impairment impairment) {
+  @Override
+  public Evidence end(Impairment impairment) {
     return observe(impairment, false, rules.end(impairment.kind()));
   }
 

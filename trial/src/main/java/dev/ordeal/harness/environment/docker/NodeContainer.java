@@ -5,14 +5,16 @@ import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotModifiedException;
+import dev.ordeal.harness.environment.FsyncTimes;
+import dev.ordeal.harness.environment.real.RealDisk;
+import dev.ordeal.harness.environment.real.RealNode;
 import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
@@ -23,7 +25,7 @@ import java.util.function.Predicate;
  * <p>Each action returns the state that the engine reports afterwards and, if possible, the answer
  * of the process. An action that has no effect, such as killing a dead process, is no error.
  */
-final class NodeContainer {
+final class NodeContainer implements RealNode {
   private static final Duration END_LIMIT = Duration.ofSeconds(10);
   private static final Duration START_LIMIT = Duration.ofSeconds(20);
   private static final Duration RESUME_LIMIT = Duration.ofSeconds(3);
@@ -38,12 +40,6 @@ final class NodeContainer {
   private final Readiness readiness;
   private final AtomicInteger expectedExits = new AtomicInteger();
   private volatile boolean tearingDown;
-
-  /** The programs that were to be started while the node was paused. */
-  private final Set<String> startWhenResumed = ConcurrentHashMap.newKeySet();
-
-  /** Whether a fault has ended the process, and nothing has tried to start it since. */
-  private volatile boolean isDown;
 
   /** Wraps a created container; a started process must answer on the client port. */
   NodeContainer(
@@ -75,7 +71,8 @@ final class NodeContainer {
     boolean within(Duration limit);
   }
 
-  String node() {
+  @Override
+  public String node() {
     return node;
   }
 
@@ -93,20 +90,13 @@ final class NodeContainer {
     return tearingDown || expectedExits.getAndUpdate(ends -> Math.max(0, ends - 1)) > 0;
   }
 
-  /** Returns whether the process runs, paused or not. */
-  boolean runs() {
-    return isTrue(state().getRunning());
-  }
-
-  /** Returns whether the process runs and is not paused. */
-  boolean isActive() {
-    ContainerState now = state();
-    return isTrue(now.getRunning()) && !isTrue(now.getPaused());
-  }
-
-  /** Returns whether the process should run, but does not. */
-  boolean hasExited() {
-    return !isDown && !runs();
+  @Override
+  public State state() {
+    ContainerState now = inspect();
+    if (!isTrue(now.getRunning())) {
+      return State.ENDED;
+    }
+    return isTrue(now.getPaused()) ? State.PAUSED : State.RUNNING;
   }
 
   /** Copies files into the container, whether it runs or not. */
@@ -124,16 +114,13 @@ final class NodeContainer {
     tearingDown = true;
   }
 
-  /** Kills the process, even if it is paused, and checks that it is gone. */
-  Effect kill() {
+  @Override
+  public Effect kill() {
     return end("SIGKILL");
   }
 
-  /** Asks the process to end, and kills it if it does not. */
-  Effect shutDown() {
-    if (isTrue(state().getPaused())) {
-      return new Effect(Status.REFUSED, "is paused, so it cannot end in order");
-    }
+  @Override
+  public Effect shutDown() {
     Effect ended = end("SIGTERM");
     if (ended.status() == Status.INSTALLED) {
       return ended;
@@ -144,8 +131,7 @@ final class NodeContainer {
 
   /** Sends a signal that should end the process, and waits until it is gone. */
   private Effect end(String signal) {
-    isDown = true;
-    ContainerState before = state();
+    ContainerState before = inspect();
     if (!isTrue(before.getRunning())) {
       return new Effect(Status.INSTALLED, "was already stopped: " + exit(before));
     }
@@ -154,7 +140,7 @@ final class NodeContainer {
       client.killContainerCmd(container).withSignal(signal).exec();
     } catch (ConflictException exitedMeanwhile) {
       expectedExits.decrementAndGet();
-      return new Effect(Status.INSTALLED, "had exited by itself: " + exit(state()));
+      return new Effect(Status.INSTALLED, "had exited by itself: " + exit(inspect()));
     }
     ContainerState after = await(seen -> !isTrue(seen.getRunning()), END_LIMIT);
     return isTrue(after.getRunning())
@@ -163,31 +149,17 @@ final class NodeContainer {
         : new Effect(Status.INSTALLED, signal + ": " + exit(after));
   }
 
-  /** Kills one of the node's programs. */
-  Effect endProgram(String program) {
-    return control(ProgramScript.end(DockerNodeView.CONFIG, program), Status.REFUSED);
+  @Override
+  public Effect killProgram(String program) {
+    return control(ProgramScript.end(DockerNodeView.CONFIG, program));
   }
 
-  /**
-   * Starts it again; all programs of a stopped node start with the node, and those of a paused one
-   * when it is resumed.
-   */
-  Effect startProgram(String program) {
-    if (isTrue(state().getPaused())) {
-      startWhenResumed.add(program);
-      return new Effect(Status.PARTLY, "is paused: " + program + " starts when it is resumed");
-    }
-    return control(ProgramScript.start(DockerNodeView.CONFIG, program), Status.INSTALLED);
+  @Override
+  public Effect startProgram(String program) {
+    return control(ProgramScript.start(DockerNodeView.CONFIG, program));
   }
 
-  private Effect control(List<String> command, Status ifStopped) {
-    ContainerState state = state();
-    if (!isTrue(state.getRunning())) {
-      return new Effect(ifStopped, exit(state));
-    }
-    if (isTrue(state.getPaused())) {
-      return new Effect(Status.REFUSED, "is paused");
-    }
+  private Effect control(List<String> command) {
     try {
       return new Effect(
           Status.INSTALLED, String.join("; ", new Exec(client).run(container, END_LIMIT, command)));
@@ -196,18 +168,23 @@ final class NodeContainer {
     }
   }
 
-  /** Returns the number of its first process on the host; 0 if none runs. */
-  long pid() {
-    ContainerState now = state();
-    return isTrue(now.getRunning()) ? now.getPidLong() : 0;
+  @Override
+  public Optional<FsyncTimes> limitWrites(RealDisk disk, int writes) {
+    ContainerState now = inspect();
+    return isTrue(now.getRunning())
+        ? Optional.of(disk.limit(writes, now.getPidLong()))
+        : Optional.empty();
   }
 
-  /**
-   * Cuts the power: the process ends, and its disk loses everything that was not forced to it. The
-   * process is frozen first, so that it cannot acknowledge a write that is lost.
-   */
-  Effect powerOff(NodeDisk disk) {
-    ContainerState before = state();
+  /** Returns false: a restart gives the container a new control group. */
+  @Override
+  public boolean keepsWriteLimit() {
+    return false;
+  }
+
+  @Override
+  public Effect powerOff(RealDisk disk) {
+    ContainerState before = inspect();
     boolean wasRunning = isTrue(before.getRunning());
     if (wasRunning) {
       if (!isTrue(before.getPaused())) {
@@ -215,7 +192,6 @@ final class NodeContainer {
       }
       expectedExits.incrementAndGet();
     }
-    isDown = true;
     try {
       disk.lose(wasRunning ? before.getPidLong() : 0);
     } finally {
@@ -228,10 +204,8 @@ final class NodeContainer {
       return new Effect(
           Status.REFUSED, "still running %s s after SIGKILL".formatted(END_LIMIT.toSeconds()));
     }
-    String process = wasRunning ? "SIGKILL: " + exit(after) : "no process was running";
-    return disk.recover()
-        ? new Effect(Status.INSTALLED, process + "; what was not forced to disk is lost")
-        : new Effect(Status.PARTLY, process + "; but the disk kept what was not forced to it");
+    return new Effect(
+        Status.INSTALLED, wasRunning ? "SIGKILL: " + exit(after) : "no process was running");
   }
 
   private void killFrozen() {
@@ -242,15 +216,10 @@ final class NodeContainer {
     }
   }
 
-  /** Starts the process again on its data, and waits until it accepts connections. */
-  Effect start() {
-    isDown = false;
-    ContainerState before = state();
-    if (isTrue(before.getPaused())) {
-      return new Effect(Status.REFUSED, "is paused: resume it instead");
-    }
+  @Override
+  public Effect start() {
     String did = "was already running";
-    if (!isTrue(before.getRunning())) {
+    if (state() == State.ENDED) {
       try {
         client.startContainerCmd(container).exec();
       } catch (NotModifiedException startedMeanwhile) {
@@ -264,7 +233,7 @@ final class NodeContainer {
   private Effect answers(String did) {
     long deadline = System.nanoTime() + START_LIMIT.toNanos();
     while (System.nanoTime() < deadline) {
-      ContainerState state = state();
+      ContainerState state = inspect();
       if (!isTrue(state.getRunning())) {
         return new Effect(Status.REFUSED, did + ", but exited by itself: " + exit(state));
       }
@@ -281,12 +250,9 @@ final class NodeContainer {
   }
 
   /** Freezes the process, and checks that it does not answer. */
-  Effect pause() {
-    ContainerState before = state();
-    if (!isTrue(before.getRunning())) {
-      return new Effect(Status.REFUSED, "no process to pause: " + exit(before));
-    }
-    if (!isTrue(before.getPaused())) {
+  @Override
+  public Effect pause() {
+    if (state() == State.RUNNING) {
       freeze();
     }
     if (!isTrue(await(seen -> isTrue(seen.getPaused()), RESUME_LIMIT).getPaused())) {
@@ -317,22 +283,10 @@ final class NodeContainer {
     }
   }
 
-  /** Unfreezes the process; does nothing if it is not paused. */
-  Effect resume() {
-    Effect effect = unfreeze();
-    for (String program : List.copyOf(startWhenResumed)) {
-      startWhenResumed.remove(program);
-      effect = effect.and(startProgram(program));
-    }
-    return effect;
-  }
-
-  private Effect unfreeze() {
-    ContainerState before = state();
-    if (!isTrue(before.getPaused())) {
-      return isTrue(before.getRunning())
-          ? new Effect(Status.INSTALLED, "was not paused")
-          : new Effect(Status.INSTALLED, "was not paused: " + exit(before));
+  @Override
+  public Effect resume() {
+    if (state() != State.PAUSED) {
+      return new Effect(Status.INSTALLED, "was not paused");
     }
     client.unpauseContainerCmd(container).exec();
     ContainerState state = await(seen -> !isTrue(seen.getPaused()), RESUME_LIMIT);
@@ -349,9 +303,9 @@ final class NodeContainer {
     return new Effect(Status.INSTALLED, "running again; " + ready);
   }
 
-  /** Describes how the process ended. */
-  String exit() {
-    return exit(state());
+  @Override
+  public String exit() {
+    return exit(inspect());
   }
 
   private static String exit(ContainerState state) {
@@ -363,7 +317,7 @@ final class NodeContainer {
 
   private ContainerState await(Predicate<ContainerState> condition, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
-    ContainerState state = state();
+    ContainerState state = inspect();
     while (!condition.test(state) && System.nanoTime() < deadline) {
       try {
         Thread.sleep(POLL_MILLIS);
@@ -371,12 +325,12 @@ final class NodeContainer {
         Thread.currentThread().interrupt();
         return state;
       }
-      state = state();
+      state = inspect();
     }
     return state;
   }
 
-  private ContainerState state() {
+  private ContainerState inspect() {
     return client.inspectContainerCmd(container).exec().getState();
   }
 

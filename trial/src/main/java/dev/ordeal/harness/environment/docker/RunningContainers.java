@@ -8,6 +8,9 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.RealTimeLoop;
+import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.harness.environment.real.NodeQuery;
+import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
@@ -21,9 +24,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
 import org.testcontainers.containers.ContainerState;
 
 /**
@@ -98,14 +101,22 @@ public final class RunningContainers implements Environment {
     Map<String, NodeContainer> processes = new LinkedHashMap<>();
     byNode.forEach(
         (node, container) -> processes.put(node, process(target, container, views.get(node))));
-    ExecutorService workers = DockerEnvironment.workers();
+    List<NodeParts> nodes =
+        plan.nodes().stream()
+            .map(node -> new NodeParts(processes.get(node), views.get(node)))
+            .toList();
     return new BorrowedDeployment(
         target,
         plan.cluster(),
         views,
         processes,
-        new DockerCluster(target, plan.nodes(), views, processes, capabilities(), workers),
-        workers,
+        new RealCluster(
+            target,
+            nodes,
+            List.of(plan.nodes()),
+            Optional.empty(),
+            capabilities(),
+            EngineError::of),
         new RealTimeLoop());
   }
 

@@ -1,15 +1,15 @@
 package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.real.NodeParts;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.nemesis.Evidence.Effect;
-import dev.ordeal.nemesis.Evidence.Status;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Shuts nodes down and gives them the files of the next version. A node keeps its container, which
- * holds its data. So the next version can only differ in its files.
+ * Gives nodes the files of the next version. A node keeps its container, which holds its data. So
+ * the next version can only differ in its files.
  */
 final class Upgrade {
   /** For trials without upgrades. */
@@ -53,17 +53,11 @@ final class Upgrade {
     }
   }
 
-  /** Ends a node, so that it runs the next version when it is started again. */
-  Effect apply(NodeContainer process) {
-    Launch launch = next.get(process.node());
-    if (launch == null) {
-      return new Effect(Status.REFUSED, "the trial has prepared no next version");
-    }
-    Effect ended = process.shutDown();
-    if (ended.status() == Status.REFUSED) {
-      return ended;
-    }
-    process.add(new TarArchive().files(DockerNodeView.CONFIG, launch.files()));
-    return ended.and(new Effect(Status.INSTALLED, "has the files of the next version"));
+  /** Returns what lets a node run the next version, if there is one. */
+  Optional<NodeParts.NextVersion> nextVersion(NodeContainer process) {
+    return Optional.ofNullable(next.get(process.node()))
+        .map(
+            launch ->
+                () -> process.add(new TarArchive().files(DockerNodeView.CONFIG, launch.files())));
   }
 }

@@ -1,11 +1,11 @@
 package dev.ordeal.harness.environment.local;
 
-import dev.ordeal.harness.environment.LiveMembers;
-import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.local.link.ConnectionProbe;
 import dev.ordeal.harness.environment.local.link.ConnectionProbe.Outcome;
+import dev.ordeal.harness.environment.local.link.Direction;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.harness.environment.local.link.LinkPlan;
+import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
@@ -18,20 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects to nodes as clients do, through the links for clients. */
 final class ClientLinks {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientLinks.class);
-
   /** A paused node never answers, so queries need a limit. */
-  private static final long ANSWER_MILLIS = 2_000;
-
-  private static final Optional<String> NO_ANSWER = Optional.of("no answer within 2 s");
+  private static final Duration ANSWER = Duration.ofSeconds(2);
 
   private final Target target;
   private final String workload;
@@ -67,60 +58,27 @@ final class ClientLinks {
     return addresses;
   }
 
-  /** Returns what changes the members of the cluster. */
-  LiveMembers members() {
-    return new LiveMembers(target, block.nodes(), this::view);
-  }
-
   Client client(int process, String node) {
     return target.client(process, view(node));
   }
 
   /** Asks why the node cannot serve; empty if it can. */
   CompletableFuture<Optional<String>> unready(String node) {
-    return ask(node, () -> Unready.ask(() -> target.ready(view(node))), NO_ANSWER);
+    return NodeQuery.unready(ANSWER, () -> target.ready(view(node)));
   }
 
   /** Asks the node for its version; an empty text if it does not answer in time. */
   CompletableFuture<String> version(String node) {
-    return ask(node, () -> target.version(view(node)), "");
+    return NodeQuery.within(ANSWER, "", () -> target.version(view(node)));
   }
 
-  /** Asks the node for the leader of each group; an empty map if it does not answer in time. */
-  CompletableFuture<Map<String, String>> leaders(String node) {
-    return ask(node, () -> target.leaders(view(node)), Map.of());
-  }
-
-  private static <T> CompletableFuture<T> ask(
-      String node, Supplier<CompletionStage<T>> question, T otherwise) {
-    CompletableFuture<T> answer;
-    try {
-      answer = question.get().toCompletableFuture().copy();
-    } catch (RuntimeException e) {
-      answer = CompletableFuture.failedFuture(e);
-    }
-    return answer
-        .orTimeout(ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-        .exceptionally(
-            problem -> {
-              LOG.debug("{} did not answer", node, problem);
-              return otherwise;
-            });
-  }
-
-  /** Tests whether each of these nodes answers a new connection on all of its client ports. */
-  Map<String, Boolean> answering(List<String> nodes, Duration time) throws IOException {
-    Map<String, Boolean> answering = new LinkedHashMap<>();
+  /** Tests whether a node answers a new connection on all of its client ports. */
+  boolean answers(String node, Duration time) throws IOException {
+    Direction toNode = new Direction(LoopbackBlock.CLIENT, node);
     List<LinkPlan> tried =
-        links.links().stream()
-            .filter(link -> link.direction().from().equals(LoopbackBlock.CLIENT))
-            .filter(link -> nodes.contains(link.direction().to()))
-            .toList();
-    ConnectionProbe.through(tried, time)
-        .forEach(
-            (link, fate) ->
-                answering.merge(
-                    link.direction().to(), fate.outcome() == Outcome.ANSWERED, (a, b) -> a && b));
-    return answering;
+        links.links().stream().filter(link -> link.direction().equals(toNode)).toList();
+    return !tried.isEmpty()
+        && ConnectionProbe.through(tried, time).values().stream()
+            .allMatch(result -> result.outcome() == Outcome.ANSWERED);
   }
 }

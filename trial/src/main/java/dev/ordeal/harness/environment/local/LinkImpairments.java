@@ -3,22 +3,23 @@ package dev.ordeal.harness.environment.local;
 import dev.ordeal.harness.environment.local.link.Direction;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.harness.environment.local.link.LinkQuality;
+import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.nemesis.Impairment.Kind;
 import java.io.IOException;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Impairs links between nodes, and observes the effect. */
-final class LinkImpairments {
+final class LinkImpairments implements RealLinks.Impairments {
   private final LinkNetwork links;
   private final Set<String> nodes;
   private final ImpairmentObserver observer;
-  private final Map<Kind, Impairment> inForce = new EnumMap<>(Kind.class);
+  private final Map<Kind, Impairment> inForce = new ConcurrentHashMap<>();
 
   LinkImpairments(LinkNetwork links, Map<String, NodeProcess> processes) {
     this.links = links;
@@ -31,25 +32,25 @@ final class LinkImpairments {
     return inForce.isEmpty();
   }
 
-  /** Replaces the current impairment of this kind, and observes the links of each node. */
-  Map<String, Effect> begin(Impairment impairment) throws IOException, InterruptedException {
+  @Override
+  public Evidence begin(Impairment impairment) throws IOException, InterruptedException {
     inForce.put(impairment.kind(), impairment);
     links.setQuality(qualities());
-    return observed(impairment, true);
+    return new Evidence(observed(impairment, true));
   }
 
-  /** Ends the current impairment of this kind, and observes the links that it named. */
-  Map<String, Effect> end(Impairment impairment) throws IOException, InterruptedException {
+  @Override
+  public Evidence end(Impairment impairment) throws IOException, InterruptedException {
     inForce.remove(impairment.kind());
     links.setQuality(qualities());
-    return observed(impairment, false);
+    return new Evidence(observed(impairment, false));
   }
 
   private Map<Direction, LinkQuality> qualities() {
     Map<Direction, LinkQuality> qualities = new LinkedHashMap<>();
     Impairment delay = inForce.get(Kind.DELAY);
     Impairment corrupt = inForce.get(Kind.CORRUPT);
-    for (Direction direction : directions()) {
+    for (Direction direction : Partition.between(nodes)) {
       boolean late = delay != null && delay.concerns(direction.from(), direction.to());
       boolean wrong = corrupt != null && corrupt.concerns(direction.from(), direction.to());
       if (late || wrong) {
@@ -68,7 +69,7 @@ final class LinkImpairments {
       throws IOException, InterruptedException {
     Map<String, Set<Direction>> byNode = new LinkedHashMap<>();
     for (String node : impairment.nodes()) {
-      Set<Direction> own = new LinkedHashSet<>(directions());
+      Set<Direction> own = Partition.between(nodes);
       own.removeIf(
           direction ->
               !impairment.concerns(direction.from(), direction.to())
@@ -78,17 +79,5 @@ final class LinkImpairments {
     return impairment.kind() == Kind.DELAY
         ? observer.observeDelay(impairment, begun, byNode)
         : observer.observeCorruption(begun, byNode);
-  }
-
-  private Set<Direction> directions() {
-    Set<Direction> directions = new LinkedHashSet<>();
-    for (String from : nodes) {
-      for (String to : nodes) {
-        if (!from.equals(to)) {
-          directions.add(new Direction(from, to));
-        }
-      }
-    }
-    return directions;
   }
 }

@@ -9,32 +9,42 @@ import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
+import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A cluster of local processes, from its launch until it is closed. */
 final class LocalDeployment implements Deployment {
+  static final Set<Capability> CAPABILITIES = RealCluster.capabilitiesWith(Capability.CORRUPT);
+
   private static final Logger LOG = LoggerFactory.getLogger(LocalDeployment.class);
 
   /** The parts of a deployment, which it removes when it is closed. */
   record Parts(
       String cluster,
-      List<String> programs,
       HarnessId harness,
       LoopbackBlock block,
       WorkDirectory directory,
@@ -46,24 +56,42 @@ final class LocalDeployment implements Deployment {
 
   private final Parts parts;
   private final ClientLinks clients;
-  private final LocalCluster cluster;
+  private final RealCluster cluster;
   private final RealTimeLoop loop = new RealTimeLoop();
   private final AtomicBoolean settled = new AtomicBoolean();
   private boolean closed;
 
-  LocalDeployment(Parts parts, ClientLinks clients, NodeStarter starter) {
+  LocalDeployment(Target target, Parts parts, ClientLinks clients, NodeStarter starter) {
     this.parts = parts;
     this.clients = clients;
+    Partition partition = new Partition(parts.links(), parts.processes());
+    LinkImpairments impairments = new LinkImpairments(parts.links(), parts.processes());
+    BooleanSupplier isUndisturbed =
+        () ->
+            partition.isWhole()
+                && impairments.isNone()
+                && parts.processes().values().stream().allMatch(NodeProcess::runs);
+    List<NodeParts> nodes = new ArrayList<>();
+    parts
+        .processes()
+        .forEach(
+            (node, process) ->
+                nodes.add(
+                    new NodeParts(
+                        new LocalNode(process, starter, isUndisturbed),
+                        clients.view(node),
+                        parts.disks().map(disks -> disks.of(node)),
+                        Optional.ofNullable(parts.clocks().get(node)),
+                        process.nextVersion(),
+                        Optional.of(process::eraseData))));
     this.cluster =
-        new LocalCluster(
-            parts.cluster(),
-            parts.programs(),
-            parts.processes(),
-            parts.disks(),
-            parts.clocks(),
-            parts.links(),
-            clients,
-            starter);
+        new RealCluster(
+            target,
+            nodes,
+            List.of(List.copyOf(parts.processes().keySet())),
+            Optional.of(new RealLinks(partition, impairments, /* includeClients= */ true)),
+            CAPABILITIES,
+            failure -> Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
   }
 
   @Override
@@ -99,8 +127,8 @@ final class LocalDeployment implements Deployment {
     }
     for (String node : parts.processes().keySet()) {
       try {
-        parts.disks().get().sync(node);
-      } catch (IOException e) {
+        parts.disks().get().of(node).sync();
+      } catch (UncheckedIOException e) {
         settled.set(false);
         return Map.of(node, "cannot force its files to disk: " + e.getMessage());
       }

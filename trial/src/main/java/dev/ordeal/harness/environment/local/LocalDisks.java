@@ -4,11 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.FsyncTimes;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.real.RealDisk;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,41 +118,20 @@ final class LocalDisks implements AutoCloseable {
     return whole;
   }
 
-  /**
-   * Limits how often a node can write to its disk in a second, or lifts the limit if it is 0.
-   * Returns how long some fsyncs took then.
-   */
-  FsyncTimes limit(String node, int writes) throws IOException {
-    return FsyncTimes.of(run("limit", node, Integer.toString(writes)));
+  /** Returns the disk of a node. */
+  RealDisk of(String node) {
+    return new Disk(this, node);
   }
 
-  /** Takes or returns all free space. */
-  void setFull(String node, boolean full) throws IOException {
-    run(full ? "fill" : "free", node);
-  }
-
-  /** Makes the file system fail: until {@link #recover}, it can only be read. */
-  void fail(String node) throws IOException {
-    run("fail", node);
-  }
-
-  /** Forces everything that was written so far. */
-  void sync(String node) throws IOException {
-    run("sync", node);
-  }
-
-  /** Loses everything that was not forced to disk. The node's processes must be stopped. */
-  void lose(String node) throws IOException {
-    run("lose", node, "0");
-  }
-
-  /**
-   * Makes the disk usable again, once the node's processes are gone.
-   *
-   * @return whether data that was not forced is really lost
-   */
-  boolean recover(String node) throws IOException {
-    return run("recover", node).equals(List.of("lost"));
+  private record Disk(LocalDisks disks, String node) implements RealDisk {
+    @Override
+    public List<String> run(String... arguments) {
+      try {
+        return disks.run(arguments);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e.getMessage(), e);
+      }
+    }
   }
 
   private List<String> run(String... arguments) throws IOException {

@@ -52,7 +52,7 @@ public final class LocalEnvironment implements Environment {
 
   @Override
   public Set<Capability> capabilities() {
-    return LocalCluster.CAPABILITIES;
+    return LocalDeployment.CAPABILITIES;
   }
 
   @Override
@@ -141,7 +141,7 @@ public final class LocalEnvironment implements Environment {
           String.join(", ", plan.nodes()),
           parts.block().number(),
           parts.block().number());
-      return new LocalDeployment(parts, clients, starter);
+      return new LocalDeployment(target, parts, clients, starter);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       throw Uninterrupted.get(() -> abandoned(parts, e));
     } catch (InterruptedException e) {
@@ -195,16 +195,7 @@ public final class LocalEnvironment implements Environment {
             node, new NodeProcess(node, home, launch, nextVersion, variables, disks, ports::ended));
       }
       return new LocalDeployment.Parts(
-          plan.cluster(),
-          target.programs(),
-          harness,
-          block,
-          directory,
-          links,
-          ports,
-          disks,
-          clocks,
-          processes);
+          plan.cluster(), harness, block, directory, links, ports, disks, clocks, processes);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       disks.ifPresent(LocalDisks::close);
       if (ports != null) {

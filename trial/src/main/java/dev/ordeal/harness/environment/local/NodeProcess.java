@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.OtherUser;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.real.NodeParts;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.ProgramScript;
@@ -11,13 +12,12 @@ import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,8 @@ final class NodeProcess {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
-  private static final long POLL_MILLIS = 10;
+  /** How long a process may take to end in order, as with Docker. */
+  private static final Duration END = Duration.ofSeconds(10);
 
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
@@ -53,9 +54,6 @@ final class NodeProcess {
   /** Descriptions of the exits that were not kills. */
   private final List<String> endings = new ArrayList<>();
 
-  /** The programs that were to be started while the node was paused. */
-  private final Set<String> startWhenResumed = ConcurrentHashMap.newKeySet();
-
   private boolean killed;
   private boolean paused;
   private boolean retired;
@@ -63,7 +61,7 @@ final class NodeProcess {
   /**
    * Prepares a node's process without starting it.
    *
-   * @param nextVersion how it is started after an {@link #upgrade}, if it can be upgraded
+   * @param nextVersion how it is started after an upgrade, if it can be upgraded
    * @param variables environment variables that the harness adds
    * @param disks the disks of all nodes, if the node's data is on one of them
    * @param whenEnded called from any thread each time the process has ended, for whatever reason
@@ -103,9 +101,12 @@ final class NodeProcess {
     return launch;
   }
 
-  /** Lets later processes run the next version. */
-  synchronized void upgrade() throws IOException {
-    Launch next = nextVersion.orElseThrow(() -> new IOException("there is no next version"));
+  /** Returns what lets later processes run the next version, if there is one. */
+  Optional<NodeParts.NextVersion> nextVersion() {
+    return nextVersion.map(next -> () -> upgrade(next));
+  }
+
+  private synchronized void upgrade(Launch next) throws IOException {
     WorkDirectory.writeConfig(directory, next.files());
     log.mark("upgrade of " + node);
     launch = next;
@@ -227,26 +228,17 @@ final class NodeProcess {
     tree(process).forEach(ProcessHandle::destroyForcibly);
   }
 
-  /** Deletes the data of the process, which must have ended. */
-  Effect eraseData() {
-    Effect gone = awaitGone();
-    if (gone.status() != Status.INSTALLED) {
-      return gone;
-    }
-    try {
-      int files = WorkDirectory.eraseData(file(WorkDirectory.DATA));
-      log.mark(DeletedData.line(node));
-      if (disks.isPresent()) {
-        disks.get().sync(node); // Or the files would be back after a power failure.
-      }
-      return gone.and(new Effect(Status.INSTALLED, files + " files are deleted"));
-    } catch (IOException e) { // Such as a disk that has failed.
-      return gone.and(new Effect(Status.REFUSED, "cannot delete its files: " + e.getMessage()));
-    }
+  /** Deletes the data of the process, which must have ended; returns the number of files. */
+  int eraseData() throws IOException {
+    int files = WorkDirectory.eraseData(file(WorkDirectory.DATA));
+    log.mark(DeletedData.line(node));
+    disks.ifPresent(
+        all -> all.of(node).sync()); // Or the files would be back after a power failure.
+    return files;
   }
 
-  /** Asks the process to end; {@link #awaitEnd} checks the effect. */
-  void askToEnd() throws IOException {
+  /** Asks the process to end, and kills it if it does not. */
+  Effect shutDown() throws IOException {
     List<Long> asked = new ArrayList<>();
     synchronized (this) {
       if (runs()) {
@@ -256,17 +248,7 @@ final class NodeProcess {
       }
     }
     Signals.send("TERM", asked);
-  }
-
-  /** Waits until the process has ended, and kills it after the deadline. */
-  Effect awaitEnd(long deadline) throws InterruptedException {
-    if (lives() && !runs()) {
-      return new Effect(Status.REFUSED, "is paused, so it cannot end in order");
-    }
-    while (lives() && System.nanoTime() - deadline < 0) {
-      Thread.sleep(POLL_MILLIS);
-    }
-    if (!lives()) {
+    if (PauseObserver.await(END, () -> !lives())) {
       return awaitGone();
     }
     kill();
@@ -277,41 +259,20 @@ final class NodeProcess {
   /** Kills one of the node's programs. */
   Effect endProgram(String program) throws IOException, InterruptedException {
     log.mark("kill -9 of " + program + " on " + node);
-    return control(ProgramScript.end(configDirectory(), program), Status.REFUSED);
+    return control(ProgramScript.end(configDirectory(), program));
   }
 
-  /**
-   * Starts it again; all programs of a node that is down start with the node, and those of a paused
-   * one when it is resumed.
-   */
+  /** Starts it again. */
   Effect startProgram(String program) throws IOException, InterruptedException {
-    if (lives() && !runs()) {
-      startWhenResumed.add(program);
-      return new Effect(Status.PARTLY, "is paused: " + program + " starts when it is resumed");
-    }
     log.mark("start of " + program + " on " + node);
-    return control(ProgramScript.start(configDirectory(), program), Status.INSTALLED);
-  }
-
-  /** Starts the programs that were to be started during a pause, and adds what was observed. */
-  Effect startProgramsAfter(Effect resumed) throws IOException, InterruptedException {
-    Effect effect = resumed;
-    for (String program : List.copyOf(startWhenResumed)) {
-      startWhenResumed.remove(program);
-      effect = effect.and(startProgram(program));
-    }
-    return effect;
+    return control(ProgramScript.start(configDirectory(), program));
   }
 
   private String configDirectory() {
     return directory.resolve(WorkDirectory.CONFIG).toString();
   }
 
-  private Effect control(List<String> command, Status ifDown)
-      throws IOException, InterruptedException {
-    if (!runs()) {
-      return new Effect(lives() ? Status.REFUSED : ifDown, situation());
-    }
+  private static Effect control(List<String> command) throws IOException, InterruptedException {
     Process script = new ProcessBuilder(command).redirectErrorStream(true).start();
     String seen = new String(script.getInputStream().readAllBytes(), UTF_8).strip();
     return new Effect(script.waitFor() == 0 ? Status.INSTALLED : Status.REFUSED, seen);

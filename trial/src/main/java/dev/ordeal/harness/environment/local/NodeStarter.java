@@ -10,11 +10,19 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Starts several nodes in parallel and waits until they are up. */
 final class NodeStarter {
   /** Generous, because a JVM that has just started on a busy machine may answer late. */
   private static final Duration ANSWER = Duration.ofSeconds(10);
+
+  private static final Duration RESTART = Duration.ofSeconds(15);
+
+  /** How long a restart waits for a node to be ready if no other fault is in force. */
+  private static final Duration READY = Duration.ofSeconds(5);
+
+  private static final Duration READY_AMID_FAULTS = Duration.ofMillis(500);
 
   private static final long POLL_MILLIS = 10;
 
@@ -74,56 +82,37 @@ final class NodeStarter {
   }
 
   /**
-   * Restarts nodes and checks that each process runs and answers a new client connection. Readiness
+   * Restarts a node and checks that its process runs and answers a new client connection. Readiness
    * is reported but not required, since a node that is cut off cannot become ready.
    *
-   * @param readiness how long to wait until the nodes are ready
+   * @param isUndisturbed tells whether no other fault is in force
    */
-  Map<String, Effect> restart(Collection<NodeProcess> processes, Duration limit, Duration readiness)
+  Effect restart(NodeProcess process, BooleanSupplier isUndisturbed)
       throws IOException, InterruptedException {
-    Map<String, String> problems = start(processes, limit);
-    List<String> up = new ArrayList<>();
-    processes.forEach(process -> up.add(process.node()));
-    up.removeAll(problems.keySet());
-    Map<String, Boolean> answering = clients.answering(up, ANSWER);
-    Map<String, Boolean> ready = awaitReady(up, readiness);
-    Map<String, Effect> effects = new LinkedHashMap<>();
-    for (NodeProcess process : processes) {
-      String node = process.node();
-      if (problems.containsKey(node)) {
-        effects.put(node, new Effect(Status.REFUSED, problems.get(node)));
-      } else if (answering.getOrDefault(node, false)) {
-        effects.put(
-            node,
-            new Effect(
-                Status.INSTALLED,
-                "process "
-                    + process.pid()
-                    + " answers clients, "
-                    + (ready.get(node) ? "ready" : "not ready yet")));
-      } else {
-        effects.put(
-            node,
-            new Effect(
-                process.lives() ? Status.PARTLY : Status.REFUSED,
-                node + " " + process.situation() + ", but a new connection was not answered"));
-      }
+    String node = process.node();
+    String problem = start(List.of(process), RESTART).get(node);
+    if (problem != null) {
+      return new Effect(Status.REFUSED, problem);
     }
-    return effects;
+    if (!clients.answers(node, ANSWER)) {
+      return new Effect(
+          process.lives() ? Status.PARTLY : Status.REFUSED,
+          node + " " + process.situation() + ", but a new connection was not answered");
+    }
+    boolean ready = awaitReady(node, isUndisturbed.getAsBoolean() ? READY : READY_AMID_FAULTS);
+    return new Effect(
+        Status.INSTALLED,
+        "process " + process.pid() + " answers clients, " + (ready ? "ready" : "not ready yet"));
   }
 
-  private Map<String, Boolean> awaitReady(List<String> nodes, Duration limit)
-      throws InterruptedException {
+  private boolean awaitReady(String node, Duration limit) throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
-    Map<String, Boolean> ready = new LinkedHashMap<>();
-    nodes.forEach(node -> ready.put(node, false));
     do {
-      ready.replaceAll((node, is) -> is || clients.unready(node).join().isEmpty());
-      if (!ready.containsValue(false)) {
-        return ready;
+      if (clients.unready(node).join().isEmpty()) {
+        return true;
       }
       Thread.sleep(POLL_MILLIS * 5);
     } while (System.nanoTime() - deadline < 0);
-    return ready;
+    return false;
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.local.CutObserver.Observation;
 import dev.ordeal.harness.environment.local.link.Direction;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.harness.environment.local.link.Traffic;
+import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Grudge;
@@ -17,11 +18,11 @@ import java.util.Map;
 import java.util.Set;
 
 /** Cuts and heals links between nodes, and observes the effect. */
-final class Partition {
+final class Partition implements RealLinks.Cuts {
   private final LinkNetwork links;
   private final Set<String> nodes;
   private final CutObserver observer;
-  private Set<Direction> cut = Set.of();
+  private volatile Set<Direction> cut = Set.of();
 
   Partition(LinkNetwork links, Map<String, NodeProcess> processes) {
     this.links = links;
@@ -34,6 +35,39 @@ final class Partition {
     return cut.isEmpty();
   }
 
+  @Override
+  public Evidence cut(Grudge grudge) throws IOException, InterruptedException {
+    Set<Direction> directions = new LinkedHashSet<>();
+    grudge
+        .deaf()
+        .forEach((to, senders) -> senders.forEach(from -> directions.add(new Direction(from, to))));
+    // Clients that cannot send to a node do not receive from it either.
+    directions.addAll(
+        directions.stream()
+            .filter(direction -> Grudge.isClients(direction.from()))
+            .map(Direction::opposite)
+            .toList());
+    return change(directions, List.of());
+  }
+
+  @Override
+  public Evidence mend() throws IOException, InterruptedException {
+    return change(Set.of(), between(nodes));
+  }
+
+  /** Returns both directions of all links between these nodes. */
+  static Set<Direction> between(Set<String> nodes) {
+    Set<Direction> directions = new LinkedHashSet<>();
+    for (String from : nodes) {
+      for (String to : nodes) {
+        if (!from.equals(to)) {
+          directions.add(new Direction(from, to));
+        }
+      }
+    }
+    return directions;
+  }
+
   /**
    * Cuts exactly these directions, and observes both them and those that are healed by this. What
    * clients receive is not observed, as nodes do not connect to them.
@@ -41,7 +75,7 @@ final class Partition {
    * @param alsoObserve further directions to observe, if they are not cut
    * @return the observations by receiving node
    */
-  Map<String, Effect> change(Set<Direction> directions, Collection<Direction> alsoObserve)
+  private Evidence change(Set<Direction> directions, Collection<Direction> alsoObserve)
       throws IOException, InterruptedException {
     Set<Direction> healed = new LinkedHashSet<>(cut);
     healed.addAll(alsoObserve);
@@ -58,7 +92,7 @@ final class Partition {
                     .filter(direction -> !Grudge.isClients(direction.to()))
                     .toList()));
     observations.addAll(observer.observeHealed(healed, before));
-    return byReceiver(observations);
+    return new Evidence(byReceiver(observations));
   }
 
   private Map<String, Effect> byReceiver(List<Observation> observations) {

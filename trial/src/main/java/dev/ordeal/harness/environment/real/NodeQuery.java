@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.docker;
+package dev.ordeal.harness.environment.real;
 
 import dev.ordeal.harness.environment.Unready;
 import java.time.Duration;
@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Sends a query to a node through its target, with a time limit and a default answer. */
-final class NodeQuery {
+public final class NodeQuery {
   private NodeQuery() {}
 
   /** Asks why a node cannot serve; empty if it can. */
-  static CompletableFuture<Optional<String>> unready(
+  public static CompletableFuture<Optional<String>> unready(
       Duration limit, Supplier<CompletionStage<Boolean>> question) {
     return within(
         limit,
@@ -22,7 +22,7 @@ final class NodeQuery {
   }
 
   /** Sends the query; completes with {@code otherwise} if it fails or takes too long. */
-  static <T> CompletableFuture<T> within(
+  public static <T> CompletableFuture<T> within(
       Duration limit, T otherwise, Supplier<? extends CompletionStage<T>> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     try {

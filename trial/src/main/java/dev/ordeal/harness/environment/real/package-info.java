@@ -1,0 +1,6 @@
+/**
+ * Internal: injects faults into real nodes, whether they are processes or containers. Read first:
+ * {@link dev.ordeal.harness.environment.real.RealCluster}, and {@link
+ * dev.ordeal.harness.environment.real.NodeParts} for what an environment provides.
+ */
+package dev.ordeal.harness.environment.real;
