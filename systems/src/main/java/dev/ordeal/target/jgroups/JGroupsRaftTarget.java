@@ -2,30 +2,26 @@ package dev.ordeal.target.jgroups;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.Image;
-import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.RaftClient;
+import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A cluster of small servers that replicate a map with jgroups-raft, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read, and when a silent member is given up
  */
-public record JGroupsRaftTarget(Settings settings) implements Target {
+public record JGroupsRaftTarget(Settings settings) implements RaftTarget {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 
@@ -34,11 +30,7 @@ public record JGroupsRaftTarget(Settings settings) implements Target {
   private static final int HEAP_MEGABYTES = 96;
 
   private static final Setting<String> VERSION =
-      new Setting<>(
-          "version",
-          ValueType.of("VERSION", JGroupsRaftTarget::version, same -> same),
-          "1.1.4.Final",
-          "Version of the library, from Maven Central");
+      RaftTarget.versionSetting("1.1.4.Final", "1\\.\\d{1,3}\\.\\d{1,3}(\\.\\w+)?");
 
   private static final Setting<Reads> READS =
       new Setting<>(
@@ -75,39 +67,20 @@ public record JGroupsRaftTarget(Settings settings) implements Target {
   }
 
   @Override
-  public String version() {
-    return settings.get(VERSION);
-  }
-
-  @Override
   public List<Port> ports() {
     return List.of(new Port(CLIENT, 9000, Port.Role.CLIENT), new Port(PEER, 7800, Port.Role.PEER));
   }
 
-  private static String version(String text) {
-    if (!text.matches("1\\.\\d{1,3}\\.\\d{1,3}(\\.\\w+)?")) {
-      throw new IllegalArgumentException(
-          "expected a version such as 1.1.4.Final, found '" + text + "'");
-    }
-    return text;
-  }
-
-  private ClassPath classPath() {
-    return ClassPath.maven("org.jgroups:jgroups-raft:" + version(), "org.slf4j:slf4j-simple:2.0.17")
-        .withClassesOf(JGroupsRaftTarget.class);
-  }
-
   @Override
-  public Image image() {
-    return JavaImage.of("ordeal/jgroups-raft:" + version(), classPath());
+  public ClassPath library() {
+    return ClassPath.maven(
+        "org.jgroups:jgroups-raft:" + version(), "org.slf4j:slf4j-simple:2.0.17");
   }
 
   @Override
   public Launch launch(NodeView view) {
     JavaProgram server =
-        JavaProgram.of(classPath(), "dev.ordeal.target.jgroups.node.RaftServer")
-            .heap(HEAP_MEGABYTES)
-            .property("org.slf4j.simpleLogger.logFile", "System.out")
+        server("dev.ordeal.target.jgroups.node.RaftServer", HEAP_MEGABYTES)
             .property("org.slf4j.simpleLogger.showDateTime", "true")
             .property("org.slf4j.simpleLogger.dateTimeFormat", "HH:mm:ss.SSS")
             .arguments(
@@ -135,23 +108,8 @@ public record JGroupsRaftTarget(Settings settings) implements Target {
   }
 
   @Override
-  public CompletionStage<Boolean> ready(ClientView view) {
-    return leaders(view).thenApply(leaders -> true);
-  }
-
-  @Override
-  public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return RaftClient.leaders(view, CLIENT);
-  }
-
-  @Override
   public Client client(int process, ClientView view) {
     String read = settings.get(READS) == Reads.LOCAL ? "peek" : "read";
     return new RaftClient(view, CLIENT, read);
-  }
-
-  @Override
-  public boolean storesAnyValue() {
-    return true;
   }
 }

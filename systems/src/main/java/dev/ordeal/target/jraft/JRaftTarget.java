@@ -1,38 +1,25 @@
 package dev.ordeal.target.jraft;
 
 import dev.ordeal.harness.target.ClassPath;
-import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.Image;
-import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
-import dev.ordeal.harness.target.Port;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.raft.NamedNodes;
-import dev.ordeal.target.raft.RaftClient;
-import dev.ordeal.workload.Client;
+import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A cluster of small servers that replicate a map with SOFAJRaft, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read, time-outs, and where the log is
  */
-public record JRaftTarget(Settings settings) implements Target {
+public record JRaftTarget(Settings settings) implements RaftTarget {
   private static final int HEAP_MEGABYTES = 128;
 
   private static final Setting<String> VERSION =
-      new Setting<>(
-          "version",
-          ValueType.of("VERSION", JRaftTarget::version, same -> same),
-          "1.4.1",
-          "Version of the library, from Maven Central");
+      RaftTarget.versionSetting("1.4.1", "1\\.\\d{1,3}\\.\\d{1,3}(\\.\\w+)?");
 
   private static final Setting<String> READS =
       new Setting<>(
@@ -80,13 +67,6 @@ public record JRaftTarget(Settings settings) implements Target {
     return new JRaftTarget(chosen);
   }
 
-  private static String version(String text) {
-    if (!text.matches("1\\.\\d{1,3}\\.\\d{1,3}(\\.\\w+)?")) {
-      throw new IllegalArgumentException("expected a version such as 1.4.1, found '" + text + "'");
-    }
-    return text;
-  }
-
   @Override
   public String name() {
     return "sofa-jraft";
@@ -98,52 +78,14 @@ public record JRaftTarget(Settings settings) implements Target {
   }
 
   @Override
-  public String version() {
-    return settings.get(VERSION);
-  }
-
-  @Override
-  public boolean storesAnyValue() {
-    return true;
-  }
-
-  @Override
-  public List<Port> ports() {
-    return NamedNodes.ports();
-  }
-
-  private ClassPath classPath() {
+  public ClassPath library() {
     return ClassPath.maven(
-            "com.alipay.sofa:jraft-core:" + version(), "org.slf4j:slf4j-simple:1.7.36")
-        .withClassesOf(JRaftTarget.class);
-  }
-
-  @Override
-  public Image image() {
-    return JavaImage.of("ordeal/sofa-jraft:" + version(), classPath());
+        "com.alipay.sofa:jraft-core:" + version(), "org.slf4j:slf4j-simple:1.7.36");
   }
 
   @Override
   public Launch launch(NodeView view) {
-    JavaProgram server =
-        JavaProgram.of(classPath(), "dev.ordeal.target.jraft.node.JRaftServer")
-            .heap(HEAP_MEGABYTES)
-            .property("org.slf4j.simpleLogger.logFile", "System.out");
+    JavaProgram server = server("dev.ordeal.target.jraft.node.JRaftServer", HEAP_MEGABYTES);
     return NamedNodes.launch(view, server, settings);
-  }
-
-  @Override
-  public CompletionStage<Boolean> ready(ClientView view) {
-    return leaders(view).thenApply(leaders -> true);
-  }
-
-  @Override
-  public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return RaftClient.leaders(view, NamedNodes.CLIENT);
-  }
-
-  @Override
-  public Client client(int process, ClientView view) {
-    return new RaftClient(view, NamedNodes.CLIENT, "read");
   }
 }

@@ -1,24 +1,15 @@
 package dev.ordeal.target.microraft;
 
 import dev.ordeal.harness.target.ClassPath;
-import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.Image;
-import dev.ordeal.harness.target.JavaImage;
-import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
-import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.Findings;
-import dev.ordeal.target.raft.RaftClient;
-import dev.ordeal.workload.Client;
+import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
@@ -26,17 +17,13 @@ import java.util.stream.Collectors;
  *
  * @param settings the version on trial, how clients read, and when a silent leader is given up
  */
-public record MicroRaftTarget(Settings settings) implements Target {
+public record MicroRaftTarget(Settings settings) implements RaftTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
   private static final int HEAP_MEGABYTES = 96;
 
   private static final Setting<String> VERSION =
-      new Setting<>(
-          "version",
-          ValueType.of("VERSION", MicroRaftTarget::version, same -> same),
-          "0.9",
-          "Version of the library, from Maven Central");
+      RaftTarget.versionSetting("0.9", "\\d{1,3}\\.\\d{1,3}(\\.\\w+)?");
 
   private static final Setting<String> READS =
       new Setting<>(
@@ -62,13 +49,6 @@ public record MicroRaftTarget(Settings settings) implements Target {
     return new MicroRaftTarget(chosen);
   }
 
-  private static String version(String text) {
-    if (!text.matches("\\d{1,3}\\.\\d{1,3}(\\.\\w+)?")) {
-      throw new IllegalArgumentException("expected a version such as 0.9, found '" + text + "'");
-    }
-    return text;
-  }
-
   @Override
   public String name() {
     return "microraft";
@@ -80,28 +60,8 @@ public record MicroRaftTarget(Settings settings) implements Target {
   }
 
   @Override
-  public String version() {
-    return settings.get(VERSION);
-  }
-
-  @Override
-  public boolean storesAnyValue() {
-    return true;
-  }
-
-  @Override
-  public List<Port> ports() {
-    return List.of(new Port(CLIENT, 9000, Port.Role.CLIENT), new Port(PEER, 7000, Port.Role.PEER));
-  }
-
-  private ClassPath classPath() {
-    return ClassPath.maven("io.microraft:microraft:" + version(), "org.slf4j:slf4j-simple:1.7.36")
-        .withClassesOf(MicroRaftTarget.class);
-  }
-
-  @Override
-  public Image image() {
-    return JavaImage.of("ordeal/microraft:" + version(), classPath());
+  public ClassPath library() {
+    return ClassPath.maven("io.microraft:microraft:" + version(), "org.slf4j:slf4j-simple:1.7.36");
   }
 
   @Override
@@ -111,9 +71,7 @@ public record MicroRaftTarget(Settings settings) implements Target {
             .map(member -> member + "=" + view.address(member, PEER))
             .collect(Collectors.joining(","));
     return Launch.of(
-        JavaProgram.of(classPath(), "dev.ordeal.target.microraft.node.MicroRaftServer")
-            .heap(HEAP_MEGABYTES)
-            .property("org.slf4j.simpleLogger.logFile", "System.out")
+        server("dev.ordeal.target.microraft.node.MicroRaftServer", HEAP_MEGABYTES)
             .arguments(
                 view.node(),
                 members,
@@ -138,20 +96,5 @@ public record MicroRaftTarget(Settings settings) implements Target {
             "reads",
             "lease",
             "linearizable"));
-  }
-
-  @Override
-  public CompletionStage<Boolean> ready(ClientView view) {
-    return leaders(view).thenApply(leaders -> true);
-  }
-
-  @Override
-  public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return RaftClient.leaders(view, CLIENT);
-  }
-
-  @Override
-  public Client client(int process, ClientView view) {
-    return new RaftClient(view, CLIENT, "read");
   }
 }
