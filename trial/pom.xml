@@ -33,18 +33,23 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <!-- The rest is optional, so that it changes no version in a project. The harness brings it. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+      <optional>true</optional>
     </dependency>
+    <!-- For the files of experiments and nightly runs. -->
     <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
+      <optional>true</optional>
     </dependency>
     <!-- Calls ptrace, to simulate programs in any language. -->
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
+      <optional>true</optional>
     </dependency>
     <!-- If the program logs with Logback, a run keeps a harness.log. -->
     <dependency>

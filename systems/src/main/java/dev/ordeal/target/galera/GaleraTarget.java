@@ -3,6 +3,7 @@ package dev.ordeal.target.galera;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -16,6 +17,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -100,6 +102,12 @@ public record GaleraTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "MariaDB with Galera from Debian's packages, all nodes take writes";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("org.mariadb.jdbc:mariadb-java-client:3.5.11", "org.mariadb.jdbc.Driver")
+        .missing("target " + name());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
@@ -16,6 +17,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -80,6 +82,12 @@ public record HazelcastTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "The CP subsystem of Hazelcast, downloaded from Maven Central";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("com.hazelcast:hazelcast:5.3.8", "com.hazelcast.client.HazelcastClient")
+        .missing("target " + name());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -81,6 +82,13 @@ public record KafkaTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "Apache Kafka, downloaded from Maven Central; runs the workload set";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library(
+            "org.apache.kafka:kafka-clients:4.4.0", "org.apache.kafka.clients.admin.Admin")
+        .missing("target " + name());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordeal.target.nats;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -14,6 +15,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -66,6 +68,11 @@ public record NatsTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "NATS with JetStream, from Debian's package nats-server";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("io.nats:jnats:2.24.1", "io.nats.client.Nats").missing("target " + name());
   }
 
   @Override

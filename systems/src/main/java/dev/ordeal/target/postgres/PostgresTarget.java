@@ -3,6 +3,7 @@ package dev.ordeal.target.postgres;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -15,6 +16,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -95,6 +97,12 @@ public record PostgresTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "PostgreSQL from Debian's package, a primary with hot standbys";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("org.postgresql:postgresql:42.7.15", "org.postgresql.Driver")
+        .missing("target " + name());
   }
 
   @Override

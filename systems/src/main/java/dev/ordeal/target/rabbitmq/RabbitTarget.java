@@ -3,6 +3,7 @@ package dev.ordeal.target.rabbitmq;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -15,6 +16,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -68,6 +70,12 @@ public record RabbitTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "RabbitMQ from Debian's package; runs the workload queue";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("com.rabbitmq:amqp-client:5.26.0", "com.rabbitmq.client.Channel")
+        .missing("target " + name());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.ordeal.target.redis;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -15,6 +16,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -72,6 +74,12 @@ public record RedisTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "Redis with Sentinel, from Debian's packages; runs the workloads set and lock";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("redis.clients:jedis:8.0.2", "redis.clients.jedis.Jedis")
+        .missing("target " + name());
   }
 
   @Override

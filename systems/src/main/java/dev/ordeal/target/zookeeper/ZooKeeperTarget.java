@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
@@ -16,6 +17,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.zookeeper.version.Info;
 
@@ -35,7 +37,7 @@ public record ZooKeeperTarget(Settings settings) implements Target {
   private static final String HOSTS = "hosts";
   private static final int HEAP_MEGABYTES = 192;
 
-  /** The version of the client library, which is the newest. */
+  /** The version that Ordeal was compiled with, whichever client the program has. */
   private static final String NEWEST = Info.MAJOR + "." + Info.MINOR + "." + Info.MICRO;
 
   private static final Setting<String> VERSION =
@@ -84,6 +86,12 @@ public record ZooKeeperTarget(Settings settings) implements Target {
   @Override
   public String description() {
     return "Apache ZooKeeper, downloaded from Maven Central";
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return new Library("org.apache.zookeeper:zookeeper:3.9.7", "org.apache.zookeeper.ZooKeeper")
+        .missing("target " + name());
   }
 
   @Override

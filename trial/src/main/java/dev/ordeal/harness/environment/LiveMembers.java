@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Evidence;
@@ -18,15 +19,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Changes the members of a running cluster, and observes which nodes have its data. Its methods
  * block; only one thread may call them at a time.
  */
 public final class LiveMembers {
-  private static final Logger LOG = LoggerFactory.getLogger(LiveMembers.class);
+  private static final Log LOG = Log.of(LiveMembers.class);
   private static final String INTERRUPTED = "interrupted: the cluster is being closed";
   private static final Duration ANSWER = Duration.ofSeconds(3);
   private static final Duration AGREED = Duration.ofSeconds(15);

@@ -1,14 +1,13 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Asks a target how a node is started, and explains a failure in one line. */
 public final class NodeLaunch {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeLaunch.class);
+  private static final Log LOG = Log.of(NodeLaunch.class);
 
   private NodeLaunch() {}
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
@@ -15,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks a history while it is written, each key by itself, in a thread of its own.
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * do not fit into memory.
  */
 final class EarlyCheck implements HistoryWriter {
-  private static final Logger LOG = LoggerFactory.getLogger(EarlyCheck.class);
+  private static final Log LOG = Log.of(EarlyCheck.class);
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(10));
   private static final long QUIET_NANOS = 10_000_000_000L;
   private static final long PAUSE_MILLIS = 200;

@@ -5,10 +5,10 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -20,40 +20,49 @@ final class HarnessLog implements AutoCloseable {
 
   /** Starts to write. If Logback cannot open the file, the trial continues without it. */
   HarnessLog(RunDirectory run) throws IOException {
-    ILoggerFactory logging = LoggerFactory.getILoggerFactory();
-    if (logging instanceof LoggerContext context) {
-      end = appending(run.harnessLog(), context);
+    if (Log.usesLogback()) {
+      end = Logback.appending(run.harnessLog());
       return;
     }
     run.write(
         run.harnessLog(),
-        "Ordeal's messages are in the log of the program that ran the trial ("
-            + logging.getClass().getName()
-            + ")\n");
+        Log.backEnd()
+                .map(
+                    name ->
+                        "Ordeal's messages are in the log of the program that ran the trial ("
+                            + name
+                            + ")")
+                .orElse(
+                    "Ordeal's messages were not kept: add the dependency ch.qos.logback:logback-classic")
+            + "\n");
     end = () -> {};
   }
 
-  private static Runnable appending(Path file, LoggerContext context) {
-    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
-    encoder.setContext(context);
-    encoder.setPattern("%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0} - %msg%n");
-    encoder.start();
-    FileAppender<ILoggingEvent> appender = new FileAppender<>();
-    appender.setContext(context);
-    appender.setFile(file.toString());
-    appender.setEncoder(encoder);
-    appender.start();
-    Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
-    root.addAppender(appender);
-    return () -> {
-      root.detachAppender(appender);
-      appender.stop();
-    };
+  /** A class of its own, which is loaded only if Logback is there. */
+  private static final class Logback {
+    static Runnable appending(Path file) {
+      LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+      PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+      encoder.setContext(context);
+      encoder.setPattern("%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0} - %msg%n");
+      encoder.start();
+      FileAppender<ILoggingEvent> appender = new FileAppender<>();
+      appender.setContext(context);
+      appender.setFile(file.toString());
+      appender.setEncoder(encoder);
+      appender.start();
+      Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+      root.addAppender(appender);
+      return () -> {
+        root.detachAppender(appender);
+        appender.stop();
+      };
+    }
   }
 
   /** Writes the first line: the command that runs the trial again. */
   void begin(String command) {
-    LoggerFactory.getLogger(HarnessLog.class).info("{}", command);
+    Log.of(HarnessLog.class).info("{}", command);
   }
 
   @Override

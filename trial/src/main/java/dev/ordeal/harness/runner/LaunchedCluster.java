@@ -4,19 +4,18 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Uninterrupted;
+import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A deployment whose logs are collected before it is closed. A failure there is reported but does
  * not fail the trial: the history is complete by then.
  */
 final class LaunchedCluster implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LaunchedCluster.class);
+  private static final Log LOG = Log.of(LaunchedCluster.class);
 
   private final Deployment deployment;
   private final Path logs;

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.log.Log;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,8 +13,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes {@code moments.jsonl}, which the report uses besides the history. It contains the start
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * continues.
  */
 final class TrialEventLog implements TrialListener, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(TrialEventLog.class);
+  private static final Log LOG = Log.of(TrialEventLog.class);
   private static final JsonMapper JSON = new JsonMapper();
 
   private final BufferedWriter out;

@@ -17,6 +17,7 @@ import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.history.Call;
@@ -43,8 +44,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a plan from start to end: validate, launch, run, tear down, check, report.
@@ -53,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * is removed.
  */
 public final class TrialLifecycle {
-  private static final Logger LOG = LoggerFactory.getLogger(TrialLifecycle.class);
+  private static final Log LOG = Log.of(TrialLifecycle.class);
   private static final long TEAR_DOWN_SECONDS = 60;
 
   private final TrialPlan plan;

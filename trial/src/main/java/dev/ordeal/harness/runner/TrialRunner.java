@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
@@ -15,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a trial on a launched cluster, in the scheduler's thread: await readiness, run clients and
@@ -52,7 +51,7 @@ final class TrialRunner {
     }
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(TrialRunner.class);
+  private static final Log LOG = Log.of(TrialRunner.class);
 
   private final Scheduler scheduler;
   private final Target target;

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
@@ -8,8 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A client that waits for its answers, as most client libraries do. It has a thread and a
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param <C> the connection, which can be closed while another thread waits for an answer
  */
 public abstract class BlockingClient<C extends AutoCloseable> implements Client {
-  private static final Logger LOG = LoggerFactory.getLogger(BlockingClient.class);
+  private static final Log LOG = Log.of(BlockingClient.class);
 
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(task -> daemon(task, getClass().getSimpleName()));

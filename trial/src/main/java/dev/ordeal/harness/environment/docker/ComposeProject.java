@@ -47,6 +47,7 @@ public final class ComposeProject {
    */
   public static List<ContainerState> containers(String project, List<String> services)
       throws EnvironmentException {
+    DockerLibrary.require();
     DockerClient client = DockerEngine.find();
     List<Container> running =
         client.listContainersCmd().withLabelFilter(List.of(PROJECT)).exec().stream()

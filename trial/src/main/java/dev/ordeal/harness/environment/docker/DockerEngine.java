@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.log.Log;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -174,8 +175,10 @@ final class DockerEngine {
    * which logs every byte. A level that the user has set for their loggers is kept.
    */
   static void quieten() {
-    quieten("org.testcontainers", Level.OFF);
-    quieten("com.github.dockerjava", Level.WARN);
+    if (Log.usesLogback()) {
+      quieten("org.testcontainers", Level.OFF);
+      quieten("com.github.dockerjava", Level.WARN);
+    }
   }
 
   private static void quieten(String name, Level level) {

@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.Capability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -93,7 +94,13 @@ public final class DockerEnvironment implements Environment {
   }
 
   @Override
+  public Optional<String> refusal(Target target) {
+    return DockerLibrary.missing();
+  }
+
+  @Override
   public void check(Target target) throws EnvironmentException {
+    DockerLibrary.require();
     if (!target.worlds().contains(NodeView.World.CONTAINER)) {
       throw new EnvironmentException(
           "%s cannot run in containers: use --on local".formatted(target.name()));
@@ -208,6 +215,7 @@ public final class DockerEnvironment implements Environment {
 
   private synchronized List<Engine> engines() throws EnvironmentException {
     if (engines == null) {
+      DockerLibrary.require();
       List<Engine> found = new ArrayList<>();
       for (EngineAddress address : addresses) {
         found.add(address.connect());

@@ -1,23 +1,24 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import com.github.dockerjava.transport.SSLConfig;
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.testcontainers.shaded.com.github.dockerjava.core.DefaultDockerClientConfig;
-import org.testcontainers.shaded.com.github.dockerjava.core.DockerClientImpl;
+import javax.net.ssl.SSLContext;
+import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.EnvironmentAndSystemPropertyClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
 
 /**
  * The address of a container engine: {@code tcp://HOST:PORT}, {@code ssh://[USER@]HOST[:PORT]} or
  * {@code unix:///SOCKET}.
  *
  * <p>As for the command {@code docker}, {@code DOCKER_TLS_VERIFY} and {@code DOCKER_CERT_PATH} say
- * whether {@code tcp} uses TLS, and where the certificates are. Testcontainers brings the client
- * for that, under a name of its own.
+ * whether {@code tcp} uses TLS, and where the certificates are.
  */
 record EngineAddress(URI uri) {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(30);
@@ -67,25 +68,33 @@ record EngineAddress(URI uri) {
     return engine;
   }
 
-  private static DockerClient client(URI socket) throws EnvironmentException {
-    var settings =
-        DefaultDockerClientConfig.createDefaultConfigBuilder().withDockerHost(socket.toString());
-    if (socket.getScheme().equals("unix")) {
-      settings.withDockerTlsVerify(false);
-    }
+  private DockerClient client(URI socket) throws EnvironmentException {
     try {
-      DefaultDockerClientConfig config = settings.build();
-      return DockerClientImpl.getInstance(
-          config,
-          new ZerodepDockerHttpClient.Builder()
-              .dockerHost(socket)
-              .sslConfig(config.getSSLConfig())
-              // Silent TLS connections, such as that for events, would end after three minutes.
-              .responseTimeout(Duration.ZERO)
-              .build());
-    } catch (RuntimeException e) { // Such as certificates that are not there.
-      throw new EnvironmentException(socket + ": " + EngineError.of(e), e);
+      // Testcontainers asks the engine for its version here.
+      return DockerEngine.answer(
+          () -> DockerClientProviderStrategy.getClientForConfig(transport(socket)), CONNECT_LIMIT);
+    } catch (EnvironmentException e) { // Such as certificates that are not there.
+      throw new EnvironmentException(uri + ": " + e.getMessage(), e);
     }
+  }
+
+  @SuppressWarnings("deprecation") // Testcontainers has no other way to read the certificates.
+  private static TransportConfig transport(URI socket) {
+    SSLConfig tls =
+        socket.getScheme().equals("unix")
+            ? null
+            : new EnvironmentAndSystemPropertyClientProviderStrategy()
+                .getTransportConfig()
+                .getSslConfig();
+    return TransportConfig.builder()
+        .dockerHost(socket)
+        .sslConfig(tls == null ? null : () -> patient(tls.getSSLContext()))
+        .build();
+  }
+
+  /** The context is null if a certificate is missing. */
+  private static SSLContext patient(SSLContext tls) {
+    return tls == null ? null : PatientTls.of(tls);
   }
 
   /** Returns the addresses in a list separated by commas. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
@@ -15,12 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The host on which clients run, and the questions that the harness asks nodes. */
 final class ClientHost {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientHost.class);
+  private static final Log LOG = Log.of(ClientHost.class);
 
   /** A paused node never answers, so questions need a limit. */
   private static final long ANSWER_NANOS = 2_000_000_000L;

@@ -12,6 +12,7 @@ import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.harness.environment.real.NodeParts;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
@@ -33,14 +34,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A cluster of local processes, from its launch until it is closed. */
 final class LocalDeployment implements Deployment {
   static final Set<Capability> CAPABILITIES = RealCluster.capabilitiesWith(Capability.CORRUPT);
 
-  private static final Logger LOG = LoggerFactory.getLogger(LocalDeployment.class);
+  private static final Log LOG = Log.of(LocalDeployment.class);
 
   /** The parts of a deployment, which it removes when it is closed. */
   record Parts(

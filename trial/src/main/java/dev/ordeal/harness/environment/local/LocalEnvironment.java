@@ -12,6 +12,7 @@ import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
 import dev.ordeal.harness.environment.stdio.StdioDeployment;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.NodeView;
@@ -29,15 +30,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs nodes as processes on this machine. Each has its own loopback address, and every link passes
  * through a proxy that can cut it. Needs only Linux, or any Unix for nodes on stdin and stdout.
  */
 public final class LocalEnvironment implements Environment {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalEnvironment.class);
+  private static final Log LOG = Log.of(LocalEnvironment.class);
 
   /** The directory of the nodes' clocks. */
   private static final String CLOCKS = "clocks";

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.local;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
@@ -11,12 +12,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The log file of a node: its standard output and error, across restarts. */
 final class NodeLog {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeLog.class);
+  private static final Log LOG = Log.of(NodeLog.class);
 
   /** The prefix of lines that the harness writes. */
   private static final String MARK = "--- ordeal: ";

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.harness.environment.OtherUser;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.ProgramScript;
@@ -19,8 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The process of one node and its children, across kills and restarts. Logs a process that exits
@@ -30,7 +29,7 @@ final class NodeProcess {
   /** The file with the names and addresses of all nodes, for programs that want it. */
   static final String HOSTS = "hosts";
 
-  private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
+  private static final Log LOG = Log.of(NodeProcess.class);
 
   /** How long a process may take to end in order, as with Docker. */
   private static final Duration END = Duration.ofSeconds(10);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.BufferedReader;
@@ -20,15 +21,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The processes of one node, with pipes for standard input and output. One thread writes and
  * another one reads, so that a process that does not read its input cannot block the trial.
  */
 final class PipeProgram implements NodeProgram {
-  private static final Logger LOG = LoggerFactory.getLogger(PipeProgram.class);
+  private static final Log LOG = Log.of(PipeProgram.class);
 
   /** Ends the thread that writes. */
   private static final String END = new String("end");

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.local;
 
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Port;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -8,8 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens the links to a node's port while the node listens on it, and closes them when it stops or
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * reads the kernel's table of listening sockets, which does not affect the node.
  */
 final class PortWatcher implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PortWatcher.class);
+  private static final Log LOG = Log.of(PortWatcher.class);
 
   /** How often to read the table while ports change; they usually change together. */
   private static final long CHANGING_MILLIS = 10;

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.Answers;
 import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.LiveMembers;
 import dev.ordeal.harness.environment.real.RealNode.State;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
@@ -32,8 +33,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Injects faults into real nodes.
@@ -43,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * a node that is slow to start does not delay a heal.
  */
 public final class RealCluster implements Cluster, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RealCluster.class);
+  private static final Log LOG = Log.of(RealCluster.class);
 
   /** Less than the 3 s for which the nemesis waits, so that a silent node hides no leader. */
   private static final Duration ANSWER = Duration.ofSeconds(2);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.sim;
 
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.SimulatedDisk;
 import dev.ordeal.harness.target.SimulatedHost;
 import dev.ordeal.harness.target.SimulatedNode;
@@ -16,8 +17,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A process on a simulated machine, from start to end. Input that arrives during a pause waits, as
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * that arrives after the end is lost.
  */
 final class SimProcess implements SimulatedHost {
-  private static final Logger LOG = LoggerFactory.getLogger(SimProcess.class);
+  private static final Log LOG = Log.of(SimProcess.class);
 
   /**
    * Clocks start at a random time, also below zero, so that comparing two machines' clocks fails

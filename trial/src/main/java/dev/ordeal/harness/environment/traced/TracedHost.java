@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.harness.environment.stdio.ProgramHost;
+import dev.ordeal.harness.target.Library;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +64,12 @@ public final class TracedHost implements ProgramHost {
       throw new EnvironmentException(
           "programs can be simulated only by Linux on x86-64, not by %s on %s; use --on local"
               .formatted(system, processor));
+    }
+    Optional<String> missing =
+        new Library("net.java.dev.jna:jna:5.18.1", "com.sun.jna.Native")
+            .missing("simulating a program that speaks over standard input and output");
+    if (missing.isPresent()) {
+      throw new EnvironmentException(missing.get());
     }
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.harness.target.maven;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,15 +13,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the jars of Maven artifacts and of all that they need at run time. The list of jars is
  * remembered in a folder, because resolving it takes a second or more even if nothing is missing.
  */
 public final class MavenArtifacts {
-  private static final Logger LOG = LoggerFactory.getLogger(MavenArtifacts.class);
+  private static final Log LOG = Log.of(MavenArtifacts.class);
 
   /** Versions that can mean other files tomorrow: snapshots, ranges, LATEST and RELEASE. */
   private static final Pattern CHANGING = Pattern.compile(".*(-SNAPSHOT|[\\[(,].*|LATEST|RELEASE)");

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target.maven;
 
+import dev.ordeal.harness.log.Log;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
@@ -15,15 +16,13 @@ import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
 import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Resolves artifacts as Maven does: with the user's settings, mirrors and local repository. Needs
  * no installed Maven. Loads some thousand classes, so {@link MavenArtifacts} avoids it.
  */
 final class MavenResolver {
-  private static final Logger LOG = LoggerFactory.getLogger(MavenResolver.class);
+  private static final Log LOG = Log.of(MavenResolver.class);
 
   private MavenResolver() {}
 

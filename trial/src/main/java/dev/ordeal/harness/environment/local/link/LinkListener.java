@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.local.link;
 
+import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -7,8 +8,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The front of a link: accepts connections, refuses them or leaves them unanswered. Used only in
@@ -28,7 +27,7 @@ final class LinkListener {
   /** Limits how much the kernel buffers before the sender of a held connection has to wait. */
   static final int RECEIVE_BUFFER_BYTES = 64 * 1024;
 
-  private static final Logger LOG = LoggerFactory.getLogger(LinkListener.class);
+  private static final Log LOG = Log.of(LinkListener.class);
 
   /** Handles accepted connections. */
   interface Server {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.local.link;
 
+import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
@@ -13,15 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries all connections of a cluster through proxies, whose links can be cut or impaired in each
  * direction; the package describes the details. Links refuse connections until their node listens.
  */
 public final class LinkNetwork implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LinkNetwork.class);
+  private static final Log LOG = Log.of(LinkNetwork.class);
 
   private final SelectorLoop loop;
   private final List<LinkPlan> plans;

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.local.link;
 
+import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.CancelledKeyException;
@@ -16,15 +17,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles all links of a cluster in one thread: socket events, timers, and tasks from other
  * threads.
  */
 final class SelectorLoop implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(SelectorLoop.class);
+  private static final Log LOG = Log.of(SelectorLoop.class);
 
   /** Tasks take microseconds; after this time the thread must be dead or the machine stuck. */
   private static final long PATIENCE_SECONDS = 10;
