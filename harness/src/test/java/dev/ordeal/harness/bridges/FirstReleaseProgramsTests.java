@@ -41,7 +41,7 @@ class FirstReleaseProgramsTests {
               selectClass(loader.loadClass(EXAMPLES + "ExtensionTests")))
           .execute()
           .testEvents()
-          .assertStatistics(tests -> tests.failed(0).succeeded(9));
+          .assertStatistics(tests -> tests.failed(0).succeeded(10));
     }
   }
 

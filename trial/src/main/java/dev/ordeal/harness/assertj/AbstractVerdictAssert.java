@@ -72,7 +72,8 @@ public abstract class AbstractVerdictAssert<S extends AbstractVerdictAssert<S, A
   }
 
   /**
-   * Verifies that the reason of the verdict contains this text.
+   * Verifies that the reason of the verdict, or the explanation of its counterexample, contains
+   * this text.
    *
    * <pre>{@code
    * assertThat(new Verdict.Invalid("Key k0: read 4")).hasReasonContaining("k0"); // passes
@@ -81,7 +82,11 @@ public abstract class AbstractVerdictAssert<S extends AbstractVerdictAssert<S, A
    */
   public S hasReasonContaining(String words) {
     isNotNull();
-    if (!verdict().reason().contains(words)) {
+    boolean isExplained =
+        verdict() instanceof Verdict.Invalid invalid
+            && invalid.counterexample() != null
+            && invalid.counterexample().words().contains(words);
+    if (!isExplained && !verdict().reason().contains(words)) {
       throw assertionError(ShouldHaveReason.shouldHaveReason(words, account()));
     }
     return myself;
