@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Events;
 
 /** Compiles and runs programs that were written for release 3eb57d82. They must never be edited. */
 class FirstReleaseProgramsTests {
@@ -35,13 +36,16 @@ class FirstReleaseProgramsTests {
     compile(Path.of("src/test/resources/release-3eb57d82"));
 
     try (URLClassLoader loader = new OldExamples(classes.toUri().toURL())) {
-      EngineTestKit.engine("junit-jupiter")
-          .selectors(
-              selectClass(loader.loadClass(EXAMPLES + "LibraryTests")),
-              selectClass(loader.loadClass(EXAMPLES + "ExtensionTests")))
-          .execute()
-          .testEvents()
-          .assertStatistics(tests -> tests.failed(0).succeeded(10));
+      Events tests =
+          EngineTestKit.engine("junit-jupiter")
+              .selectors(
+                  selectClass(loader.loadClass(EXAMPLES + "LibraryTests")),
+                  selectClass(loader.loadClass(EXAMPLES + "ExtensionTests")))
+              .execute()
+              .testEvents();
+
+      assertThat(tests.failed().list()).isEmpty();
+      assertThat(tests.succeeded().count()).isEqualTo(10);
     }
   }
 
