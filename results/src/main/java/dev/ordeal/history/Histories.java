@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.version.StoredFormat;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -24,6 +25,7 @@ public final class Histories {
 
   private static HistoryReader open(Path file, ReadOptions options, boolean anyJson)
       throws IOException {
+    StoredFormat.checkHistory(file);
     HistoryBytes bytes = HistoryBytes.open(file);
     try {
       HistoryFormat format =

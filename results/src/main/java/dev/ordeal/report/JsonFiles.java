@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,8 +26,16 @@ final class JsonFiles {
   /**
    * Returns the JSON object in a file, or adds the reason to the problems and returns a missing
    * node.
+   *
+   * @throws LaterVersionException if the run is of a later version
    */
-  static JsonNode read(Path file, List<String> problems) {
+  static JsonNode read(Path file, List<String> problems) throws LaterVersionException {
+    JsonNode json = object(file, problems);
+    StoredFormat.RUN.check(file.getFileName().toString(), json.path("version").asText());
+    return json;
+  }
+
+  private static JsonNode object(Path file, List<String> problems) {
     try (InputStream in = open(file)) {
       if (Files.size(file) > BYTES_MAX) {
         problems.add(file.getFileName() + " is too large.");

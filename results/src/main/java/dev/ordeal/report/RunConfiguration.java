@@ -1,6 +1,7 @@
 package dev.ordeal.report;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.history.version.LaterVersionException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -48,8 +49,12 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
   /** Reads the settings of a run. */
   public static RunConfiguration read(RunDirectory run) {
     List<String> problems = new ArrayList<>();
-    RunConfiguration read = of(JsonFiles.read(run.trial(), problems));
-    return new RunConfiguration(read.facts, read.command, problems);
+    try {
+      RunConfiguration read = of(JsonFiles.read(run.trial(), problems));
+      return new RunConfiguration(read.facts, read.command, problems);
+    } catch (LaterVersionException e) {
+      return new RunConfiguration(Map.of(), "", List.of(e.getMessage() + "."));
+    }
   }
 
   /** Takes the settings from the contents of {@code trial.json}, or from a missing node. */

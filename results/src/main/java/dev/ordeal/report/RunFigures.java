@@ -3,6 +3,7 @@ package dev.ordeal.report;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.version.StoredFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -30,7 +31,7 @@ public record RunFigures(
     OptionalDouble latencyMedianSeconds,
     OptionalDouble latency99Seconds) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
-  private static final int VERSION = 1;
+  private static final int VERSION = StoredFormat.RUN.version();
 
   /** Computes the figures of a history. */
   public static RunFigures of(RecordedHistory history, Availability availability) {
@@ -72,7 +73,7 @@ public record RunFigures(
    *     follow the file name
    */
   static RunFigures of(JsonNode json) {
-    if (json.path("version").asInt() != VERSION || !json.path("all").isObject()) {
+    if (json.path("version").asInt(1) != VERSION || !json.path("all").isObject()) {
       throw new IllegalArgumentException("is not of version " + VERSION);
     }
     return new RunFigures(

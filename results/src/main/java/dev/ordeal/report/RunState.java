@@ -8,7 +8,7 @@ public enum RunState {
   INVALID,
   /** The checker could not decide. */
   UNKNOWN,
-  /** The files are damaged. */
+  /** The files cannot be read: they are damaged, or of a later version. */
   DAMAGED,
   /** The trial was interrupted, or the harness failed. */
   NO_VERDICT,

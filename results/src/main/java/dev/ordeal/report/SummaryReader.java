@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.history.version.LaterVersionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,6 +29,26 @@ final class SummaryReader {
   }
 
   RunSummary read() {
+    try {
+      return summary();
+    } catch (LaterVersionException e) {
+      return new RunSummary(
+          run,
+          RunState.DAMAGED,
+          "",
+          "",
+          "",
+          "",
+          "",
+          "",
+          OptionalLong.empty(),
+          Optional.empty(),
+          lastWritten(run),
+          List.of("This run is unreadable: " + e.getMessage() + "."));
+    }
+  }
+
+  private RunSummary summary() throws LaterVersionException {
     JsonNode trial = JsonFiles.read(run.trial(), problems);
     boolean planDamaged = !problems.isEmpty();
     JsonNode verdict = verdict();
@@ -75,7 +96,7 @@ final class SummaryReader {
     return plant.isMissingNode() || plant.isNull() ? name : name + "+" + plant.asText();
   }
 
-  private Optional<RunFigures> figures() {
+  private Optional<RunFigures> figures() throws LaterVersionException {
     if (!Files.exists(run.figures(), LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
     }

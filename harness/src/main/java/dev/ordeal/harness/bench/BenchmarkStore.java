@@ -1,5 +1,6 @@
 package dev.ordeal.harness.bench;
 
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -29,7 +30,8 @@ public record BenchmarkStore(Path directory) {
   /**
    * Reads all runs, oldest first.
    *
-   * @throws IOException with the name of a file that is not a run of benchmarks
+   * @throws IOException with the name of a file that is not a run of benchmarks, or is of a later
+   *     version
    */
   public List<BenchmarkRun> runs() throws IOException {
     List<BenchmarkRun> runs = new ArrayList<>();
@@ -45,6 +47,7 @@ public record BenchmarkStore(Path directory) {
   }
 
   private static BenchmarkRun read(Path file) throws IOException {
+    StoredFormat.BENCHMARK_RESULT.checkJson(file, "format");
     try {
       BenchmarkRun run = BenchmarkRun.JSON.readValue(file.toFile(), BenchmarkRun.class);
       run.parsedResults(); // Checks them.

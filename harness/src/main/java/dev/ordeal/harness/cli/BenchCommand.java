@@ -6,6 +6,8 @@ import dev.ordeal.harness.bench.BenchmarkRun;
 import dev.ordeal.harness.bench.BenchmarkStore;
 import dev.ordeal.harness.bench.Machine;
 import dev.ordeal.harness.bench.Trend;
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -96,6 +98,9 @@ final class BenchCommand implements Callable<Integer> {
       if (trend) {
         return showTrends();
       }
+      if (!list) {
+        store().runs(); // A refusal comes before the measurement, not after it.
+      }
       try (BenchmarkProcess jmh = new BenchmarkProcess(classPath())) {
         List<String> names = jmh.names(selection());
         if (names.isEmpty()) {
@@ -105,6 +110,8 @@ final class BenchCommand implements Callable<Integer> {
         }
         return list ? show(names.stream().map(Trend::shortName).toList()) : run(jmh, names.size());
       }
+    } catch (LaterVersionException e) {
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.HARNESS_FAILED, Reason.of(e), e);
     } catch (InterruptedException e) {
@@ -152,7 +159,13 @@ final class BenchCommand implements Callable<Integer> {
     line.clear();
     BenchmarkRun run =
         new BenchmarkRun(
-            1, version(), started.toString(), quick, load, machine, BenchmarkRun.results(results));
+            StoredFormat.BENCHMARK_RESULT.version(),
+            version(),
+            started.toString(),
+            quick,
+            load,
+            machine,
+            BenchmarkRun.results(results));
     Map<String, Object> object = new LinkedHashMap<>();
     if (!run.results().isEmpty()) {
       Path file = store().add(run);

@@ -19,6 +19,7 @@ import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -134,7 +135,7 @@ final class ExploreCommand implements Callable<Integer> {
       return elsewhere.isPresent()
           ? elsewhere.getAsInt()
           : matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (TrialException | EnvironmentException | IOException e) {
       throw new CommandFailure(ExitCode.HARNESS_FAILED, e.getMessage(), e);

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,10 +36,11 @@ final class HistoryFile {
    *
    * @throws IllegalArgumentException if the directory has none, or several by names of their own
    */
-  static Path of(Path file) {
+  static Path of(Path file) throws LaterVersionException {
     if (!Files.isDirectory(file)) {
       return file;
     }
+    StoredFormat.checkRun(file); // A later version may keep its history under another name.
     for (String name : NAMES) {
       for (String each : List.of(name, name + ZIPPED)) {
         if (Files.exists(file.resolve(each))) {

@@ -13,6 +13,7 @@ import dev.ordeal.harness.nightly.ShardVariables;
 import dev.ordeal.harness.nightly.TrialOutcome;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
@@ -134,7 +135,7 @@ final class NightlyCommand implements Callable<Integer> {
       }
       NightResult result = Nightly.run(night, registry, options, new Lines(out, json));
       return exitCode(result);
-    } catch (FileException e) {
+    } catch (FileException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.HARNESS_FAILED, Reason.of(e), e);

@@ -7,6 +7,8 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.check.WitnessFile;
 import dev.ordeal.check.proof.ProofVerifier;
 import dev.ordeal.history.History;
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.model.Begun;
 import dev.ordeal.model.CasRegister;
 import dev.ordeal.model.Model;
@@ -46,6 +48,14 @@ final class WitnessOption {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS,
           "--witness takes the proof of one history, not of " + histories.size());
+    }
+    if (file != null) {
+      try {
+        StoredFormat.checkWitness(file);
+      } catch (LaterVersionException e) {
+        throw new CommandFailure(
+            ExitCode.BAD_ARGUMENTS, "--witness: will not overwrite " + e.getMessage(), e);
+      }
     }
   }
 

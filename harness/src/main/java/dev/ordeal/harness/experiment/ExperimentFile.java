@@ -7,6 +7,7 @@ import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.plan.FileTrial;
 import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,7 +79,7 @@ public record ExperimentFile(
   }
 
   static ExperimentFile of(Value root) {
-    Fields fields = root.fields(KEYS);
+    Fields fields = root.document(StoredFormat.EXPERIMENT, KEYS);
     TrialGroup trials =
         new TrialGroup(
             new FileTrial(

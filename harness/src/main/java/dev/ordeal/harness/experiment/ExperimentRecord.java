@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.history.version.StoredFormat;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,7 +70,7 @@ public record ExperimentRecord(
   /** Returns the record of a result. */
   public static ExperimentRecord of(ExperimentResult result) {
     return new ExperimentRecord(
-        1,
+        StoredFormat.EXPERIMENT.version(),
         result.file().name(),
         result.file().hypothesis(),
         result.outcome(),

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.experiment;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public record PastExperiment(
       return unreadable(directory, "is missing: no repetition has finished.");
     }
     try {
+      StoredFormat.EXPERIMENT.checkJson(file, "version");
       ExperimentRecord record = ExperimentRecord.read(Files.readString(file));
       return new PastExperiment(
           directory,

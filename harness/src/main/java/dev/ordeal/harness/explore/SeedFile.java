@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +41,9 @@ public record SeedFile(Path path, String command) {
   public List<SeedPath> read() throws IOException {
     Set<SeedPath> paths = new LinkedHashSet<>();
     int number = 0;
-    for (String line : Files.exists(path) ? Files.readAllLines(path) : List.<String>of()) {
+    for (String line : lines()) {
       number++;
-      if (line.isBlank() || line.startsWith(COMMENT)) {
+      if (line.isBlank() || line.startsWith(COMMENT) || StoredFormat.isVersionLine(line)) {
         continue;
       }
       try {
@@ -54,8 +55,17 @@ public record SeedFile(Path path, String command) {
     return List.copyOf(paths);
   }
 
+  private List<String> lines() throws IOException {
+    List<String> lines = Files.exists(path) ? Files.readAllLines(path) : List.of();
+    for (String line : lines) {
+      StoredFormat.SEARCH_CORPUS.checkLine(path.toString(), line);
+    }
+    return lines;
+  }
+
   /** Replaces the trials. They are sorted, so that a new one only adds a line. */
   public void write(Collection<SeedPath> paths) throws IOException {
+    lines(); // A later version may have replaced the file since it was read.
     List<String> lines = new ArrayList<>(List.of(COMMENT + " " + command + " SEED"));
     paths.stream().map(SeedPath::toString).sorted().distinct().forEach(lines::add);
     Files.createDirectories(path.toAbsolutePath().getParent());

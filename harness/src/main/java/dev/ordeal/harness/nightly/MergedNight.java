@@ -1,6 +1,7 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import java.io.IOException;
@@ -97,16 +98,19 @@ public final class MergedNight {
     NightPlan plan = NightPlan.of(file, registry, options.store(), seed, Shard.WHOLE, repeated);
     List<TrialOutcome> outcomes = outcomes(plan, found, missing, count);
     List<String> fixed = fixed(found);
-    Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-    RunDirectory directory =
-        new RunStore(options.store().resolve(Nightly.NIGHTS)).create(file.name(), started);
-    listener.planned(plan, directory.path());
     List<String> notes = new ArrayList<>();
     missing.forEach(each -> notes.add("shard %d/%d has no results".formatted(each, count)));
     List<NightRecord> unfinished =
         shards.stream().map(ShardRun::record).filter(each -> !each.ended()).toList();
     unfinished.forEach(each -> notes.add("shard %s did not finish".formatted(each.shard())));
     Comparison comparison = compare(shards, notes);
+    Regressions merged = Nightly.regressions(file, registry, options);
+    merged.read(); // If it is refused, nothing is written.
+
+    Instant started = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    RunDirectory directory =
+        new RunStore(options.store().resolve(Nightly.NIGHTS)).create(file.name(), started);
+    listener.planned(plan, directory.path());
     NightResult result =
         new NightResult(
             plan,
@@ -124,14 +128,15 @@ public final class MergedNight {
                 || outcomes.stream()
                     .anyMatch(each -> each.kind() == TrialOutcome.Kind.INTERRUPTED));
     Nightly.write(result, true);
-    Nightly.regressions(file, registry, options).change(before -> regressions);
+    merged.change(before -> regressions);
     Nightly.appendSummary(result, options.stepSummary(), listener);
     listener.finished(result);
     return result;
   }
 
   /** Compares each shard with its own earlier runs. */
-  private Comparison compare(List<ShardRun> shards, List<String> notes) {
+  private Comparison compare(List<ShardRun> shards, List<String> notes)
+      throws LaterVersionException {
     List<PerformanceRegression> regressions = new ArrayList<>();
     Set<String> configurations = new TreeSet<>();
     for (ShardRun each : shards) {
@@ -177,7 +182,7 @@ public final class MergedNight {
               new ShardRun(
                   night,
                   store,
-                  NightRecord.read(Files.readString(record)),
+                  NightRecord.read(record),
                   List.copyOf(all.subList(i + 1, all.size()))));
         } catch (IllegalArgumentException e) {
           throw new IllegalArgumentException(record + ": " + e.getMessage(), e);

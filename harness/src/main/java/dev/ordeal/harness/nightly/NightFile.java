@@ -6,6 +6,7 @@ import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.plan.TrialOptions;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public record NightFile(
   }
 
   static NightFile of(Value root) {
-    Fields fields = root.fields(KEYS);
+    Fields fields = root.document(StoredFormat.NIGHT, KEYS);
     TrialDetails flags = flags(fields.optional("trial"));
     List<Block> matrix = new ArrayList<>();
     fields.required("matrix").list().forEach(block -> matrix.add(block(block, flags)));

@@ -5,20 +5,24 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
  * The content of {@code night.json}: the results that later nightly runs compare theirs with.
  *
- * @param version the version of the file format
+ * @param version the version of the file format; files without this field have version 1
  * @param seed the seed of the nightly run
  * @param shard the shard that ran
  * @param ended whether the run finished; files without this field are of runs that did
  * @param trials the trials in order
  */
-record NightRecord(int version, long seed, Shard shard, Boolean ended, List<Entry> trials) {
-  private static final int VERSION = 1;
+record NightRecord(Integer version, long seed, Shard shard, Boolean ended, List<Entry> trials) {
+  private static final int VERSION = StoredFormat.NIGHT.version();
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .addModule(OptionalNumbers.module())
@@ -73,6 +77,7 @@ record NightRecord(int version, long seed, Shard shard, Boolean ended, List<Entr
 
   /** Copies the trials. */
   NightRecord {
+    version = version == null ? 1 : version;
     ended = ended == null || ended;
     trials = trials == null ? List.of() : List.copyOf(trials);
   }
@@ -87,6 +92,17 @@ record NightRecord(int version, long seed, Shard shard, Boolean ended, List<Entr
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot write a nightly run as JSON", e);
     }
+  }
+
+  /**
+   * Reads a {@code night.json}.
+   *
+   * @throws IOException if it cannot be read, or is of a later version
+   * @throws IllegalArgumentException with the problem in one line, if it is damaged
+   */
+  static NightRecord read(Path file) throws IOException {
+    StoredFormat.NIGHT.checkJson(file, "version");
+    return read(Files.readString(file));
   }
 
   /**

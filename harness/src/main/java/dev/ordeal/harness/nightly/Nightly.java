@@ -3,6 +3,7 @@ package dev.ordeal.harness.nightly;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import java.io.IOException;
@@ -123,7 +124,8 @@ public final class Nightly {
    * Executes a nightly run in the calling thread.
    *
    * @throws dev.ordeal.harness.file.FileException as {@link #plan}
-   * @throws IOException if the pages or the regressions cannot be written
+   * @throws IOException if the pages or the regressions cannot be written, or an earlier night is
+   *     of a later version
    */
   public static NightResult run(
       NightFile file, Registry registry, Options options, Listener listener) throws IOException {
@@ -306,8 +308,9 @@ public final class Nightly {
     directory.write(path.resolve(RECORD), result.record(ended).json());
   }
 
-  /** Returns the records of the shard in these directories; adds a note for each unreadable one. */
-  static List<NightRecord> earlier(List<RunDirectory> nights, Shard shard, List<String> notes) {
+  /** Returns the records of the shard in these directories; adds a note for each damaged one. */
+  static List<NightRecord> earlier(List<RunDirectory> nights, Shard shard, List<String> notes)
+      throws LaterVersionException {
     List<NightRecord> earlier = new ArrayList<>();
     for (RunDirectory night : nights) {
       Path record = night.path().resolve(RECORD);
@@ -316,11 +319,12 @@ public final class Nightly {
     return earlier;
   }
 
-  private static Optional<NightRecord> read(Path record, List<String> notes) {
+  private static Optional<NightRecord> read(Path record, List<String> notes)
+      throws LaterVersionException {
     try {
-      return Files.exists(record)
-          ? Optional.of(NightRecord.read(Files.readString(record)))
-          : Optional.empty();
+      return Files.exists(record) ? Optional.of(NightRecord.read(record)) : Optional.empty();
+    } catch (LaterVersionException e) {
+      throw e;
     } catch (IOException | IllegalArgumentException e) {
       notes.add("not compared with " + record + ": " + e.getMessage());
       return Optional.empty();

@@ -78,7 +78,7 @@ public record PastNight(
       return Optional.empty();
     }
     try {
-      return Optional.of(of(night, NightRecord.read(Files.readString(record))));
+      return Optional.of(of(night, NightRecord.read(record)));
     } catch (IOException | IllegalArgumentException e) {
       String trouble = Nightly.RECORD + " cannot be read: " + e.getMessage();
       return Optional.of(

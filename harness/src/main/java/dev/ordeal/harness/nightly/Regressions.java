@@ -11,6 +11,7 @@ import dev.ordeal.harness.plan.FileTrial;
 import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -64,7 +65,7 @@ record Regressions(Path file, Path lock, Registry registry, String night, Path s
     if (Files.notExists(file)) {
       return List.of();
     }
-    Fields fields = Yaml.read(file).fields(List.of("regressions"));
+    Fields fields = Yaml.read(file).document(StoredFormat.NIGHT, List.of("regressions"));
     Value entries = fields.required("regressions");
     List<Regression> regressions = new ArrayList<>();
     if (!entries.isEmptyList()) {

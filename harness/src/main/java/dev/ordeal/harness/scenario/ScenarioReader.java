@@ -10,6 +10,8 @@ import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedSchedule;
@@ -84,6 +86,9 @@ public final class ScenarioReader {
   private Scenario parse(String text, Environment environment) throws ScenarioException {
     List<String> lines = text.lines().toList();
     try {
+      for (int i = 0; i < lines.size(); i++) {
+        StoredFormat.SCENARIO.checkLine("line " + (i + 1), lines.get(i));
+      }
       for (String line : lines) {
         number++;
         readLine(line.strip());
@@ -103,6 +108,8 @@ public final class ScenarioReader {
           operations,
           injections,
           Optional.ofNullable(options.get("expect")).map(Option::value));
+    } catch (LaterVersionException e) {
+      throw new ScenarioException(e.getMessage());
     } catch (IllegalArgumentException e) {
       throw number == 0
           ? new ScenarioException(e.getMessage())
@@ -111,12 +118,15 @@ public final class ScenarioReader {
   }
 
   private void readLine(String line) {
-    if (line.isEmpty() || line.startsWith("#")) {
+    if (line.isEmpty() || line.startsWith("#") || StoredFormat.isVersionLine(line)) {
       return;
     }
     String[] words = line.split(" +", 2);
     if (words.length < 2) {
       throw new IllegalArgumentException("expected a name and a value, found '" + line + "'");
+    }
+    if (words[0].equals("version")) {
+      throw new IllegalArgumentException("expected a version such as 1, found '" + words[1] + "'");
     }
     if (words[0].equals("at")) {
       String[] rest = words[1].split(" +", 2);

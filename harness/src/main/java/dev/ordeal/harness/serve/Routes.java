@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpHandler;
 import dev.ordeal.harness.experiment.PastExperiment;
 import dev.ordeal.harness.nightly.PastNight;
 import dev.ordeal.harness.pages.Pages;
+import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.RunSummary;
@@ -28,6 +29,7 @@ final class Routes implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
   private static final int BAD_REQUEST = 400;
   private static final int NOT_FOUND = 404;
+  private static final int UNREADABLE = 422;
   private static final int FAILED = 500;
   private static final String ZIP = ".zip";
   private static final String ICON =
@@ -71,6 +73,8 @@ final class Routes implements HttpHandler {
         return refused(BAD_REQUEST, "Bad request", "The address is invalid: " + e.getMessage());
       }
       return answer(path.get(), query);
+    } catch (LaterVersionException e) {
+      return refused(UNREADABLE, "Unreadable run", e.getMessage() + ".");
     } catch (IOException | RuntimeException e) {
       LOG.error("cannot answer {}", exchange.getRequestURI(), e);
       return refused(FAILED, "Internal error", "This page failed: " + e.getMessage());

@@ -107,7 +107,7 @@ final class RunPage {
               + "). See harness.log for the cause.";
     }
     if (run.state() == RunState.DAMAGED) {
-      return "The files of this run are damaged, so its verdict is not known.";
+      return "The files of this run cannot be read, so its verdict is not known.";
     }
     return run.reason().isBlank() ? "The checker gave no reason." : run.reason();
   }

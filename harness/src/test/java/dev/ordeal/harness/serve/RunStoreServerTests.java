@@ -83,6 +83,24 @@ class RunStoreServerTests {
   }
 
   @Test
+  void a_run_of_a_later_version_is_unreadable_and_the_others_are_listed() throws IOException {
+    sample.runs(3);
+    RunDirectory later = sample.store().list().get(0);
+    Files.writeString(later.trial(), "{\"version\": 2, \"novelty\": 1}");
+    Files.writeString(later.history(), "");
+    String address = later.trialName() + "/" + later.path().getFileName();
+    String reason =
+        "trial.json: run store version 2 is from a later Ordeal; this build reads version 1.";
+
+    assertThat(page("/")).contains("3 runs", "This run is unreadable: " + reason);
+    assertThat(values("", "verdict")).hasSize(3).containsOnlyOnce("damaged");
+    assertThat(page("/run/" + address)).contains(reason).doesNotContainIgnoringCase("novelty");
+    RawHttp report = RawHttp.get(serving.address(), "/report/" + address);
+    assertThat(report.status()).isEqualTo(422);
+    assertThat(report.text()).contains(reason);
+  }
+
+  @Test
   @SuppressWarnings("try")
   void lists_damaged_runs() throws IOException {
     sample.runs(3);

@@ -129,7 +129,7 @@ final class SampleStore {
     Files.writeString(running.history(), "{\"index\":0,");
     RunDirectory odd = run("odd", late, "valid", 4);
     Files.writeString(odd.verdict(), "[1]");
-    Files.writeString(odd.figures(), "{\"version\":7}");
+    Files.writeString(odd.figures(), "{\"version\":0}");
     store.create("empty", late);
   }
 

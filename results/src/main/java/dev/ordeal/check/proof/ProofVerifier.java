@@ -6,6 +6,7 @@ import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.ReadOptions;
+import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -50,6 +51,7 @@ public final class ProofVerifier {
    * @throws IOException if it cannot be read or is invalid
    */
   public static ProofVerifier of(Path witness) throws IOException {
+    StoredFormat.checkWitness(witness);
     return TransactionWitness.isOne(witness)
         ? new ProofVerifier(null, TransactionWitness.read(witness))
         : new ProofVerifier(Proof.read(witness), null);
@@ -71,6 +73,7 @@ public final class ProofVerifier {
    * @throws IOException if one of the files cannot be read
    */
   public static Answer verify(Path history, ReadOptions reading, Path witness) throws IOException {
+    StoredFormat.checkHistory(history);
     ProofVerifier verifier = of(witness);
     String sha256 = sha256(history);
     String expected =

@@ -1,5 +1,6 @@
 package dev.ordeal.report.page;
 
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunFigures;
 import gg.jte.html.HtmlInterceptor;
@@ -69,10 +70,11 @@ public final class HtmlReport {
    * runs does not have to read histories.
    *
    * @return the file of the page
-   * @throws IOException if a file cannot be written; a file that cannot be read is named on the
-   *     page
+   * @throws IOException if a file cannot be written, or the run is of a later version; a file that
+   *     cannot be read is named on the page
    */
   public static Path write(RunDirectory run) throws IOException {
+    StoredFormat.checkRun(run.path());
     ReportData report = ReportData.read(run);
     if (report.history() != null) {
       run.write(run.figures(), RunFigures.of(report.history(), report.availability()).json());

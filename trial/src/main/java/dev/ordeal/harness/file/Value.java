@@ -1,5 +1,7 @@
 package dev.ordeal.harness.file;
 
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Nearest;
 import java.math.BigDecimal;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -25,6 +28,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 public final class Value {
   private static final Pattern SHARE = Pattern.compile("(100(\\.0{1,9})?|\\d{1,2}(\\.\\d{1,9})?)%");
   private static final int SHOWN_LENGTH_MAX = 60;
+  private static final String VERSION = "version";
 
   private final String file;
   private final Node node;
@@ -58,6 +62,28 @@ public final class Value {
       throw wrong("expected a mapping with " + String.join(", ", keys) + ", found " + words());
     }
     return Fields.of(file, this, mapping, keys);
+  }
+
+  /** Returns the fields of a whole file, which may give its {@code version} besides these keys. */
+  public Fields document(StoredFormat format, List<String> keys) {
+    if (!(node instanceof MappingNode mapping)) {
+      return fields(keys);
+    }
+    for (NodeTuple tuple : mapping.getValue()) {
+      if (new Value(file, tuple.getKeyNode()).scalar().equals(VERSION)) {
+        new Value(file, tuple.getValueNode()).checkVersion(format);
+      }
+    }
+    return fields(Stream.concat(keys.stream(), Stream.of(VERSION)).toList());
+  }
+
+  private void checkVersion(StoredFormat format) {
+    try {
+      format.check(Yaml.position(file, node.getStartMark()), scalar());
+    } catch (LaterVersionException e) {
+      throw new FileException(e.getMessage(), e);
+    }
+    whole(1, format.version());
   }
 
   /** Returns the entries of a mapping with any keys, without duplicates. */

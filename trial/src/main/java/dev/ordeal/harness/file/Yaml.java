@@ -66,8 +66,12 @@ public final class Yaml {
 
   /** Formats a position as compilers do, with line and column from 1: {@code nightly.yml:3:7: }. */
   static String place(String name, Optional<Mark> mark) {
-    return mark.map(at -> name + ":" + (at.getLine() + 1) + ":" + (at.getColumn() + 1) + ": ")
-        .orElse(name + ": ");
+    return position(name, mark) + ": ";
+  }
+
+  static String position(String name, Optional<Mark> mark) {
+    return mark.map(at -> name + ":" + (at.getLine() + 1) + ":" + (at.getColumn() + 1))
+        .orElse(name);
   }
 
   private static String oneLine(String text) {

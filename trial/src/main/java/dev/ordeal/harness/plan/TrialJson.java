@@ -12,6 +12,8 @@ import dev.ordeal.harness.Version;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
@@ -27,7 +29,7 @@ import java.util.Map;
  * and workload also have a field for their settings.
  */
 public final class TrialJson {
-  private static final int VERSION = 1;
+  private static final int VERSION = StoredFormat.RUN.version();
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -204,10 +206,13 @@ public final class TrialJson {
         throw new IllegalArgumentException("not a trial.json: expected a JSON object");
       }
       JsonNode version = json.path("version");
+      StoredFormat.RUN.check("trial.json", version.asText());
       if (!version.isMissingNode() && !(version.isInt() && version.asInt() == VERSION)) {
         throw wrong("version", "expected %s, found %s".formatted(VERSION, version));
       }
       return json;
+    } catch (LaterVersionException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
     } catch (JsonProcessingException e) {
       String line = e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
       throw new IllegalArgumentException("not a trial.json: " + line + e.getOriginalMessage(), e);
