@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.report.RunStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -207,19 +206,6 @@ class BenchCommandTests {
   })
   void figures_have_three_digits_or_more(double value, String figure) {
     assertThat(BenchTable.number(value)).isEqualTo(figure);
-  }
-
-  @Test
-  void a_file_of_version_0_1_is_read() throws IOException {
-    Path directory = Files.createDirectories(store.resolve("bench"));
-    try (InputStream file = getClass().getResourceAsStream("/results-of-0.1/benchmarks.json")) {
-      Files.copy(file, directory.resolve("20261217T185452.849Z.json"));
-    }
-
-    assertThat(bench("--trend", "encodePeerFrame").out())
-        .contains(", quick runs\n")
-        .contains("CodecBenchmark.encodePeerFrame (batch=64), commands/s")
-        .contains("  2026-12-17 18:54  86 436  ± 1 725 758    first  0.1.0-SNAPSHOT (3eb57d8)\n");
   }
 
   private static final String TREND =

@@ -13,14 +13,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExperimentTests {
   @TempDir private Path directory;
 
-  @Test
-  void a_file_of_version_0_1_is_read_and_written_back() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/releases/3eb57d82/store/experiments/leader-loss/20261226T041617.910Z/experiment.json",
+        "/releases/e7b52026/store/experiments/leader-loss/20261226T041941.905Z/experiment.json"
+      })
+  void a_file_of_a_release_is_written_as_it_was_read(String name) throws IOException {
     String text;
-    try (InputStream file = getClass().getResourceAsStream("/results-of-0.1/experiment.json")) {
+    try (InputStream file = getClass().getResourceAsStream(name)) {
       text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
     }
 
@@ -28,7 +35,7 @@ class ExperimentTests {
 
     assertThat(record.outcome()).isEqualTo(ConditionResult.Outcome.FAILED);
     assertThat(record.conditions().get(0).outcome()).isEqualTo(ConditionResult.Outcome.PASSED);
-    assertThat(record.repetitions().get(0).metrics()).containsEntry("outage", 0.701075914);
+    assertThat(record.repetitions().get(0).metrics()).containsEntry("ok-rate-outside-faults", 1.0);
     JsonMapper json = JsonMapper.builder().build();
     assertThat(json.readTree(record.json())).isEqualTo(json.readTree(text));
   }

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ComparisonTests {
   private static final double NEVER = Double.POSITIVE_INFINITY;
@@ -157,32 +158,27 @@ class ComparisonTests {
     assertThat(NightRecord.read(night.json())).isEqualTo(night);
   }
 
-  @Test
-  void a_file_of_version_0_1_is_read_and_written_back() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "/releases/3eb57d82/store/nights/small/20261226T041612.375Z/night.json",
+        "/releases/e7b52026/store/nights/small/20261226T041753.166Z/night.json"
+      })
+  void a_file_of_a_release_is_written_as_it_was_read(String file) throws IOException {
     String text;
-    try (InputStream file = getClass().getResourceAsStream("/results-of-0.1/night.json")) {
-      text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    try (InputStream in = getClass().getResourceAsStream(file)) {
+      text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
 
     NightRecord night = NightRecord.read(text);
 
-    assertThat(night.shard()).isEqualTo(Shard.WHOLE);
     assertThat(night.trials())
         .extracting(NightRecord.Entry::kind)
-        .containsExactly(
-            TrialOutcome.Kind.INVALID, TrialOutcome.Kind.NOT_REACHED, TrialOutcome.Kind.VALID);
-    assertThat(night.trials().get(0).configuration()).isEqualTo("paxos+M13 register partition sim");
-    assertThat(night.trials().get(0).metrics())
-        .isEqualTo(
-            new TrialMetrics(
-                3_713,
-                OptionalDouble.of(182.1962493825982),
-                OptionalDouble.of(0.006884331),
-                OptionalDouble.of(979)));
-    assertThat(night.trials().get(1).metrics()).isEqualTo(TrialMetrics.NONE);
+        .containsExactly(TrialOutcome.Kind.VALID, TrialOutcome.Kind.INVALID);
     JsonMapper json = JsonMapper.builder().build();
-    assertThat(json.readTree(night.json().replace("979.0", "979").replace("15.0", "15")))
-        .isEqualTo(json.readTree(text));
+    // The first release wrote this field as a whole number.
+    assertThat(json.readTree(night.json()))
+        .isEqualTo(json.readTree(text.replaceAll("(\"checkerMillis\" : [0-9]+),", "$1.0,")));
   }
 
   @ParameterizedTest

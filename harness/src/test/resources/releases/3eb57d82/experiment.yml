@@ -1,0 +1,10 @@
+name: leader-loss
+hypothesis: Losing the leader costs little.
+environment: sim
+repetitions: 2
+trial: {time-limit: 3s, nodes: 3, clients: 3, rate: 10}
+schedule:
+  - {at: 1s, fault: "kill:leader", for: 1s}
+steady-state:
+  latency-p99: {at-most: 2s, in: mean}
+  outage: {at-most: 10ms}
