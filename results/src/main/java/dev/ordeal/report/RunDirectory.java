@@ -12,6 +12,8 @@ import java.util.Optional;
 /**
  * The directory of a run: the names of its files, and atomic writes of the small ones.
  *
+ * <p>This type is API.
+ *
  * @param path the directory
  * @param trialName the name of the trial, which is the name of the parent directory
  * @param started the start of the run in milliseconds, which is the name of the directory

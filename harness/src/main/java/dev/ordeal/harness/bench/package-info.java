@@ -3,5 +3,7 @@
  * dev.ordeal.harness.bench.BenchmarkStore} stores its results as {@link
  * dev.ordeal.harness.bench.BenchmarkRun}s, and {@link dev.ordeal.harness.bench.Trend} compares
  * them.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.harness.bench;

@@ -3,5 +3,7 @@
  * written by hand, replayed and shrunk. Read first: {@link dev.ordeal.harness.scenario.Scenario},
  * then {@link dev.ordeal.harness.scenario.Shrinking}, which finds the shortest scenario with the
  * same failure.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.harness.scenario;

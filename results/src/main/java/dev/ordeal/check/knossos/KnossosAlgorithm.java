@@ -2,7 +2,11 @@ package dev.ordeal.check.knossos;
 
 import java.util.Locale;
 
-/** The algorithms of Knossos. */
+/**
+ * The algorithms of Knossos.
+ *
+ * <p>This type is API.
+ */
 public enum KnossosAlgorithm {
   /** Runs both of the others and takes the first answer. */
   COMPETITION,

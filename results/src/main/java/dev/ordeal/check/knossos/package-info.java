@@ -4,5 +4,7 @@
  * first: {@link dev.ordeal.check.knossos.Knossos}, then {@code KnossosQuestion} for its input,
  * {@link dev.ordeal.check.knossos.KnossosProcess} for the process, and {@code KnossosChild}, the
  * only class that uses Clojure.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.check.knossos;

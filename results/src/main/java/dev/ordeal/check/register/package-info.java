@@ -1,7 +1,9 @@
 /**
- * Internal: decides in near-linear time whether the calls on one register are linearizable, if no
- * value is written twice; after Gibbons and Korach (1997). Read first: {@link
+ * Decides in near-linear time whether the calls on one register are linearizable, if no value is
+ * written twice; after Gibbons and Korach (1997). Read first: {@link
  * dev.ordeal.check.register.RegisterMonitor}, then {@link
  * dev.ordeal.check.register.RegisterDecision}, which adds failed cas operations.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.check.register;

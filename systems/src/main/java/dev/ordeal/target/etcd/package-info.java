@@ -1,2 +1,6 @@
-/** The target {@code etcd}. Start with {@link dev.ordeal.target.etcd.EtcdTarget}. */
+/**
+ * The target {@code etcd}. Start with {@link dev.ordeal.target.etcd.EtcdTarget}.
+ *
+ * <p>This package is API.
+ */
 package dev.ordeal.target.etcd;

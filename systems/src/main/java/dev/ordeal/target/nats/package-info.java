@@ -1,2 +1,6 @@
-/** The target {@code nats}. Start with {@link dev.ordeal.target.nats.NatsTarget}. */
+/**
+ * The target {@code nats}. Start with {@link dev.ordeal.target.nats.NatsTarget}.
+ *
+ * <p>This package is API.
+ */
 package dev.ordeal.target.nats;

@@ -8,5 +8,7 @@
  * dev.ordeal.node.eventual.EventualRules} for the decisions that keep its promises.
  *
  * <p>Like the protocol core, this package uses no threads, clocks, files or global randomness.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.node.eventual;

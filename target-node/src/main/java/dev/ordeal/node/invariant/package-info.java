@@ -9,5 +9,7 @@
  *
  * <p>I15 is missing because this node has no leases. I10 and I11 do not cover snapshots because it
  * has none.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.node.invariant;

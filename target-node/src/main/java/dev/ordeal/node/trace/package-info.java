@@ -6,5 +6,7 @@
  *
  * <p>A node traces an event before anything depends on it. So if a node is killed, its trace lacks
  * only events that no other node or client can have seen.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.node.trace;

@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
 /**
  * Runs each node in a container, on the engine that Testcontainers finds or on several that the
  * user names; see {@code docs/docker.md}. Thread-safe.
+ *
+ * <p>This type is API.
  */
 public final class DockerEnvironment implements Environment {
   /** The setting that names the engines. */

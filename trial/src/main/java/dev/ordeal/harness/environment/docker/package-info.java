@@ -6,5 +6,7 @@
  * dev.ordeal.harness.environment.docker.NodeNetwork}, {@link
  * dev.ordeal.harness.environment.docker.NodeContainer} and {@link
  * dev.ordeal.harness.environment.docker.CutLinks}. Nothing here depends on a particular target.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.docker;

@@ -20,7 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Simulates a cluster in one thread and in virtual time, from the plan's seed. */
+/**
+ * Simulates a cluster in one thread and in virtual time, from the plan's seed.
+ *
+ * <p>This type is API.
+ */
 public final class SimEnvironment implements Environment {
   private static final String INTERLEAVING = "interleaving";
 

@@ -3,5 +3,7 @@
  * are traced with ptrace: they get their time and random numbers from the simulation, and run only
  * while they have something to do. Start with {@code TracedHost}; {@code Tracer} lets threads run
  * until all of them wait, and {@code SystemCalls} answers their system calls. Linux on x86-64.
+ *
+ * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.traced;
