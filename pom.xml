@@ -42,6 +42,7 @@
     <module>targets</module>
     <module>distribution</module>
     <module>benchmarks</module>
+    <module>compatibility</module>
   </modules>
 
   <properties>

@@ -120,6 +120,7 @@ class ArchitectureTests {
             "dev.ordeal.simulator..",
             "dev.ordeal.harness..",
             "dev.ordeal.target..",
+            "dev.ordeal.testing..",
             "dev.ordeal.benchmarks..")
         .check(CLASSES);
   }

@@ -1,0 +1,34 @@
+# A night with every key that releases read. Add keys; never remove one.
+name: old
+budget: 10m
+trial:
+  node: ./node.py
+  plant: M01
+  nodes: 3
+  heal: all
+  interval: 5s
+  time-limit: 10s
+  engines: unix:///run/one.sock
+  clients: 5
+  rate: 100
+  keys: 5
+  ops-per-key: 100
+  values: small
+  latency: 10
+  latency-dist: uniform
+  topology: line
+  availability: "0.5"
+  client-timeout: 1s
+  check-timeout: 10s
+  set: {reads: log}
+matrix:
+  - targets: [paxos]
+    workloads: [register]
+    nemeses: [kill]
+    environments: [sim]
+    seeds: 2
+    trial: {nodes: 5}
+  - environments: [local]
+    seeds: [7, 42]
+compare: {nights: 14, at-least: 5, deviations: 5, share: 0.05, fail: true}
+regressions: {keep-nights: 5}
