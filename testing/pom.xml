@@ -12,6 +12,10 @@
   <name>Ordeal :: testing</name>
   <description>What the tests of all modules share. Not published.</description>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -77,6 +77,5 @@ class SkipRulesTests {
   void the_summary_names_each_test_once_under_its_reason() {
     assertThat(SkipLog.summary(List.of("B.b\tno engine", "C\tno JDK", "A\tno engine", "C\tno JDK")))
         .containsExactly("skipped (no JDK): C", "skipped (no engine): A, B.b");
-    assertThat(SkipLog.summary(List.of())).containsExactly("no test was skipped");
   }
 }

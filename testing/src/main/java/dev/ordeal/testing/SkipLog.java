@@ -30,7 +30,9 @@ public final class SkipLog implements TestExecutionListener {
   /** Prints the summary of the file that is named. */
   public static void main(String[] arguments) throws IOException {
     Path log = Path.of(arguments[0]);
-    summary(Files.exists(log) ? Files.readAllLines(log) : List.of()).forEach(System.out::println);
+    if (Files.exists(log)) {
+      summary(Files.readAllLines(log)).forEach(System.out::println);
+    }
   }
 
   /** Groups the lines of the file by their reasons. */
@@ -44,7 +46,7 @@ public final class SkipLog implements TestExecutionListener {
     byReason.forEach(
         (reason, tests) ->
             lines.add("skipped (%s): %s".formatted(reason, String.join(", ", tests))));
-    return lines.isEmpty() ? List.of("no test was skipped") : lines;
+    return lines;
   }
 
   @Override

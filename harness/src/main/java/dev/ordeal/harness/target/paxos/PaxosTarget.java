@@ -164,7 +164,7 @@ public final class PaxosTarget implements Target {
       }
     }
     config.put("peers", peers);
-    // Nodes do not start without a secret, although a trial has nothing to protect.
+    // Nodes warn without a secret, although a trial has nothing to protect.
     config.put("secret", "only for the trial " + view.cluster());
     config.put("dataDirectory", view.dataDirectory());
     if (layout.trace()) {
