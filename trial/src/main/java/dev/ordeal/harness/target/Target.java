@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
  * A system that can be put on trial: how its nodes are set up and started, when they are ready, who
  * leads, and how clients talk to them (Jepsen's {@code db} and client).
  *
+ * <p>This interface gets no more methods. A new ability is a small interface of its own, which only
+ * the targets that have it implement.
+ *
  * <p>A target must start a node as the system's own distribution does. A launcher that skips a
  * recovery step finds bugs that users never see.
  */
