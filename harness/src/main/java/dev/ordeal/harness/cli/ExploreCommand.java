@@ -29,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -130,11 +129,7 @@ final class ExploreCommand implements Callable<Integer> {
         throw new IllegalArgumentException(
             "--shard and --corpus cannot be combined with several planted bugs");
       }
-      Target system = options.target(options.registry());
-      OptionalInt elsewhere = SimulatorProcess.run(new SimEnvironment(), system, spec);
-      return elsewhere.isPresent()
-          ? elsewhere.getAsInt()
-          : matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
+      return matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
     } catch (IllegalArgumentException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (TrialException | EnvironmentException | IOException e) {
@@ -274,9 +269,10 @@ final class ExploreCommand implements Callable<Integer> {
   }
 
   private int matrix(PrintWriter out, List<String> bugs)
-      throws TrialException, IOException, InterruptedException {
+      throws TrialException, EnvironmentException, IOException, InterruptedException {
     Registry registry = options.registry();
     Target system = options.target(registry);
+    new SimEnvironment().check(system);
     // Rejects an unknown id before anything is printed.
     bugs.forEach(system::planted);
     ExploreLine line = ExploreLine.on(out);

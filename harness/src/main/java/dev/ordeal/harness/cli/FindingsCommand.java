@@ -11,17 +11,17 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.Target;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -64,6 +64,8 @@ final class FindingsCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
+  private final TrialSimulator simulator = new TrialSimulator();
+
   private record Finding(Target target, PublishedFinding published) {}
 
   @Override
@@ -89,15 +91,9 @@ final class FindingsCommand implements Callable<Integer> {
           ExitCode.BAD_ARGUMENTS,
           "unknown finding '" + chosen + "': ./ordeal findings lists them all");
     }
-    Optional<Finding> simulated =
-        selected.stream()
-            .filter(each -> each.published().trial() instanceof PublishedFinding.Scenario)
-            .findFirst();
-    OptionalInt elsewhere =
-        simulated.isEmpty()
-            ? OptionalInt.empty()
-            : SimulatorProcess.run(new SimEnvironment(), simulated.get().target(), spec);
-    return elsewhere.isPresent() ? elsewhere.getAsInt() : run(selected, registry, out);
+    try (simulator) {
+      return run(selected, registry, out);
+    }
   }
 
   private static String table(List<Finding> findings) {
@@ -186,6 +182,6 @@ final class FindingsCommand implements Callable<Integer> {
             .name(published.id())
             .store(store.path())
             .plan();
-    return Trial.run(plan, scenario.with(plan).script(), TrialListener.NONE);
+    return ScenarioTrial.store(scenario.with(plan), simulator, TrialListener.NONE);
   }
 }

@@ -20,16 +20,17 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.nemesis.TimedSchedule;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -81,7 +82,26 @@ final class ReplayCommand implements Callable<Integer> {
 
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
+  private final TrialSimulator simulator = new TrialSimulator();
   private Registry registry;
+
+  private interface Replay {
+    TrialResult run(TrialListener listener) throws TrialException;
+  }
+
+  /** Reads the path of a real trial's {@code trial.json}, to simulate it with its faults. */
+  static final class RunReader implements TrialSimulator.Reader {
+    @Override
+    public TrialSimulator.Scripted read(String file, Registry registry) {
+      try {
+        TrialPlan plan = TrialJson.read(Files.readString(Path.of(file)), registry);
+        History recorded = JsonlHistory.read(Path.of(file).resolveSibling("history.jsonl"));
+        return withFaults(plan.with(new SimEnvironment()), recorded, registry);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
 
   /**
    * A trial to repeat.
@@ -92,7 +112,7 @@ final class ReplayCommand implements Callable<Integer> {
    */
   private record Repetition(
       TrialPlan plan,
-      TrialScript script,
+      Replay replay,
       Optional<Trace> trace,
       Optional<String> expected,
       Optional<String> note) {}
@@ -101,18 +121,13 @@ final class ReplayCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     registry = options.registry();
-    try {
+    try (simulator) {
       Repetition again = repetition();
-      OptionalInt elsewhere =
-          SimulatorProcess.run(again.plan().environment(), again.plan().target(), spec);
-      if (elsewhere.isPresent()) {
-        return elsewhere.getAsInt();
-      }
       if (!json && again.note().isPresent()) {
         out.println(again.note().get());
       }
       TrialListener listener = json ? TrialListener.NONE : ProgressLine.on(out);
-      TrialResult result = Trial.run(again.plan(), again.script(), listener);
+      TrialResult result = again.replay().run(listener);
       TrialSummary summary = TrialSummary.of(again.plan(), result);
       out.print(json ? JsonLine.of(summary.json()) : summary.text() + compared(again, result));
       out.flush();
@@ -176,12 +191,22 @@ final class ReplayCommand implements Callable<Integer> {
     FailureStore failures = new FailureStore(space, store.path(), 0);
     TrialPlan plan = failures.plan(path);
     if (!isElsewhere(plan)) {
-      return new Repetition(
-          plan, TrialScript.of(plan), Optional.empty(), Optional.empty(), Optional.empty());
+      return drawn(plan, Optional.empty(), Optional.empty());
     }
-    try (TrialSimulator simulator = new TrialSimulator()) {
-      return elsewhere(plan, simulator.run(plan).history());
-    }
+    History recorded = simulator.run(plan).history();
+    simulator.close(); // Real nodes need no worker.
+    TrialPlan there = plan.with(elsewhere());
+    TrialScript script = withFaults(there, recorded, registry).script();
+    return recorded(there, listener -> Trial.run(there, script, listener));
+  }
+
+  private Repetition drawn(TrialPlan plan, Optional<Trace> trace, Optional<String> note) {
+    return new Repetition(
+        plan, listener -> simulator.store(plan, listener), trace, Optional.empty(), note);
+  }
+
+  private static Repetition recorded(TrialPlan plan, Replay replay) {
+    return new Repetition(plan, replay, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Reads a trial.json, which may have been copied without the other files of its run. */
@@ -198,17 +223,17 @@ final class ReplayCommand implements Callable<Integer> {
           trace.isPresent()
               ? Optional.empty()
               : Optional.of("no trace.json beside " + file + ": the trace cannot be compared");
-      return new Repetition(plan, TrialScript.of(plan), trace, Optional.empty(), note);
+      return drawn(plan, trace, note);
     }
     Path history = folder.resolve("history.jsonl");
-    if (Files.exists(history)) {
-      return elsewhere(plan, JsonlHistory.read(history));
-    }
     TrialPlan there = isElsewhere(plan) ? plan.with(elsewhere()) : plan;
-    return new Repetition(
+    if (Files.exists(history)) {
+      TrialSimulator.Scripted trial = withFaults(there, JsonlHistory.read(history), registry);
+      return recorded(
+          there, listener -> simulator.store(trial, RunReader.class, file::toString, listener));
+    }
+    return drawn(
         there,
-        TrialScript.of(there),
-        Optional.empty(),
         Optional.empty(),
         Optional.of(
             "no history.jsonl beside "
@@ -219,9 +244,10 @@ final class ReplayCommand implements Callable<Integer> {
   private Repetition scenario(String text) throws ScenarioException {
     Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
     TrialPlan plan = scenario.plan().change().store(store.path()).plan();
+    Scenario there = scenario.with(isElsewhere(plan) ? plan.with(elsewhere()) : plan);
     return new Repetition(
-        isElsewhere(plan) ? plan.with(elsewhere()) : plan,
-        scenario.script(),
+        there.plan(),
+        listener -> ScenarioTrial.store(there, simulator, listener),
         Optional.empty(),
         scenario.expected(),
         Optional.empty());
@@ -235,17 +261,13 @@ final class ReplayCommand implements Callable<Integer> {
     return registry.environment(on);
   }
 
-  /** Repeats a trial in another environment, with the recorded faults at the recorded times. */
-  private Repetition elsewhere(TrialPlan plan, History recorded) {
-    TrialPlan there = isElsewhere(plan) ? plan.with(elsewhere()) : plan;
+  /** Returns the trial of a plan with the recorded faults at the recorded times. */
+  private static TrialSimulator.Scripted withFaults(
+      TrialPlan plan, History recorded, Registry registry) {
     TimedSchedule faults =
         TimedSchedule.of(
             Scenario.injections(recorded, plan.timeLimit().toNanos(), registry.faults()));
-    return new Repetition(
-        there,
-        new TrialScript(TrialScript.of(there).workload(), faults, TrialScript.heal(there)),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    return new TrialSimulator.Scripted(
+        plan, new TrialScript(TrialScript.of(plan).workload(), faults, TrialScript.heal(plan)));
   }
 }

@@ -13,7 +13,6 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.target.Target;
 import java.io.PrintWriter;
-import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -86,10 +85,6 @@ final class TestCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     TrialPlan plan = plan(json ? err : out);
-    OptionalInt elsewhere = SimulatorProcess.run(plan.environment(), plan.target(), spec);
-    if (elsewhere.isPresent()) {
-      return elsewhere.getAsInt();
-    }
     TrialListener listener = json ? TrialListener.NONE : ProgressLine.on(out);
     try {
       TrialResult result =

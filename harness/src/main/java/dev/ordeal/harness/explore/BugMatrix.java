@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
@@ -94,6 +95,13 @@ public final class BugMatrix {
    */
   public List<Row> run(List<String> bugs, Consumer<Row> rows)
       throws TrialException, IOException, InterruptedException {
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      return run(bugs, rows, simulator);
+    }
+  }
+
+  private List<Row> run(List<String> bugs, Consumer<Row> rows, TrialSimulator simulator)
+      throws TrialException, IOException, InterruptedException {
     List<Row> all = new ArrayList<>();
     long slowest = 1;
     for (String id : bugs) {
@@ -104,7 +112,7 @@ public final class BugMatrix {
       if (!bugs.isEmpty() && !bugs.contains(bug.id())) {
         continue;
       }
-      Row row = row(Optional.of(bug), bounds);
+      Row row = row(Optional.of(bug), bounds, simulator);
       for (Finding finding : row.progress().findings()) {
         slowest = Math.max(slowest, finding.afterSeeds());
       }
@@ -121,26 +129,27 @@ public final class BugMatrix {
             Duration.ofDays(1),
             bounds.stopAfter(),
             bounds.threads());
-    Row row = row(Optional.empty(), baseline);
+    Row row = row(Optional.empty(), baseline, simulator);
     all.add(row);
     rows.accept(row);
     return all;
   }
 
-  private Row row(Optional<PlantedBug> bug, Explorer.Bounds within)
+  private Row row(Optional<PlantedBug> bug, Explorer.Bounds within, TrialSimulator simulator)
       throws TrialException, IOException, InterruptedException {
     ExplorationSpace space = spaces.apply(bug.map(PlantedBug::id).orElse(null));
-    ExplorationProgress progress = Explorer.run(space, within, listener);
+    ExplorationProgress progress =
+        new Explorer(space, within, new Corpus(within.firstSeed()), simulator).run(listener);
     Optional<FailureStore.Kept> kept = Optional.empty();
     if (!progress.findings().isEmpty()) {
       FailureStore failures = new FailureStore(space, store, SHRINK_ATTEMPTS);
       long until = System.nanoTime() + Math.min(SHRINK_NANOS_MAX, bounds.time().toNanos());
-      kept =
-          Optional.of(failures.keep(progress.findings().get(0), () -> System.nanoTime() > until));
+      Finding first = progress.findings().get(0);
+      kept = Optional.of(failures.keep(first, () -> System.nanoTime() > until, simulator));
     }
     Optional<ScenarioResult> scripted =
         bug.isPresent() && progress.findings().isEmpty()
-            ? ScenarioResult.of(bug.get(), registry, store)
+            ? ScenarioResult.of(bug.get(), registry, store, simulator)
             : Optional.empty();
     return new Row(bug, space.workload().name(), progress, kept, scripted);
   }

@@ -60,7 +60,7 @@ public final class Explorer {
   private TrialException harnessFailure;
   private IllegalStateException crash;
 
-  private Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
+  Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
     this.space = space;
     this.bounds = bounds;
     this.simulator = simulator;
@@ -105,7 +105,7 @@ public final class Explorer {
     return Tally.of(run(choices.space(), bounds, progress -> listener.accept(Tally.of(progress))));
   }
 
-  private ExplorationProgress run(Consumer<ExplorationProgress> listener)
+  ExplorationProgress run(Consumer<ExplorationProgress> listener)
       throws TrialException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < bounds.threads(); i++) {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
@@ -76,6 +75,13 @@ public final class FailureStore {
    * @throws IOException if a file cannot be written
    */
   public Kept keep(Finding finding, BooleanSupplier enough) throws TrialException, IOException {
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      return keep(finding, enough, simulator);
+    }
+  }
+
+  Kept keep(Finding finding, BooleanSupplier enough, TrialSimulator simulator)
+      throws TrialException, IOException {
     TrialPlan plan = plan(finding.path());
     RunDirectory[] run = new RunDirectory[1];
     TrialListener directory =
@@ -90,8 +96,8 @@ public final class FailureStore {
           }
         };
     try {
-      TrialResult result = Trial.run(plan, directory);
-      Optional<Scenario> shrunk = shrink(plan, result, finding, enough);
+      TrialResult result = simulator.store(plan, directory);
+      Optional<Scenario> shrunk = shrink(plan, result, finding, enough, simulator);
       if (shrunk.isPresent()) {
         result.run().write(result.run().path().resolve(SCENARIO), text(shrunk.get(), finding));
       }
@@ -105,24 +111,26 @@ public final class FailureStore {
   }
 
   private Optional<Scenario> shrink(
-      TrialPlan plan, TrialResult result, Finding finding, BooleanSupplier enough)
+      TrialPlan plan,
+      TrialResult result,
+      Finding finding,
+      BooleanSupplier enough,
+      TrialSimulator simulator)
       throws TrialException {
     Scenario whole = Scenario.of(plan, result.history(), Optional.of(finding.failure().kind()));
-    try (TrialSimulator simulator = new TrialSimulator()) {
-      Scenario shrunk = Shrinking.of(whole, attempts, enough, simulator);
-      // Make sure that the stored scenario fails as stated.
-      SimulatedTrial last = ScenarioTrial.run(shrunk, simulator);
-      if (Failure.of(last).map(Failure::kind).equals(shrunk.expected())) {
-        return Optional.of(shrunk);
-      }
-      if (plan.target().simulated().isPresent()) {
-        throw new TrialException(
-            TrialException.Kind.FAILED,
-            "the shrunk scenario of seed %s does not show %s"
-                .formatted(finding.path(), finding.failure().kind()));
-      }
-      return Optional.empty();
+    Scenario shrunk = Shrinking.of(whole, attempts, enough, simulator);
+    // Make sure that the stored scenario fails as stated.
+    SimulatedTrial last = ScenarioTrial.run(shrunk, simulator);
+    if (Failure.of(last).map(Failure::kind).equals(shrunk.expected())) {
+      return Optional.of(shrunk);
     }
+    if (plan.target().simulated().isPresent()) {
+      throw new TrialException(
+          TrialException.Kind.FAILED,
+          "the shrunk scenario of seed %s does not show %s"
+              .formatted(finding.path(), finding.failure().kind()));
+    }
+    return Optional.empty();
   }
 
   private String text(Scenario scenario, Finding finding) {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
@@ -8,10 +7,12 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.PlantedBug;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,14 +35,15 @@ public record ScenarioResult(Failure failure, Finding.Catcher catcher, FailureSt
    * @throws TrialException if the harness failed
    * @throws IOException if the run cannot be stored
    */
-  static Optional<ScenarioResult> of(PlantedBug bug, Registry registry, Path store)
+  static Optional<ScenarioResult> of(
+      PlantedBug bug, Registry registry, Path store, TrialSimulator simulator)
       throws TrialException, IOException {
     if (bug.scenario().isEmpty()) {
       return Optional.empty();
     }
     String text = bug.scenario().get();
     Scenario scenario = read(bug, text, registry);
-    SimulatedTrial run = SimulatedTrial.of(scenario.plan(), scenario.script());
+    SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
     Optional<Failure> failure = Failure.of(run);
     if (failure.isEmpty() || !scenario.expected().equals(failure.map(Failure::kind))) {
       return Optional.empty();
@@ -53,7 +55,7 @@ public record ScenarioResult(Failure failure, Finding.Catcher catcher, FailureSt
             .name(ExplorationSpace.runs(Optional.of(bug.id())))
             .store(store)
             .plan();
-    TrialResult result = Trial.run(plan, scenario.script(), TrialListener.NONE);
+    TrialResult result = ScenarioTrial.store(scenario.with(plan), simulator, TrialListener.NONE);
     result.run().write(result.run().path().resolve(FailureStore.SCENARIO), text);
     return Optional.of(
         new ScenarioResult(

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -36,5 +38,16 @@ public final class ScenarioTrial {
       throws TrialException {
     return simulator.run(
         trial(scenario), TextReader.class, () -> ScenarioText.of(scenario, List.of()));
+  }
+
+  /**
+   * Runs a scenario with a run directory and a report, in the environment of its plan.
+   *
+   * @throws TrialException if there is no verdict
+   */
+  public static TrialResult store(
+      Scenario scenario, TrialSimulator simulator, TrialListener listener) throws TrialException {
+    return simulator.store(
+        trial(scenario), TextReader.class, () -> ScenarioText.of(scenario, List.of()), listener);
   }
 }

@@ -70,6 +70,13 @@ record SecondRun(Optional<String> difference, List<SentMessage> messages) {
     }
   }
 
+  /** Lets a worker run its last trial again. Java programs have no messages to record. */
+  static SecondRun by(SimulatorWorker worker) throws TrialException {
+    WorkerChannel.RanAgain answer =
+        worker.call(new WorkerChannel.RunAgain(), WorkerChannel.RanAgain.class, TrialListener.NONE);
+    return new SecondRun(answer.differences().stream().findFirst(), List.of());
+  }
+
   private static SecondRun different(String how) {
     return new SecondRun(Optional.of("not repeatable from its seed: " + how), List.of());
   }

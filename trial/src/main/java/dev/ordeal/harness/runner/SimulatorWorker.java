@@ -1,170 +1,187 @@
 package dev.ordeal.harness.runner;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.runner.WorkerChannel.Message;
 import dev.ordeal.simulator.SimulatorJvm;
-import java.io.BufferedReader;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.io.Writer;
-import java.lang.ProcessBuilder.Redirect;
-import java.lang.reflect.Constructor;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.net.SocketException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Another JVM, which can simulate Java programs. It does one task after another, until it is closed
- * or this JVM ends.
+ * Another JVM, which simulates Java programs for this one; {@link WorkerMain} runs there. It starts
+ * at the first request, and serves until it is closed or this JVM ends. What it prints goes to
+ * standard error.
  */
 final class SimulatorWorker implements AutoCloseable {
-  /** Something to do there. Its class has a constructor without parameters. */
-  interface Task {
-    /** Does it, and returns the answer. */
-    String run(String request) throws IOException, ReflectiveOperationException;
-  }
+  /** The exit codes after Ctrl-C and SIGTERM. */
+  private static final List<Integer> SIGNALLED = List.of(130, 143);
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
-
-  /** Begins the lines with answers; libraries may print others. */
-  private static final String ANSWER = "answer ";
-
-  private static final int FAILED = 255;
-
-  private final Process process;
-  private final Writer requests;
-
-  /** Answers as they arrive; an empty one when the JVM has ended. */
-  private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
-
+  private final Thread hook = new Thread(this::end, "ordeal-worker-end");
+  private final CompletableFuture<Void> printed = new CompletableFuture<>();
+  private Process process;
+  private SocketChannel socket;
+  private WorkerChannel channel;
   private int calls;
 
-  private SimulatorWorker(Process process) {
-    this.process = process;
-    this.requests = process.outputWriter(StandardCharsets.UTF_8);
-    Thread reader = new Thread(this::read, "ordeal-simulator-answers");
-    reader.setDaemon(true);
-    reader.start();
-  }
-
   /**
-   * Starts the JVM.
+   * Sends a request and waits for the answer.
    *
-   * @param output receives what it prints
-   * @throws IllegalStateException if there is no JDK for it; the message says how to get it
+   * @param listener hears in the calling thread what happens meanwhile
+   * @throws TrialException if the trial gives up, or the JVM ends or does not start
    */
-  static SimulatorWorker start(Redirect output) throws IOException {
-    List<String> options = new ArrayList<>(SimulatorJvm.inheritedOptions());
-    // Warnings and crashes, too, belong there.
-    options.add("-XX:+DisplayVMOutputToStderr");
-    return new SimulatorWorker(
-        SimulatorJvm.find()
-            .start(
-                options,
-                SimulatorWorker.class,
-                List.of(),
-                streams -> streams.redirectError(output)));
+  <T extends Message> T call(Message request, Class<T> answer, TrialListener listener)
+      throws TrialException {
+    calls++;
+    boolean usable = false;
+    try {
+      if (channel == null) {
+        connect();
+      }
+      channel.send(request);
+      Message last = channel.receive();
+      while (tell(last, listener)) {
+        last = channel.receive();
+      }
+      if (last instanceof WorkerChannel.Failed failed) {
+        usable = !failed.broken();
+        throw new TrialException(failed.kind(), failed.message());
+      }
+      usable = true;
+      return answer.cast(last);
+    } catch (IOException e) {
+      throw lost(e);
+    } finally {
+      if (!usable) {
+        close();
+      }
+    }
   }
 
-  private void read() {
-    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.startsWith(ANSWER)) {
-          answers.add(Optional.of(line.substring(ANSWER.length())));
-        }
+  private static boolean tell(Message message, TrialListener listener) {
+    if (message instanceof WorkerChannel.Progressed each) {
+      listener.progress(each.progress());
+    } else if (message instanceof WorkerChannel.Said each) {
+      listener.said(each.line());
+    } else if (message instanceof WorkerChannel.Began each) {
+      listener.began(each.environmentNanos());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void connect() throws IOException, TrialException {
+    WorkDirectory directory = WorkDirectory.create("worker", HarnessId.own());
+    try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      try {
+        server.bind(UnixDomainSocketAddress.of(directory.path().resolve("socket")));
+      } catch (SocketException pathTooLong) {
+        server.bind(null);
       }
+      Path address = ((UnixDomainSocketAddress) server.getLocalAddress()).getPath();
+      try {
+        start(address, server);
+        socket = server.accept();
+        channel = new WorkerChannel(socket);
+      } finally {
+        Files.delete(address);
+      }
+    } finally {
+      directory.delete();
+    }
+  }
+
+  private synchronized void start(Path address, ServerSocketChannel server)
+      throws IOException, TrialException {
+    try {
+      Runtime.getRuntime().addShutdownHook(hook);
+    } catch (IllegalStateException alreadyEnding) {
+      throw interrupted(alreadyEnding);
+    }
+    try {
+      process =
+          SimulatorJvm.find()
+              .start(
+                  SimulatorJvm.inheritedOptions(),
+                  WorkerMain.class,
+                  List.of(address.toString()),
+                  streams -> streams.redirectErrorStream(true));
+    } catch (IllegalStateException noJdk) {
+      throw new TrialException(TrialException.Kind.FAILED, noJdk.getMessage(), noJdk);
+    }
+    Thread printer = new Thread(() -> print(server), "ordeal-worker-output");
+    printer.setDaemon(true);
+    printer.start();
+  }
+
+  /** Closes the server afterwards, so that a JVM that fails at its start is not awaited. */
+  private void print(ServerSocketChannel server) {
+    try (server) {
+      process.getOutputStream().close();
+      process.getInputStream().transferTo(System.err);
     } catch (IOException e) {
       // The JVM is gone.
     }
-    answers.add(Optional.empty());
+    printed.complete(null);
   }
 
-  /**
-   * Lets the JVM do a task and waits for the answer.
-   *
-   * @throws IOException if the JVM ends before
-   * @throws InterruptedException if the calling thread is interrupted; the JVM is ended then
-   */
-  String call(Class<? extends Task> task, String request) throws IOException, InterruptedException {
-    calls++;
+  private TrialException lost(IOException e) {
+    String why = "cannot use a JVM for the simulation: " + e;
     try {
-      send(JSON.writeValueAsString(List.of(task.getName(), request)));
-      Optional<String> answer = answers.take();
-      if (answer.isPresent()) {
-        return JSON.readValue(answer.get(), String.class);
+      if (process != null && process.waitFor(10, TimeUnit.SECONDS)) {
+        why = "the JVM that simulates the nodes ended with exit code " + process.exitValue();
+        if (SIGNALLED.contains(process.exitValue())) {
+          return interrupted(e);
+        }
       }
-      throw new IOException(
-          "the JVM that simulates the nodes ended with exit code " + process.waitFor());
-    } catch (InterruptedException e) {
-      close();
-      throw e;
+    } catch (InterruptedException again) {
+      Thread.currentThread().interrupt();
     }
+    return Thread.currentThread().isInterrupted()
+        ? interrupted(e)
+        : new TrialException(TrialException.Kind.FAILED, why, e);
   }
 
-  private void send(String line) {
-    try {
-      requests.write(line + "\n");
-      requests.flush();
-    } catch (IOException e) {
-      // The JVM is gone, and the answers end with that.
+  private static TrialException interrupted(Exception cause) {
+    return new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", cause);
+  }
+
+  /** Returns whether it runs, and has had fewer requests than that. */
+  boolean canServe(int callsMax) {
+    return process != null && process.isAlive() && calls < callsMax;
+  }
+
+  /** Sends SIGTERM and waits. A trial with a directory keeps its history and logs first. */
+  private synchronized void end() {
+    if (process != null) {
+      process.toHandle().destroy(); // Unlike Process.destroy, this leaves its output open.
+      process.onExit().join();
+      printed.completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
     }
-  }
-
-  /** Returns how many tasks it got. */
-  int calls() {
-    return calls;
-  }
-
-  boolean isAlive() {
-    return process.isAlive();
-  }
-
-  /** Tells the JVM to end, as SIGTERM does. It cleans up first. */
-  void interrupt() {
-    process.destroy();
   }
 
   /** Ends the JVM and waits for that. */
   @Override
   public void close() {
-    process.destroy();
-    process.onExit().join();
-  }
-
-  /** Runs in the other JVM: does tasks until no more can come. */
-  public static void main(String[] arguments) {
     try {
-      serve();
-      // Threads of a client library must not keep this JVM alive.
-      System.exit(0);
-    } catch (IOException | ReflectiveOperationException | RuntimeException e) {
-      e.printStackTrace();
-      System.exit(FAILED);
+      if (socket != null) {
+        socket.close();
+      }
+      end();
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IOException | IllegalStateException e) {
+      // The hook ends it.
     }
-  }
-
-  private static void serve() throws IOException, ReflectiveOperationException {
-    PrintStream out =
-        new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-    System.setOut(System.err);
-    BufferedReader in =
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    for (String line = in.readLine(); line != null; line = in.readLine()) {
-      String[] call = JSON.readValue(line, String[].class);
-      out.println(ANSWER + JSON.writeValueAsString(create(Task.class, call[0]).run(call[1])));
-    }
-  }
-
-  /** Creates an object of a class that this JVM was told by its name. */
-  static <T> T create(Class<T> type, String name) throws ReflectiveOperationException {
-    Constructor<? extends T> constructor =
-        Class.forName(name).asSubclass(type).getDeclaredConstructor();
-    constructor.setAccessible(true);
-    return constructor.newInstance();
   }
 }

@@ -23,6 +23,7 @@ import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.ClockFault;
 import dev.ordeal.nemesis.DiskFault;
@@ -44,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Runs a plan from start to end: validate, launch, run, tear down, check, report.
@@ -62,40 +64,41 @@ public final class TrialLifecycle {
   /** What to do with the cluster of an invalid trial; null to remove it at once. */
   private final OnViolation onViolation;
 
-  /** Whether another JVM can draw the same script from the plan. */
-  private final boolean isScriptDrawn;
+  /** Describes the trial to another JVM; empty if its script cannot be written down. */
+  private final Optional<Supplier<WorkerChannel.TrialText>> text;
 
   private final CountDownLatch tornDown = new CountDownLatch(1);
   private Runnable interruption = () -> {};
   private volatile boolean interrupted;
 
-  private TrialLifecycle(
+  TrialLifecycle(
       TrialPlan plan,
       TrialScript script,
-      boolean isScriptDrawn,
+      Optional<Supplier<WorkerChannel.TrialText>> text,
       OnViolation onViolation,
       TrialListener listener) {
     this.plan = plan;
     this.onViolation = onViolation;
     this.listener = listener;
     this.script = script;
-    this.isScriptDrawn = isScriptDrawn;
+    this.text = text;
   }
 
   /** Returns the trial of a plan, with operations and faults drawn from its seed. */
   public static TrialLifecycle of(TrialPlan plan, TrialListener listener) {
-    return new TrialLifecycle(plan, TrialScript.of(plan), true, null, listener);
+    return new TrialLifecycle(
+        plan, TrialScript.of(plan), Optional.of(() -> TrialSimulator.asText(plan)), null, listener);
   }
 
   /** Returns the same trial, which ends early if it can be seen to be invalid. */
   public TrialLifecycle with(OnViolation chosen) {
-    return new TrialLifecycle(plan, script, isScriptDrawn, chosen, listener);
+    return new TrialLifecycle(plan, script, text, chosen, listener);
   }
 
   /** Returns the trial of a plan with these operations and faults. */
   public static TrialLifecycle scripted(
       TrialPlan plan, TrialScript script, TrialListener listener) {
-    return new TrialLifecycle(plan, script, false, null, listener);
+    return new TrialLifecycle(plan, script, Optional.empty(), null, listener);
   }
 
   /**
@@ -104,6 +107,13 @@ public final class TrialLifecycle {
    * @throws TrialException if there is no verdict: the trial cannot run, failed or was interrupted
    */
   public TrialResult run() throws TrialException {
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      return run(simulator);
+    }
+  }
+
+  /** The same, with the workers of this simulator. */
+  TrialResult run(TrialSimulator simulator) throws TrialException {
     refuseWhatCannotBe();
     removeLeftovers();
     try {
@@ -111,14 +121,30 @@ public final class TrialLifecycle {
       RunDirectory run = new RunStore(plan.store()).create(plan.name(), started);
       run.write(run.trial(), TrialJson.of(plan, started));
       listener.planned(plan, run.path());
-      return resume(run);
+      return guarded(
+          run,
+          log -> {
+            log.begin(plan.command());
+            return SimEnvironment.needsOtherJvm(plan.environment(), plan.target())
+                ? simulator.withWorker(worker -> judge(run, runCluster(run, worker)))
+                : judge(run, runCluster(run));
+          });
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     }
   }
 
-  /** Runs the trial in a directory that has its {@code trial.json}, and nothing else yet. */
-  TrialResult resume(RunDirectory run) throws TrialException {
+  /** Does a worker's part of the trial, in the directory that its caller has created. */
+  Seen runUnjudged(RunDirectory run) throws TrialException {
+    return guarded(run, log -> runCluster(run));
+  }
+
+  private interface Steps<T> {
+    T run(HarnessLog log) throws TrialException, IOException;
+  }
+
+  /** Runs steps while the run is locked and logged, and the end of the JVM interrupts them. */
+  private <T> T guarded(RunDirectory run, Steps<T> steps) throws TrialException {
     RunLock lock = lock(run);
     Thread hook = new Thread(this::interruptAndAwait, "ordeal-interrupt");
     try {
@@ -128,13 +154,7 @@ public final class TrialLifecycle {
     }
     try (lock;
         HarnessLog log = new HarnessLog(run)) {
-      log.begin(plan.command());
-      if (SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
-        return runInOtherJvm(run);
-      }
-      Seen seen = runCluster(run);
-      tornDown.countDown();
-      return judge(run, seen);
+      return steps.run(log);
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     } catch (RuntimeException e) {
@@ -153,25 +173,6 @@ public final class TrialLifecycle {
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     }
-  }
-
-  /** That JVM judges too, and writes all files of the run. */
-  private TrialResult runInOtherJvm(RunDirectory run) throws TrialException, IOException {
-    if (!isScriptDrawn) {
-      throw new TrialException(
-          TrialException.Kind.REFUSED,
-          "Java programs can be simulated with given operations and faults only by ./ordeal"
-              + " replay");
-    }
-    ClusterProcess.Outcome outcome = ClusterProcess.run(run, plan.target(), this::interruptBy);
-    List<ObservedViolation> violations = examine(run);
-    return new TrialResult(
-        plan,
-        run,
-        violations,
-        TrialVerdicts.of(script.workload(), checkClients(run), violations),
-        outcome.remarks(),
-        Optional.ofNullable(outcome.trace()));
   }
 
   private static void forget(Thread hook) {
@@ -280,12 +281,30 @@ public final class TrialLifecycle {
    *
    * @param clients the verdict on what clients saw, if it was needed before the cluster was removed
    */
-  private record Seen(
+  record Seen(
       Optional<Trace> trace,
-      List<String> steps,
+      Repetition again,
       List<ObservedViolation> violations,
       List<String> remarks,
       Optional<Verdict> clients) {}
+
+  /** Runs a simulated trial again, in the JVM that has the steps of its first run. */
+  interface Repetition {
+    SecondRun run(List<Operation> operations) throws TrialException;
+  }
+
+  private Seen runCluster(RunDirectory run, SimulatorWorker worker) throws TrialException {
+    if (text.isEmpty()) {
+      throw new TrialException(
+          TrialException.Kind.REFUSED,
+          "Java programs can be simulated with given operations and faults only by ./ordeal"
+              + " replay");
+    }
+    WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
+    WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
+    Repetition again = operations -> SecondRun.by(worker);
+    return new Seen(Optional.of(ran.trace()), again, List.of(), ran.remarks(), Optional.empty());
+  }
 
   private Seen runCluster(RunDirectory run) throws TrialException, IOException {
     try (HistoryWriter history = JsonlHistory.writer(run.history());
@@ -318,7 +337,10 @@ public final class TrialLifecycle {
           cluster.deployment().violations().stream()
               .map(each -> each.since(driven.begunAtNanos()))
               .toList();
-      return new Seen(trace, cluster.deployment().steps(), violations, remarks, clients);
+      List<String> steps = cluster.deployment().steps();
+      Repetition again =
+          operations -> SecondRun.of(plan, script, trace.orElseThrow(), steps, operations);
+      return new Seen(trace, again, violations, remarks, clients);
     } catch (EnvironmentException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     } catch (UncheckedIOException e) {
@@ -383,6 +405,7 @@ public final class TrialLifecycle {
   }
 
   private TrialResult judge(RunDirectory run, Seen seen) throws TrialException, IOException {
+    tornDown.countDown();
     List<ObservedViolation> violations = new ArrayList<>(seen.violations());
     violations.addAll(examine(run));
     if (seen.clients().isEmpty()) {
@@ -397,13 +420,7 @@ public final class TrialLifecycle {
     if (verdict.status() == Verdict.Status.INVALID && trace.isPresent()) {
       listener.said("running it again, to see whether its seed repeats it");
       List<Call> operations = MessageStory.operations(verdict);
-      SecondRun second =
-          SecondRun.of(
-              plan,
-              script,
-              trace.get(),
-              seen.steps(),
-              operations.stream().map(Call::operation).toList());
+      SecondRun second = seen.again().run(operations.stream().map(Call::operation).toList());
       if (second.difference().isPresent()) {
         trace = Optional.empty();
         remarks.add(second.difference().get());

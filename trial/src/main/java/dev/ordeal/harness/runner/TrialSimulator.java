@@ -1,24 +1,29 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.JsonlHistory;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Runs the simulated trials of a search. Java programs are simulated by other JVMs, one for each
- * thread that asks, since a JVM can simulate only one world at a time. They are used again for
- * later trials. Thread-safe.
+ * Runs simulated trials, in this JVM if it can. Otherwise Java programs are simulated by a worker,
+ * another JVM, for each thread that asks, since a JVM can simulate only one world at a time.
+ * Workers are used again for later trials. Thread-safe.
  */
 public final class TrialSimulator implements AutoCloseable {
   /** Programs can leave memory in the JDK, so JVMs are replaced now and then. */
@@ -47,10 +52,7 @@ public final class TrialSimulator implements AutoCloseable {
 
   /** Runs a plan with the operations and faults that its seed draws. */
   public SimulatedTrial run(TrialPlan plan) throws TrialException {
-    return run(
-        new Scripted(plan, TrialScript.of(plan)),
-        PlanReader.class,
-        () -> TrialJson.of(plan, Instant.EPOCH));
+    return run(new Scripted(plan, TrialScript.of(plan)), PlanReader.class, () -> json(plan));
   }
 
   /**
@@ -66,52 +68,96 @@ public final class TrialSimulator implements AutoCloseable {
     if (!SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
       return SimulatedTrial.of(plan, trial.script());
     }
+    WorkerChannel.TrialText asText = asText(plan, reader, text.get());
+    return withWorker(worker -> search(worker, asText)).judged(plan, trial.script());
+  }
+
+  private static Recording search(SimulatorWorker worker, WorkerChannel.TrialText trial)
+      throws TrialException, IOException {
+    WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());
     try {
-      WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());
       Path history = directory.path().resolve("history.jsonl");
-      try {
-        String target = plan.target().getClass().getName();
-        RemoteTrial.Request request =
-            new RemoteTrial.Request(reader.getName(), text.get(), target, history.toString());
-        return run(request).judged(plan, trial.script());
-      } finally {
-        directory.delete();
-      }
-    } catch (IOException | IllegalStateException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
-    }
-  }
-
-  private Recording run(RemoteTrial.Request request)
-      throws TrialException, IOException, InterruptedException {
-    SimulatorWorker jvm = take();
-    try {
-      return RemoteTrial.run(jvm, request);
+      WorkerChannel.Searched answer =
+          worker.call(
+              new WorkerChannel.Search(trial, history.toString()),
+              WorkerChannel.Searched.class,
+              TrialListener.NONE);
+      // Violated invariants are seen only in models of nodes, which need no other JVM.
+      return new Recording(
+          JsonlHistory.read(history),
+          List.of(),
+          answer.trace(),
+          BitSet.valueOf(answer.footprint().stream().mapToLong(Long::longValue).toArray()),
+          answer.begunAtNanos(),
+          answer.endedAtNanos());
     } finally {
-      giveBack(jvm);
+      directory.delete();
     }
   }
 
-  private SimulatorWorker take() throws IOException {
-    synchronized (idle) {
-      if (!idle.isEmpty()) {
-        return idle.pop();
-      }
-    }
-    return SimulatorWorker.start(Redirect.INHERIT);
+  /** Runs a trial with a run directory and a report, in any environment, as {@code Trial} does. */
+  public TrialResult store(
+      Scripted trial, Class<? extends Reader> reader, Supplier<String> text, TrialListener listener)
+      throws TrialException {
+    TrialResult result =
+        new TrialLifecycle(
+                trial.plan(),
+                trial.script(),
+                Optional.of(() -> asText(trial.plan(), reader, text.get())),
+                null,
+                listener)
+            .run(this);
+    listener.judged(result);
+    return result;
   }
 
-  private void giveBack(SimulatorWorker jvm) {
+  /** The same for a plan with the operations and faults that its seed draws. */
+  public TrialResult store(TrialPlan plan, TrialListener listener) throws TrialException {
+    return store(
+        new Scripted(plan, TrialScript.of(plan)), PlanReader.class, () -> json(plan), listener);
+  }
+
+  static WorkerChannel.TrialText asText(TrialPlan plan) {
+    return asText(plan, PlanReader.class, json(plan));
+  }
+
+  private static WorkerChannel.TrialText asText(
+      TrialPlan plan, Class<? extends Reader> reader, String text) {
+    return new WorkerChannel.TrialText(reader.getName(), text, plan.target().getClass().getName());
+  }
+
+  private static String json(TrialPlan plan) {
+    return TrialJson.of(plan, Instant.EPOCH);
+  }
+
+  /** What is done with a worker. */
+  interface Work<T> {
+    T with(SimulatorWorker worker) throws TrialException, IOException;
+  }
+
+  /** Lends an idle worker, or a new one. */
+  <T> T withWorker(Work<T> work) throws TrialException {
+    SimulatorWorker worker;
     synchronized (idle) {
-      if (!closed && jvm.isAlive() && jvm.calls() < TRIALS_MAX) {
-        idle.push(jvm);
+      worker = idle.isEmpty() ? new SimulatorWorker() : idle.pop();
+    }
+    try {
+      return work.with(worker);
+    } catch (IOException e) {
+      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+    } finally {
+      giveBack(worker);
+    }
+  }
+
+  private void giveBack(SimulatorWorker worker) {
+    synchronized (idle) {
+      if (!closed && worker.canServe(TRIALS_MAX)) {
+        idle.push(worker);
         return;
       }
     }
-    jvm.close();
+    worker.close();
   }
 
   /** Ends the other JVMs; those that run a trial end after it. */

@@ -1,0 +1,52 @@
+package dev.ordeal.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.ordeal.simulator.SimulatorJvm;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Slow, since each command starts a JVM that simulates the whole Paxos node. */
+@Tag("slow")
+class ReplayProgramTests {
+  @TempDir private Path store;
+
+  @BeforeAll
+  static void requireJdk() {
+    try {
+      SimulatorJvm.find();
+    } catch (IllegalStateException e) {
+      abort(e.getMessage());
+    }
+  }
+
+  @Test
+  void the_recorded_faults_of_real_nodes_reach_the_worker() throws Exception {
+    Result first =
+        run(
+            "test --on sim --set simulate=program --nodes 3 --rate 20 --time-limit 3s --seed 1"
+                + " --nemesis kill:one@1s+1s");
+    assertThat(first.exitCode()).as(first.err()).isZero();
+    // As if real nodes had run it, and its plan alone gave no fault.
+    Path plan = store.resolve("register/latest/trial.json").toRealPath();
+    Files.writeString(
+        plan,
+        Files.readString(plan).replace("\"sim\"", "\"local\"").replace("kill:one@1s+1s", "none"));
+
+    Result again = run("replay " + plan + " --on sim");
+
+    assertThat(again.exitCode()).as(again.err()).isZero();
+    assertThat(again.out())
+        .contains("nodes on sim", "nemesis none")
+        .containsPattern("running.*kill");
+  }
+
+  private Result run(String command) {
+    return Result.of((command + " --store " + store).split(" "));
+  }
+}

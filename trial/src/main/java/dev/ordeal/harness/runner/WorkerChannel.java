@@ -1,0 +1,78 @@
+package dev.ordeal.harness.runner;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.Progress;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.Trace;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * The messages between a {@link SimulatorWorker} and its JVM, a line each. They have a socket of
+ * their own, since any library can print to standard output.
+ */
+final class WorkerChannel {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+
+  /** A request, a call of the listener while it is carried out, or its answer. */
+  sealed interface Message {}
+
+  /** A trial as text, with the class of its {@link TrialSimulator.Reader} and of its target. */
+  record TrialText(String reader, String text, String target) {}
+
+  /** Asks to run a trial of a search, and to write only its history, to a new file. */
+  record Search(TrialText trial, String history) implements Message {}
+
+  record Searched(Trace trace, List<Long> footprint, long begunAtNanos, long endedAtNanos)
+      implements Message {}
+
+  /** Asks to run a trial, and to write its history and logs to the directory of its run. */
+  record Run(TrialText trial, String directory) implements Message {}
+
+  record Ran(Trace trace, List<String> remarks) implements Message {}
+
+  /** Asks for the {@link SecondRun} of the last {@link Run}. */
+  record RunAgain() implements Message {}
+
+  record RanAgain(List<String> differences) implements Message {}
+
+  /** The answer if there is no result; a JVM that is broken must not be used again. */
+  record Failed(TrialException.Kind kind, String message, boolean broken) implements Message {}
+
+  record Began(long environmentNanos) implements Message {}
+
+  record Said(String line) implements Message {}
+
+  record Progressed(Progress progress) implements Message {}
+
+  private final BufferedReader in;
+  private final Writer out;
+
+  WorkerChannel(SocketChannel socket) {
+    in = new BufferedReader(Channels.newReader(socket, StandardCharsets.UTF_8));
+    out = new OutputStreamWriter(Channels.newOutputStream(socket), StandardCharsets.UTF_8);
+  }
+
+  synchronized void send(Message message) throws IOException {
+    out.write(message.getClass().getSimpleName() + JSON.writeValueAsString(message) + "\n");
+    out.flush();
+  }
+
+  /** Waits for a message; throws {@link EOFException} if the other side has ended. */
+  Message receive() throws IOException {
+    String line = in.readLine();
+    for (Class<?> type : Message.class.getPermittedSubclasses()) {
+      if (line != null && line.startsWith(type.getSimpleName() + "{")) {
+        return (Message) JSON.readValue(line.substring(line.indexOf('{')), type);
+      }
+    }
+    throw new EOFException();
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.Progress;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.WorkerChannel.Failed;
+import dev.ordeal.harness.runner.WorkerChannel.Message;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.report.RunDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Constructor;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** The program in the JVM of a {@link SimulatorWorker}. It only simulates; its caller judges. */
+final class WorkerMain implements TrialListener {
+  private static final String SLF4J_VERBOSITY = "slf4j.internal.verbosity";
+
+  private final WorkerChannel channel;
+  private TrialLifecycle.Seen last;
+
+  private WorkerMain(WorkerChannel channel) {
+    this.channel = channel;
+  }
+
+  /** Connects to the socket at the given path, and answers requests until it is closed. */
+  public static void main(String[] arguments) {
+    // The caller has shown SLF4J's warnings already. Simulated programs must not see the property.
+    System.setProperty(SLF4J_VERBOSITY, "ERROR");
+    Log.of(WorkerMain.class); // Starts SLF4J, if it is there.
+    System.clearProperty(SLF4J_VERBOSITY);
+    try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
+      WorkerMain worker = new WorkerMain(new WorkerChannel(socket));
+      while (true) {
+        worker.channel.send(worker.answer(worker.channel.receive()));
+      }
+    } catch (IOException callerIsGone) {
+      // Threads of a client library must not keep this JVM alive.
+      System.exit(0);
+    }
+  }
+
+  private Message answer(Message request) {
+    try {
+      if (request instanceof WorkerChannel.Search search) {
+        return search(read(search.trial()), Path.of(search.history()));
+      }
+      if (request instanceof WorkerChannel.Run run) {
+        TrialSimulator.Scripted trial = read(run.trial());
+        last =
+            TrialLifecycle.scripted(trial.plan(), trial.script(), this)
+                .runUnjudged(RunDirectory.open(Path.of(run.directory())));
+        return new WorkerChannel.Ran(last.trace().orElseThrow(), last.remarks());
+      }
+      return new WorkerChannel.RanAgain(last.again().run(List.of()).difference().stream().toList());
+    } catch (TrialException e) {
+      return new Failed(e.kind(), e.getMessage(), false);
+    } catch (IllegalArgumentException e) {
+      return new Failed(TrialException.Kind.REFUSED, e.getMessage(), false);
+    } catch (OutOfMemoryError e) {
+      String advice = "give the JVM more, as in ORDEAL_JAVA_OPTIONS=-Xmx8g";
+      return new Failed(TrialException.Kind.FAILED, "out of memory, no verdict: " + advice, true);
+    } catch (IOException | ReflectiveOperationException | RuntimeException | Error e) {
+      return new Failed(TrialException.Kind.FAILED, "the harness failed, no verdict: " + e, true);
+    }
+  }
+
+  private static TrialSimulator.Scripted read(WorkerChannel.TrialText trial)
+      throws ReflectiveOperationException {
+    Constructor<? extends TrialSimulator.Reader> reader =
+        Class.forName(trial.reader())
+            .asSubclass(TrialSimulator.Reader.class)
+            .getDeclaredConstructor();
+    reader.setAccessible(true);
+    return reader.newInstance().read(trial.text(), Registry.including(trial.target()));
+  }
+
+  private static Message search(TrialSimulator.Scripted trial, Path history)
+      throws TrialException, IOException {
+    Recording recording = Recording.of(trial.plan(), trial.script());
+    try (HistoryWriter file = JsonlHistory.writer(history)) {
+      for (Event event : recording.history().events()) {
+        file.append(event);
+      }
+    }
+    return new WorkerChannel.Searched(
+        recording.trace(),
+        LongStream.of(recording.footprint().toLongArray()).boxed().toList(),
+        recording.begunAtNanos(),
+        recording.endedAtNanos());
+  }
+
+  @Override
+  public void began(long environmentNanos) {
+    tell(new WorkerChannel.Began(environmentNanos));
+  }
+
+  @Override
+  public void said(String line) {
+    tell(new WorkerChannel.Said(line));
+  }
+
+  @Override
+  public void progress(Progress progress) {
+    tell(new WorkerChannel.Progressed(progress));
+  }
+
+  /** Ends the trial if the caller is gone. */
+  private void tell(Message message) {
+    try {
+      channel.send(message);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
