@@ -36,6 +36,7 @@
     <module>target-node</module>
     <module>workloads</module>
     <module>jvm-simulator</module>
+    <module>resolver</module>
     <module>trial</module>
     <module>systems</module>
     <module>harness</module>
@@ -137,6 +138,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordeal</groupId>
+        <artifactId>resolver</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordeal</groupId>
         <artifactId>trial</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -202,6 +208,11 @@
       <dependency>
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
+        <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.slf4j</groupId>
+        <artifactId>slf4j-nop</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>

@@ -59,12 +59,8 @@
     </dependency>
     <!-- Finds the jars of other systems, as Maven would. -->
     <dependency>
-      <groupId>eu.maveniverse.maven.mima</groupId>
-      <artifactId>context</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima.runtime</groupId>
-      <artifactId>standalone-static</artifactId>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>resolver</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -17,6 +17,11 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>trial</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>resolver</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- A user adds the client of the one system on trial. -->
     <dependency>
       <groupId>com.hazelcast</groupId>
@@ -87,6 +92,25 @@
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- For LightLibraryTests. -->
+            <id>what-a-user-gets</id>
+            <phase>process-test-resources</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/class-path.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

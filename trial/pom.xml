@@ -65,13 +65,8 @@
     </dependency>
     <!-- For ClassPath.maven, which finds jars as Maven would. -->
     <dependency>
-      <groupId>eu.maveniverse.maven.mima</groupId>
-      <artifactId>context</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima.runtime</groupId>
-      <artifactId>standalone-static</artifactId>
+      <groupId>dev.ordeal</groupId>
+      <artifactId>resolver</artifactId>
       <scope>runtime</scope>
       <optional>true</optional>
     </dependency>

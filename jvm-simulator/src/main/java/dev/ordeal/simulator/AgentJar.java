@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
+import java.util.jar.JarInputStream;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ final class AgentJar {
   private static final String AGENT = "dev.ordeal.simulator.agent.Agent";
   private static final String PACKAGE = "dev/ordeal/simulator/";
 
-  /** The agent's own classes stay on the class path, beside the library that they need. */
+  /** The agent's own classes stay on the class path. */
   private static final String AGENT_PACKAGE = PACKAGE + "agent/";
 
   private AgentJar() {}
@@ -54,6 +55,23 @@ final class AgentJar {
         jar.putNextEntry(new JarEntry(name));
         Files.copy(classes.resolve(name), jar);
         jar.closeEntry();
+      }
+      addAsm(classes.resolve(PACKAGE + "lib"), jar);
+    }
+  }
+
+  /**
+   * Adds ASM, which the build put among our classes. Here it hides any version that a program has.
+   */
+  private static void addAsm(Path folder, JarOutputStream jar) throws IOException {
+    Path asm = folder.resolve(Files.readString(folder.resolve("jars.txt"))).normalize();
+    try (JarInputStream in = new JarInputStream(Files.newInputStream(asm))) {
+      for (JarEntry each = in.getNextJarEntry(); each != null; each = in.getNextJarEntry()) {
+        if (each.getName().startsWith("org/")) {
+          jar.putNextEntry(new JarEntry(each.getName()));
+          in.transferTo(jar);
+          jar.closeEntry();
+        }
       }
     }
   }

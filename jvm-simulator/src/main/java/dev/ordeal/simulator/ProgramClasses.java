@@ -88,6 +88,13 @@ public final class ProgramClasses extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (name.startsWith("org.objectweb.asm.")) {
+      // The parent would find the agent's version.
+      synchronized (getClassLoadingLock(name)) {
+        Class<?> loaded = findLoadedClass(name);
+        return loaded == null ? findClass(name) : loaded;
+      }
+    }
     return shared.test(name) ? outside.loadClass(name) : super.loadClass(name, resolve);
   }
 

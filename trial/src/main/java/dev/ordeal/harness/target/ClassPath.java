@@ -6,11 +6,13 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * The class path of a Java program: files, followed by Maven artifacts with what they need at run
- * time. Artifacts are looked up, and downloaded if necessary, only by {@link #entries}.
+ * time. Artifacts are looked up, and downloaded if necessary, only by {@link #entries}, which needs
+ * the dependency {@code dev.ordeal:resolver} for that.
  *
  * @param files jars and folders of classes
  * @param artifacts Maven coordinates, {@code group:artifact:version}; the first one decides the
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
  * @param exclusions libraries to leave out, as {@code group:artifact}; either may be {@code *}
  */
 public record ClassPath(List<Path> files, List<String> artifacts, List<String> exclusions) {
+  private static final Library RESOLVER =
+      new Library("dev.ordeal:resolver", "dev.ordeal.resolver.Resolution");
 
   /** Copies the lists. */
   public ClassPath {
@@ -78,6 +82,10 @@ public record ClassPath(List<Path> files, List<String> artifacts, List<String> e
   public List<Path> entries() {
     List<Path> entries = new ArrayList<>(files.stream().map(Path::toAbsolutePath).toList());
     if (!artifacts.isEmpty()) {
+      Optional<String> missing = RESOLVER.missing("ClassPath.maven");
+      if (missing.isPresent()) {
+        throw new IllegalStateException(missing.get());
+      }
       entries.addAll(MavenArtifacts.ofThisUser().resolve(artifacts, exclusions));
     }
     return entries;

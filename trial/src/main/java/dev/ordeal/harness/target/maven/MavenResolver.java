@@ -1,30 +1,32 @@
 package dev.ordeal.harness.target.maven;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ordeal.harness.log.Log;
-import eu.maveniverse.maven.mima.context.Context;
-import eu.maveniverse.maven.mima.context.ContextOverrides;
-import eu.maveniverse.maven.mima.context.Runtimes;
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.eclipse.aether.RepositoryException;
-import org.eclipse.aether.artifact.DefaultArtifact;
-import org.eclipse.aether.collection.CollectRequest;
-import org.eclipse.aether.graph.Dependency;
-import org.eclipse.aether.graph.Exclusion;
-import org.eclipse.aether.resolution.ArtifactResult;
-import org.eclipse.aether.resolution.DependencyRequest;
-import org.eclipse.aether.resolution.DependencyResolutionException;
-import org.eclipse.aether.util.artifact.JavaScopes;
-import org.eclipse.aether.util.filter.DependencyFilterUtils;
+import java.util.function.BiFunction;
 
 /**
- * Resolves artifacts as Maven does: with the user's settings, mirrors and local repository. Needs
- * no installed Maven. Loads some thousand classes, so {@link MavenArtifacts} avoids it.
+ * Runs Maven's resolver from the jars inside the artifact {@code resolver}. They stay off the
+ * program's class path, where they could replace its own versions of HttpClient, Gson and others.
+ * Loads some thousand classes, so {@link MavenArtifacts} avoids it.
  */
-final class MavenResolver {
+final class MavenResolver extends URLClassLoader {
   private static final Log LOG = Log.of(MavenResolver.class);
+  private static final String RESOLUTION = "dev.ordeal.resolver.Resolution";
+  private static final String FOLDER = "dev/ordeal/resolver/";
 
-  private MavenResolver() {}
+  private MavenResolver() {
+    super("maven", new URL[0], ClassLoader.getPlatformClassLoader());
+  }
 
   /**
    * Returns the jars of these artifacts and of all that they need at run time.
@@ -33,56 +35,49 @@ final class MavenResolver {
    */
   static List<Path> resolve(List<String> coordinates, List<String> exclusions) {
     LOG.info("resolving {} with its dependencies", String.join(", ", coordinates));
-    List<Exclusion> excluded = exclusions.stream().map(MavenResolver::exclusion).toList();
-    List<Dependency> wanted =
-        coordinates.stream()
-            .map(each -> new Dependency(artifact(each), JavaScopes.RUNTIME, false, excluded))
-            .toList();
-    ContextOverrides user = ContextOverrides.create().withUserSettings(true).build();
-    try (Context maven = Runtimes.INSTANCE.getRuntime().create(user)) {
-      CollectRequest tree = new CollectRequest(wanted, List.of(), maven.remoteRepositories());
-      return maven
-          .repositorySystem()
-          .resolveDependencies(
-              maven.repositorySystemSession(),
-              new DependencyRequest(
-                  tree, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)))
-          .getArtifactResults()
-          .stream()
-          .map(ArtifactResult::getArtifact)
-          .map(jar -> jar.getFile().toPath().toAbsolutePath())
-          .toList();
-    } catch (DependencyResolutionException e) {
-      throw new IllegalStateException("cannot resolve the class path: " + reason(e), e);
-    }
-  }
-
-  private static DefaultArtifact artifact(String coordinates) {
-    try {
-      return new DefaultArtifact(coordinates);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "expected Maven coordinates as group:artifact:version, found '" + coordinates + "'", e);
-    }
-  }
-
-  private static Exclusion exclusion(String library) {
-    String[] parts = library.split(":", -1);
-    if (parts.length != 2) {
-      throw new IllegalArgumentException(
-          "expected an excluded library as group:artifact, found '" + library + "'");
-    }
-    return new Exclusion(parts[0], parts[1], "*", "*");
-  }
-
-  /** Returns the innermost message that names an artifact and a repository. */
-  private static String reason(RepositoryException failure) {
-    String reason = failure.getMessage();
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof RepositoryException) {
-        reason = cause.getMessage();
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    try (Folder folder = new Folder(Files.createTempDirectory("ordeal-resolver-"));
+        MavenResolver loader = new MavenResolver()) {
+      for (String listed : new String(read("lib/jars.txt"), UTF_8).split(",", -1)) {
+        String name = Path.of(listed).getFileName().toString();
+        Path jar = Files.write(folder.path().resolve(name), read("lib/" + name));
+        loader.addURL(jar.toUri().toURL());
       }
+      thread.setContextClassLoader(loader);
+      return loader.resolution().apply(coordinates, exclusions);
+    } catch (IOException | ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot load Maven's resolver: " + e, e);
+    } finally {
+      thread.setContextClassLoader(before);
     }
-    return reason.lines().findFirst().orElse("");
+  }
+
+  @SuppressWarnings("unchecked") // The two class loaders share only the types of the JDK.
+  private BiFunction<List<String>, List<String>, List<Path>> resolution()
+      throws IOException, ReflectiveOperationException {
+    byte[] code = read("Resolution.class");
+    return (BiFunction<List<String>, List<String>, List<Path>>)
+        defineClass(RESOLUTION, code, 0, code.length).getConstructor().newInstance();
+  }
+
+  private static byte[] read(String name) throws IOException {
+    try (InputStream in = MavenResolver.class.getClassLoader().getResourceAsStream(FOLDER + name)) {
+      if (in == null) {
+        throw new FileNotFoundException(FOLDER + name);
+      }
+      return in.readAllBytes();
+    }
+  }
+
+  /** A temporary folder of files. */
+  private record Folder(Path path) implements AutoCloseable {
+    @Override
+    public void close() throws IOException {
+      for (File file : path.toFile().listFiles()) {
+        Files.delete(file.toPath());
+      }
+      Files.delete(path);
+    }
   }
 }

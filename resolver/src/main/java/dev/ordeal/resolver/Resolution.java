@@ -1,0 +1,86 @@
+package dev.ordeal.resolver;
+
+import eu.maveniverse.maven.mima.context.Context;
+import eu.maveniverse.maven.mima.context.ContextOverrides;
+import eu.maveniverse.maven.mima.context.Runtimes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.eclipse.aether.RepositoryException;
+import org.eclipse.aether.artifact.DefaultArtifact;
+import org.eclipse.aether.collection.CollectRequest;
+import org.eclipse.aether.graph.Dependency;
+import org.eclipse.aether.graph.Exclusion;
+import org.eclipse.aether.resolution.ArtifactResult;
+import org.eclipse.aether.resolution.DependencyRequest;
+import org.eclipse.aether.resolution.DependencyResolutionException;
+import org.eclipse.aether.util.artifact.JavaScopes;
+import org.eclipse.aether.util.filter.DependencyFilterUtils;
+
+/**
+ * Resolves artifacts as Maven does: with the user's settings, mirrors and local repository. Needs
+ * no installed Maven. It must stay one class, since only this one is loaded beside the resolver's
+ * jars.
+ */
+public final class Resolution implements BiFunction<List<String>, List<String>, List<Path>> {
+
+  /**
+   * Returns the jars of these artifacts and of all that they need at run time.
+   *
+   * @throws IllegalStateException if an artifact cannot be found, with one line that names it
+   */
+  @Override
+  public List<Path> apply(List<String> coordinates, List<String> exclusions) {
+    List<Exclusion> excluded = exclusions.stream().map(Resolution::exclusion).toList();
+    List<Dependency> wanted =
+        coordinates.stream()
+            .map(each -> new Dependency(artifact(each), JavaScopes.RUNTIME, false, excluded))
+            .toList();
+    ContextOverrides user = ContextOverrides.create().withUserSettings(true).build();
+    try (Context maven = Runtimes.INSTANCE.getRuntime().create(user)) {
+      CollectRequest tree = new CollectRequest(wanted, List.of(), maven.remoteRepositories());
+      return maven
+          .repositorySystem()
+          .resolveDependencies(
+              maven.repositorySystemSession(),
+              new DependencyRequest(
+                  tree, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)))
+          .getArtifactResults()
+          .stream()
+          .map(ArtifactResult::getArtifact)
+          .map(jar -> jar.getFile().toPath().toAbsolutePath())
+          .toList();
+    } catch (DependencyResolutionException e) {
+      throw new IllegalStateException("cannot resolve the class path: " + reason(e), e);
+    }
+  }
+
+  private static DefaultArtifact artifact(String coordinates) {
+    try {
+      return new DefaultArtifact(coordinates);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "expected Maven coordinates as group:artifact:version, found '" + coordinates + "'", e);
+    }
+  }
+
+  private static Exclusion exclusion(String library) {
+    String[] parts = library.split(":", -1);
+    if (parts.length != 2) {
+      throw new IllegalArgumentException(
+          "expected an excluded library as group:artifact, found '" + library + "'");
+    }
+    return new Exclusion(parts[0], parts[1], "*", "*");
+  }
+
+  /** Returns the innermost message that names an artifact and a repository. */
+  private static String reason(RepositoryException failure) {
+    String reason = failure.getMessage();
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof RepositoryException) {
+        reason = cause.getMessage();
+      }
+    }
+    return reason.lines().findFirst().orElse("");
+  }
+}
