@@ -118,6 +118,7 @@ class ArchitectureTests {
             "dev.ordeal.nemesis..",
             "dev.ordeal.node..",
             "dev.ordeal.simulator..",
+            "dev.ordeal.resolver..",
             "dev.ordeal.harness..",
             "dev.ordeal.target..",
             "dev.ordeal.testing..",
