@@ -65,6 +65,21 @@ class EitherMethodTests {
   }
 
   @Test
+  void a_target_that_takes_a_view_can_fall_back_on_the_default() {
+    Target target =
+        new Bare() {
+          @Override
+          public CompletionStage<Map<String, String>> leaders(ClientView view) {
+            return view.node().equals("n1")
+                ? completedFuture(Map.of("0", "n1"))
+                : super.leaders(view);
+          }
+        };
+
+    assertThat(target.leaders(VIEW).toCompletableFuture()).isCompletedWithValue(Map.of());
+  }
+
+  @Test
   void a_target_that_implements_neither_is_told_what_it_lacks() {
     assertThat(new Bare().leaders(VIEW).toCompletableFuture()).isCompletedWithValue(Map.of());
     assertThatIllegalStateException()

@@ -46,6 +46,9 @@ final class DiskRegistry {
   /** The groups that this node belonged to before it lost its disk, as its peers know them. */
   private final TreeSet<Integer> memberOf = new TreeSet<>();
 
+  /** Set until a node with a log of version 1 has stored the founders, which that log lacks. */
+  private boolean lacksFounders;
+
   private long ticket;
   private long introduceAt = Long.MIN_VALUE;
 
@@ -71,6 +74,7 @@ final class DiskRegistry {
     if (last != null) {
       requireFounders(last.founders());
       own = last.own();
+      lacksFounders = own == LogRecord.Disks.OF_VERSION_1 && last.founders().isEmpty();
       last.known().forEach(each -> known.put(each.node(), each.disk()));
       forgotten = last.forgotten();
       if (last.admitted()) {
@@ -102,11 +106,15 @@ final class DiskRegistry {
 
   /** The time of the next introduction. */
   long wakeAt() {
-    return groups.isAdmitted() ? Long.MAX_VALUE : introduceAt;
+    return groups.isAdmitted() && !lacksFounders ? Long.MAX_VALUE : introduceAt;
   }
 
   /** Introduces this node again to the peers that have not confirmed it. */
   void tick(long now) {
+    if (lacksFounders) {
+      lacksFounders = false;
+      persist();
+    }
     if (groups.isAdmitted() || now < introduceAt) {
       return;
     }
@@ -143,10 +151,15 @@ final class DiskRegistry {
     boolean rejoins = !isNew && introduce.rejoins();
     List<Integer> epochs = rejoins ? groups.epochsWithVotes() : List.of();
     List<Integer> lost = rejoins ? groups.groupsOf(from) : List.of();
+    // Every later disk must learn that the cluster began with version 1, even after the last of
+    // those.
+    boolean beganInVersion1 =
+        groups.isAdmitted() && known.containsValue(LogRecord.Disks.OF_VERSION_1);
+    long first = beganInVersion1 ? LogRecord.Disks.OF_VERSION_1 : own;
     groups.send(
         from,
         new Message.Introduced(
-            introduce.disk(), isNew || rejoins, own, epochs, lost, settings.founders()),
+            introduce.disk(), isNew || rejoins, first, epochs, lost, settings.founders()),
         ticket);
   }
 
@@ -160,7 +173,7 @@ final class DiskRegistry {
     }
     if (reply.own() == LogRecord.Disks.OF_VERSION_1 && settings.hasTags()) {
       otherSettings =
-          Optional.of("tags: expected false, because the log of " + from + " began in version 1");
+          Optional.of("tags: expected false, because the cluster began with log version 1");
       return;
     }
     if (!reply.accepted()) {

@@ -47,7 +47,7 @@ class StoredLogsTests {
         Files.delete(file);
       }
       cluster.start(3, "\"rejoinEmpty\":true");
-      awaitReason(cluster.client(3), "tags: expected false, because the log of n");
+      awaitReason(cluster.client(3), "tags: expected false, because the cluster began");
       cluster.stop(3);
       cluster.start(3, "\"tags\":false");
       awaitReason(cluster.client(3), "the data of this node was lost");
@@ -57,6 +57,36 @@ class StoredLogsTests {
       cluster.stop(3);
       cluster.start(3);
       assertThat(value(cluster.client(3), STOCK)).as("the new disk has no tags").isEqualTo("41");
+    }
+  }
+
+  @Test
+  void a_cluster_of_version_1_is_without_tags_after_all_its_disks_were_replaced() throws Exception {
+    try (StoredCluster cluster = new StoredCluster(1, directory).start()) {
+      for (int node = 1; node <= 3; node++) {
+        cluster.stop(node);
+        for (Path file : StoredCluster.files(cluster.data(node))) {
+          Files.delete(file);
+        }
+        cluster.start(node, "\"rejoinEmpty\":true");
+        awaitReason(cluster.client(node), "tags: expected false");
+        cluster.stop(node);
+        cluster.start(node, "\"tags\":false", "\"rejoinEmpty\":true");
+        Await.until("n" + node + " votes again", cluster.client(node)::ready);
+      }
+
+      assertThat(value(cluster.client(3), STOCK)).isEqualTo("41");
+    }
+  }
+
+  @Test
+  void a_node_of_version_1_keeps_the_founders_of_its_first_start() throws Exception {
+    try (StoredCluster cluster = new StoredCluster(1, directory).start()) {
+      answered(cluster.client(1), "PUT", "/v1/kv/colour", "5");
+      cluster.stop(1);
+
+      assertThatThrownBy(() -> cluster.start(1, "\"founders\":[\"n1\",\"n2\"]"))
+          .hasMessageContaining("founders: expected [n1, n2, n3]");
     }
   }
 

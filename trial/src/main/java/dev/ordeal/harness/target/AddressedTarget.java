@@ -25,9 +25,9 @@ public interface AddressedTarget {
 
   /** Asks a node whom it believes to lead. Replaced by {@link Target#leaders(ClientView)}. */
   default CompletionStage<Map<String, String>> leaders(Map<String, HostPort> addresses) {
-    return overrides("leaders", ClientView.class)
-        ? ((Target) this).leaders(view(addresses))
-        : CompletableFuture.completedFuture(Map.of());
+    return Overrides.inherits(this, Target.class, "leaders", ClientView.class)
+        ? CompletableFuture.completedFuture(Map.of())
+        : ((Target) this).leaders(view(addresses));
   }
 
   /** Returns a client for one process. Replaced by {@link Target#client(int, ClientView)}. */
@@ -42,18 +42,10 @@ public interface AddressedTarget {
   /** Without this check, the two defaults of a method would call each other without end. */
   private Target implementing(String method, Class<?>... parameters) {
     Target target = (Target) this;
-    if (!overrides(method, parameters)) {
+    if (Overrides.inherits(this, Target.class, method, parameters)) {
       throw new IllegalStateException(
           "target %s must implement %s with a ClientView".formatted(target.name(), method));
     }
     return target;
-  }
-
-  private boolean overrides(String method, Class<?>... parameters) {
-    try {
-      return !getClass().getMethod(method, parameters).getDeclaringClass().equals(Target.class);
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException(getClass().getName() + " must implement Target", e);
-    }
   }
 }

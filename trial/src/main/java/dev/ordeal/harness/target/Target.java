@@ -130,7 +130,9 @@ public interface Target extends AddressedTarget {
    * default.
    */
   default CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return leaders(view.addresses().get(view.node()));
+    return Overrides.inherits(this, AddressedTarget.class, "leaders", Map.class)
+        ? CompletableFuture.completedFuture(Map.of())
+        : leaders(view.addresses().get(view.node()));
   }
 
   /**

@@ -182,7 +182,7 @@ public final class RealCluster implements Cluster, AutoCloseable {
     if (links.get().includeClients()) {
       nodes().forEach(node -> named.remove(Grudge.clientsOf(node)));
     }
-    return queued(linkQueue, named, () -> links.get().cuts().cut(grudge));
+    return ifKnown(named, () -> queued(linkQueue, nodes(), () -> links.get().cuts().cut(grudge)));
   }
 
   @Override

@@ -53,6 +53,8 @@ class RealClusterTests {
   /** The nodes that were asked for leaders, and the changes of links and members. */
   private final List<String> calls = new CopyOnWriteArrayList<>();
 
+  private volatile boolean linksFail;
+
   private final RealCluster cluster =
       new RealCluster(
           new Agreeing(),
@@ -65,6 +67,14 @@ class RealClusterTests {
   @AfterEach
   void close() {
     cluster.close();
+  }
+
+  @Test
+  void a_failed_cut_is_refused_even_if_it_names_no_node() {
+    linksFail = true;
+
+    assertThat(cluster.cut(new Grudge(Map.of())).toCompletableFuture().join().status())
+        .isEqualTo(Evidence.Status.REFUSED);
   }
 
   @Test
@@ -322,6 +332,9 @@ class RealClusterTests {
     }
 
     private Evidence changed() {
+      if (linksFail) {
+        throw new IllegalStateException("the links are gone");
+      }
       calls.add("links");
       return Evidence.same(NODES, INSTALLED, "changed");
     }
