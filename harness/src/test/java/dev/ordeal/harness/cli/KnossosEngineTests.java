@@ -148,7 +148,8 @@ class KnossosEngineTests {
     assertThat(invalid.exitCode()).isEqualTo(1);
 
     Result all = check(stale, "--engine=all", there);
-    assertThat(all.out()).contains("Knossos finds the same. [monitor and search and knossos comp");
+    assertThat(all.out())
+        .contains("[monitor and search and knossos competition, ", "Knossos finds the same.");
     assertThat(all.exitCode()).isEqualTo(1);
 
     Result little = check(VALID, "--engine=knossos", "--memory=1m", there);
