@@ -12,6 +12,7 @@ import dev.ordeal.node.config.NodeConfig;
 import dev.ordeal.node.policy.Policies;
 import dev.ordeal.node.server.NodeServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -98,7 +99,7 @@ class NodeTests {
   }
 
   private static String listener(String key, ServerSocket socket) throws IOException {
-    socket.bind(new InetSocketAddress(LOOPBACK, 0));
+    socket.bind(new InetSocketAddress(InetAddress.getAllByName(LOOPBACK)[0], 0));
     return "\""
         + key
         + "\": {\"host\": \""
