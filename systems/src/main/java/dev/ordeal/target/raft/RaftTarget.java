@@ -19,8 +19,6 @@ import java.util.concurrent.CompletionStage;
  * answer a {@link RaftClient}. Its settings must include a {@link #versionSetting}.
  *
  * <p>This type is API.
- *
- * <p>This type is API.
  */
 public interface RaftTarget extends Target {
 

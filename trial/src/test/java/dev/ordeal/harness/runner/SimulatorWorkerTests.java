@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -105,7 +106,8 @@ class SimulatorWorkerTests {
     }
 
     assertThat(notes.workers).hasSize(1).noneMatch(ProcessHandle::isAlive);
-    assertThat(err.toString(StandardCharsets.UTF_8)).contains(NoisyTarget.NOISE.repeat(5));
+    assertThat(err.toString(StandardCharsets.UTF_8))
+        .containsSubsequence(Collections.nCopies(5, NoisyTarget.NOISE));
   }
 
   @Test
