@@ -9,8 +9,10 @@ import dev.ordeal.testing.SkipRules;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
@@ -27,6 +29,11 @@ class SkipRulesTests {
     @Test
     void not_allowed() {
       abort("no chromium");
+    }
+
+    @TestFactory
+    DynamicTest factory() {
+      return DynamicTest.dynamicTest("dynamic", () -> abort("no Ruby"));
     }
 
     @Tag("slow")
@@ -61,7 +68,7 @@ class SkipRulesTests {
     assertThat(events.aborted().map(each -> each.getTestDescriptor().getDisplayName()))
         .containsExactly("allowed()");
     assertThat(events.failed().map(each -> each.getTestDescriptor().getDisplayName()))
-        .containsExactly("not_allowed()");
+        .containsExactlyInAnyOrder("not_allowed()", "dynamic");
     assertThat(run(LackingFromTheStart.class, Map.of()).failed().count()).isOne();
   }
 

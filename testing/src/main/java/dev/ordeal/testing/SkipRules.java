@@ -3,8 +3,10 @@ package dev.ordeal.testing;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
@@ -16,6 +18,7 @@ import org.opentest4j.TestAbortedException;
  */
 public final class SkipRules
     implements ExecutionCondition,
+        InvocationInterceptor,
         TestExecutionExceptionHandler,
         LifecycleMethodExecutionExceptionHandler {
   static final String SLOW = "tagged slow; -Pslow runs them";
@@ -61,6 +64,18 @@ public final class SkipRules
   public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable thrown)
       throws Throwable {
     throw outcome(thrown);
+  }
+
+  /** JUnit calls no exception handler for these. */
+  @Override
+  public void interceptDynamicTest(
+      Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context)
+      throws Throwable {
+    try {
+      invocation.proceed();
+    } catch (TestAbortedException e) {
+      throw outcome(e);
+    }
   }
 
   private Throwable outcome(Throwable thrown) {

@@ -37,14 +37,17 @@ class StoreTests {
 
   @OrdealTrial
   void stays_linearizable_in_the_simulation(Trial trial) throws Exception {
-    trial
-        .target(new StoreTarget())
-        .on(sim())
-        .nodes(3)
-        .workload(register())
-        .nemesis("partition,restarts,power")
-        .timeLimit(Duration.ofSeconds(30))
-        .run();
+    TrialResult result =
+        trial
+            .target(new StoreTarget())
+            .on(sim())
+            .nodes(3)
+            .workload(register())
+            .nemesis("partition,restarts,power")
+            .timeLimit(Duration.ofSeconds(30))
+            .run();
+
+    assertThat(result).isLinearizable().history().hasFault("partition");
   }
 
   @OrdealTrial(verdict = Verdict.Status.INVALID)
