@@ -55,6 +55,9 @@
     <ordeal.slow>false</ordeal.slow>
     <ordeal.skipped>${maven.multiModuleProjectDirectory}/target/skipped/${maven.build.timestamp}.txt</ordeal.skipped>
 
+    <!-- Quick tests end before the optimizing compiler has paid. -->
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
+
     <!-- Libraries -->
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.10.1</asm.version>
@@ -601,6 +604,7 @@
       <id>slow</id>
       <properties>
         <ordeal.slow>true</ordeal.slow>
+        <argLine/>
       </properties>
     </profile>
     <profile>

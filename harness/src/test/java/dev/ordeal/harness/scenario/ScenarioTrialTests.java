@@ -28,9 +28,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Java programs, which this JVM cannot simulate, so that others get the text of a trial. */
+@Tag("slow")
 class ScenarioTrialTests {
   private final TrialPlan plan =
       Trial.named("program")
