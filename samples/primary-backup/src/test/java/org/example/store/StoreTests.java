@@ -45,6 +45,7 @@ class StoreTests {
             .workload(register())
             .nemesis("partition,restarts,power")
             .timeLimit(Duration.ofSeconds(30))
+            .seed(1)
             .run();
 
     assertThat(result).isLinearizable().history().hasFault("partition");
