@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Writes a scenario as lines of text: the options of the trial, then its events.
@@ -37,7 +38,8 @@ public final class ScenarioText {
 
   private ScenarioText() {}
 
-  private record Line(long at, String text) {}
+  /** A line with its time, and the time by which it is sorted. */
+  private record Line(long at, long place, String text) {}
 
   /**
    * Returns the scenario's text.
@@ -89,17 +91,21 @@ public final class ScenarioText {
 
   private static List<Line> lines(Scenario scenario) {
     List<Line> lines = new ArrayList<>();
+    // A client runs its operations in the order of their lines, whatever their times.
+    Map<Integer, Long> latest = new TreeMap<>();
     for (TimedOperation each : scenario.operations()) {
-      lines.add(new Line(each.atNanos(), client(scenario.plan(), each) + words(each.operation())));
+      long place = latest.merge(each.thread(), each.atNanos(), Math::max);
+      lines.add(
+          new Line(each.atNanos(), place, client(scenario.plan(), each) + words(each.operation())));
     }
     for (TimedSchedule.Entry each : scenario.injections()) {
       String words =
           each instanceof TimedSchedule.Begin begin
               ? "begin " + begin.number() + " " + InjectionText.of(begin.injection())
               : "end " + each.number();
-      lines.add(new Line(each.atNanos(), words));
+      lines.add(new Line(each.atNanos(), each.atNanos(), words));
     }
-    lines.sort(Comparator.comparingLong(Line::at));
+    lines.sort(Comparator.comparingLong(Line::place));
     return lines;
   }
 
@@ -112,7 +118,7 @@ public final class ScenarioText {
   private static String words(Operation operation) {
     StringBuilder text = new StringBuilder(" ").append(operation.f());
     text.append(' ').append(operation.key() == null ? NO_KEY : operation.key());
-    if (operation.value() != null) {
+    if (operation.value() != null || operation.f().equals("write")) {
       text.append(' ').append(json(operation.value()));
     }
     return text.toString();

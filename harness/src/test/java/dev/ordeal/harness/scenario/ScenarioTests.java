@@ -55,6 +55,13 @@ class ScenarioTests {
   }
 
   @Test
+  void the_text_keeps_a_write_of_null_and_the_order_of_a_client() throws ScenarioException {
+    Scenario given = read(HEAD + "at 1s n1 write k0 null\nat 0.5s n1 read k0\n");
+
+    assertThat(read(ScenarioText.of(given, List.of())).operations()).isEqualTo(given.operations());
+  }
+
+  @Test
   void a_strike_can_spare_a_node_but_not_its_last() throws ScenarioException {
     Scenario all =
         read(
