@@ -66,7 +66,7 @@ public record Registry(
    */
   public static Registry including(String type) {
     Registry known = load();
-    if (known.targets().stream().anyMatch(each -> gives(each, type))) {
+    if (known.targets().stream().anyMatch(each -> each.getClass().getName().equals(type))) {
       return known;
     }
     Target target = create(type);
@@ -74,12 +74,6 @@ public record Registry(
     targets.removeIf(each -> each.name().equals(target.name()));
     targets.add(target);
     return new Registry(known.environments(), targets, known.workloads(), known.faults());
-  }
-
-  /** A target with settings may be of another class than the registered one. */
-  private static boolean gives(Target registered, String type) {
-    return registered.getClass().getName().equals(type)
-        || registered.with(registered.settings()).getClass().getName().equals(type);
   }
 
   private static Target create(String type) {

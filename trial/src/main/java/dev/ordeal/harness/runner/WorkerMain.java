@@ -73,14 +73,29 @@ final class WorkerMain implements TrialListener {
     }
   }
 
-  private static TrialSimulator.Scripted read(WorkerChannel.TrialText trial)
+  static TrialSimulator.Scripted read(WorkerChannel.TrialText trial)
       throws ReflectiveOperationException {
     Constructor<? extends TrialSimulator.Reader> reader =
         Class.forName(trial.reader())
             .asSubclass(TrialSimulator.Reader.class)
             .getDeclaredConstructor();
     reader.setAccessible(true);
-    return reader.newInstance().read(trial.text(), Registry.including(trial.target()));
+    Registry registry;
+    try {
+      registry = Registry.including(trial.target());
+    } catch (IllegalArgumentException cannotCreate) {
+      // A registered target may return an object of that class once it has its settings.
+      try {
+        TrialSimulator.Scripted named = reader.newInstance().read(trial.text(), Registry.load());
+        if (named.plan().target().getClass().getName().equals(trial.target())) {
+          return named;
+        }
+      } catch (IllegalArgumentException notRegistered) {
+        cannotCreate.addSuppressed(notRegistered);
+      }
+      throw cannotCreate;
+    }
+    return reader.newInstance().read(trial.text(), registry);
   }
 
   private static Message search(TrialSimulator.Scripted trial, Path history)

@@ -1,21 +1,27 @@
-package dev.ordeal.harness.registry;
+package dev.ordeal.harness.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.Environments;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RegistryTests {
+class WorkerMainTests {
   /** Becomes an object of another class, which no other JVM could create, with its settings. */
   public static class Changing implements Target {
     @Override
@@ -40,7 +46,17 @@ class RegistryTests {
 
     @Override
     public Target with(Settings chosen) {
-      return new Changing() {};
+      return new Changing() {
+        @Override
+        public Settings settings() {
+          return chosen;
+        }
+      };
+    }
+
+    @Override
+    public Settings settings() {
+      return Settings.of(new Setting<>("mode", ValueType.oneOf("a", "b"), "a", "Any mode"));
     }
   }
 
@@ -49,12 +65,14 @@ class RegistryTests {
       @TempDir Path classes) throws Exception {
     Path services = Files.createDirectories(classes.resolve("META-INF/services"));
     Files.writeString(services.resolve(Target.class.getName()), Changing.class.getName());
-    String chosen = new Changing().with(Settings.NONE).getClass().getName();
+    Target chosen = new Changing().with(Map.of("mode", "b"));
+    TrialPlan plan = Trial.named("changing").target(chosen).on(Environments.sim()).plan();
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader added = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
       Thread.currentThread().setContextClassLoader(added);
 
-      assertThat(Registry.including(chosen).target("changing")).isExactlyInstanceOf(Changing.class);
+      assertThat(WorkerMain.read(TrialSimulator.asText(plan)).plan().target())
+          .hasSameClassAs(chosen);
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }
