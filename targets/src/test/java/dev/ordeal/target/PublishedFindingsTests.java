@@ -60,6 +60,7 @@ class PublishedFindingsTests {
   private Process start(String system) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             "dev.ordeal.harness.cli.Ordeal",

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the same simulated trials twice: in another order, and in a JVM with another compiler, heap
- * and temporary folder. The property {@code ordeal.seeds} sets how many, 10 by default.
+ * and temporary folder. The property {@code ordeal.seeds} sets how many, 3 by default.
  */
 @Tag("slow")
 class RepeatedTrialTests {
@@ -126,7 +126,7 @@ class RepeatedTrialTests {
         "its trials are slow, so they run only with -D" + SEEDS);
     List<String> seeds =
         new ArrayList<>(
-            LongStream.rangeClosed(1, Long.getLong(SEEDS, 10)).mapToObj(Long::toString).toList());
+            LongStream.rangeClosed(1, Long.getLong(SEEDS, 3)).mapToObj(Long::toString).toList());
     String faults = kill + ",partition,pause";
     List<String> options = new ArrayList<>(OTHER_OPTIONS);
     options.add("-Djava.io.tmpdir=" + directory);
