@@ -28,7 +28,7 @@ class EtcdTargetTests {
             .on(docker())
             .nodes(3)
             .workload(register())
-            .nemesis("kill:leader,partition:leader")
+            .nemesis("partition:leader@3s+3s,kill:leader@9s+3s")
             .timeLimit(Duration.ofSeconds(15))
             .run();
 
