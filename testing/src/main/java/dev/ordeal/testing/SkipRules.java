@@ -39,7 +39,7 @@ public final class SkipRules
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    // Only Maven sets it to false, so an IDE runs what it is told to.
+    // Only Maven sets ordeal.slow to false, so slow tests still run in an IDE.
     boolean leftOut =
         context.getConfigurationParameter("ordeal.slow").equals(Optional.of("false"))
             && context.getConfigurationParameter("test").isEmpty();

@@ -43,7 +43,7 @@ final class WorkerChannel {
 
   record RanAgain(List<String> differences) implements Message {}
 
-  /** The answer if there is no result; a JVM that is broken must not be used again. */
+  /** Reports a failed request. If it is marked as broken, the worker must not be used again. */
   record Failed(TrialException.Kind kind, String message, boolean broken) implements Message {}
 
   record Began(long environmentNanos) implements Message {}
