@@ -13,9 +13,7 @@ import dev.ordeal.history.JsonlHistory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.BitSet;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,11 +24,27 @@ import java.util.function.Supplier;
  * Workers are used again for later trials. Thread-safe.
  */
 public final class TrialSimulator implements AutoCloseable {
-  /** Programs can leave memory in the JDK, so JVMs are replaced now and then. */
-  private static final int TRIALS_MAX = 100;
+  private final WorkerPool workers;
+  private final boolean keepsClasses;
 
-  private final Deque<SimulatorWorker> idle = new ArrayDeque<>();
-  private boolean closed;
+  /** Creates a simulator that loads new classes for each process. */
+  public TrialSimulator() {
+    this(new WorkerPool(), false);
+  }
+
+  private TrialSimulator(WorkerPool workers, boolean keepsClasses) {
+    this.workers = workers;
+    this.keepsClasses = keepsClasses;
+  }
+
+  /**
+   * Returns a view on the same workers whose {@code run} keeps the classes of Java programs between
+   * restarts and trials, with fresh static state for each process. That is much faster, but a
+   * failure counts only once it has repeated with new classes. Closing either closes both.
+   */
+  public TrialSimulator keepingClasses() {
+    return new TrialSimulator(workers, true);
+  }
 
   /** A trial to run. */
   public record Scripted(TrialPlan plan, TrialScript script) {}
@@ -72,14 +86,14 @@ public final class TrialSimulator implements AutoCloseable {
     return withWorker(worker -> search(worker, asText)).judged(plan, trial.script());
   }
 
-  private static Recording search(SimulatorWorker worker, WorkerChannel.TrialText trial)
+  private Recording search(SimulatorWorker worker, WorkerChannel.TrialText trial)
       throws TrialException, IOException {
     WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());
     try {
       Path history = directory.path().resolve("history.jsonl");
       WorkerChannel.Searched answer =
           worker.call(
-              new WorkerChannel.Search(trial, history.toString()),
+              new WorkerChannel.Search(trial, history.toString(), keepsClasses),
               WorkerChannel.Searched.class,
               TrialListener.NONE);
       // Violated invariants are seen only in models of nodes, which need no other JVM.
@@ -137,36 +151,19 @@ public final class TrialSimulator implements AutoCloseable {
 
   /** Lends an idle worker, or a new one. */
   <T> T withWorker(Work<T> work) throws TrialException {
-    SimulatorWorker worker;
-    synchronized (idle) {
-      worker = idle.isEmpty() ? new SimulatorWorker() : idle.pop();
-    }
+    SimulatorWorker worker = workers.take();
     try {
       return work.with(worker);
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     } finally {
-      giveBack(worker);
+      workers.giveBack(worker);
     }
-  }
-
-  private void giveBack(SimulatorWorker worker) {
-    synchronized (idle) {
-      if (!closed && worker.canServe(TRIALS_MAX)) {
-        idle.push(worker);
-        return;
-      }
-    }
-    worker.close();
   }
 
   /** Ends the other JVMs; those that run a trial end after it. */
   @Override
   public void close() {
-    synchronized (idle) {
-      closed = true;
-      idle.forEach(SimulatorWorker::close);
-      idle.clear();
-    }
+    workers.close();
   }
 }

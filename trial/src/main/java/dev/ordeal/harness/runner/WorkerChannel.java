@@ -28,7 +28,7 @@ final class WorkerChannel {
   record TrialText(String reader, String text, String target) {}
 
   /** Asks to run a trial of a search, and to write only its history, to a new file. */
-  record Search(TrialText trial, String history) implements Message {}
+  record Search(TrialText trial, String history, boolean keepsClasses) implements Message {}
 
   record Searched(Trace trace, List<Long> footprint, long begunAtNanos, long endedAtNanos)
       implements Message {}
