@@ -13,4 +13,5 @@ ENV LANG=C.UTF-8
 
 # Where users mount the directory with their histories.
 WORKDIR /work
-ENTRYPOINT ["java", "-jar", "/opt/ordeal/ordeal.jar"]
+ENTRYPOINT ["java", "-Dordeal.launcher=docker run --rm --user \"$(id -u)\" -v \"$PWD:/work\" ordeal", \
+    "-jar", "/opt/ordeal/ordeal.jar"]

@@ -10,6 +10,7 @@ import dev.ordeal.harness.experiment.Repetition;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.shell.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ final class ExperimentCommand implements Callable<Integer> {
                   .orElseGet(() -> new SplittableRandom().nextInt(1, Integer.MAX_VALUE))
               : seed;
       Registry registry = classPath.registry();
-      String command = "./ordeal experiment " + file + " --seed " + chosen + UserClassPath.option();
+      String command = Shell.ordeal("experiment", file, "--seed", chosen) + UserClassPath.option();
       ExperimentResult result =
           Experiment.run(
               experiment,

@@ -18,6 +18,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.workload.settings.Durations;
@@ -265,7 +266,7 @@ final class ExploreCommand implements Callable<Integer> {
 
   private static String replay(FailureStore.Kept kept) {
     Path scenario = kept.directory().resolve(FailureStore.SCENARIO);
-    return "./ordeal replay " + scenario + UserClassPath.option();
+    return Shell.ordeal("replay", scenario) + UserClassPath.option();
   }
 
   private int matrix(PrintWriter out, List<String> bugs)

@@ -16,6 +16,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.Target;
 import java.io.PrintWriter;
@@ -89,7 +90,7 @@ final class FindingsCommand implements Callable<Integer> {
     if (selected.isEmpty()) {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS,
-          "unknown finding '" + chosen + "': ./ordeal findings lists them all");
+          "unknown finding '" + chosen + "': " + Shell.ordeal("findings") + " lists them all");
     }
     try (simulator) {
       return run(selected, registry, out);

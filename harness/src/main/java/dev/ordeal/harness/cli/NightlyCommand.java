@@ -13,6 +13,7 @@ import dev.ordeal.harness.nightly.ShardVariables;
 import dev.ordeal.harness.nightly.TrialOutcome;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.workload.settings.Durations;
@@ -156,7 +157,7 @@ final class NightlyCommand implements Callable<Integer> {
             0,
             Shard.WHOLE,
             stepSummary(),
-            "./ordeal nightly " + file + " --merge " + merge + UserClassPath.option());
+            Shell.ordeal("nightly", file, "--merge", merge) + UserClassPath.option());
     try {
       return MergedNight.of(night, registry, options, merge, new Lines(out, json));
     } catch (IllegalArgumentException e) {
@@ -177,8 +178,7 @@ final class NightlyCommand implements Callable<Integer> {
         chosen,
         shard,
         stepSummary(),
-        "./ordeal nightly "
-            + file
+        Shell.ordeal("nightly", file)
             + (budget == null ? "" : " --budget " + Durations.text(budget))
             + (shard.equals(Shard.WHOLE) ? "" : " --shard " + shard)
             + " --seed "

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.shell.Shell;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -64,7 +65,18 @@ public final class Ordeal implements Runnable {
     if (!List.of(arguments).contains("--json")) {
       Terminal.detect();
     }
+    rememberJar();
     System.exit(execute(arguments));
+  }
+
+  /** The script and the image say how they are started; {@code java -jar} does not. */
+  private static void rememberJar() {
+    String jar = System.getProperty("java.class.path", "");
+    if (System.getProperty(Shell.LAUNCHER) == null
+        && jar.endsWith(".jar")
+        && System.getProperty("sun.java.command", "").startsWith(jar)) {
+      System.setProperty(Shell.LAUNCHER, "java -jar " + Shell.quoted(jar));
+    }
   }
 
   static int execute(String... arguments) {

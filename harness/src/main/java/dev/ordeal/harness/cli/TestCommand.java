@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Target;
 import java.io.PrintWriter;
 import java.util.SplittableRandom;
@@ -126,8 +127,12 @@ final class TestCommand implements Callable<Integer> {
     if (bug != null) {
       String target = TrialArguments.given(spec, "target");
       out.printf(
-          "the planted bug %s did not show in this trial; try ./ordeal explore%s --plant %s%s%n",
-          bug, target == null ? "" : " --target " + target, bug, UserClassPath.option());
+          "the planted bug %s did not show in this trial; try %s%s%n",
+          bug,
+          target == null
+              ? Shell.ordeal("explore", "--plant", bug)
+              : Shell.ordeal("explore", "--target", target, "--plant", bug),
+          UserClassPath.option());
     }
   }
 

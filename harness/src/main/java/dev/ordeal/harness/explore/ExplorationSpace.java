@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Fault;
@@ -162,7 +163,7 @@ public record ExplorationSpace(
 
   /** Returns the command that replays a trial, without its seed. */
   String replayCommand() {
-    StringBuilder command = new StringBuilder("./ordeal replay --target ").append(target.name());
+    StringBuilder command = new StringBuilder(Shell.ordeal("replay", "--target", target.name()));
     bug().ifPresent(bug -> command.append(" --plant ").append(bug));
     boolean isUsual = usualWorkload(target, bug().orElse(null)).equals(RegisterWorkload.NAME);
     if (!isUsual || !workload.name().equals(RegisterWorkload.NAME)) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ public record SeedFile(Path path, String command) {
     String command = space.replayCommand();
     String name =
         command
-            .replace("./ordeal replay --target ", "")
+            .replace(Shell.ordeal("replay", "--target") + " ", "")
             .replaceAll("[^A-Za-z0-9.]+", "-")
             .replaceAll("-$", "");
     return new SeedFile(directory.resolve(name + ".txt"), command);

@@ -2,6 +2,7 @@ package dev.ordeal.harness.plan;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,12 +15,18 @@ public final class TrialCommand {
    * the command that it supplied.
    */
   public static String of(TrialPlan plan) {
-    return plan.origin() == null ? options(plan) + UserClassPath.option() : plan.origin();
+    return plan.origin() == null
+        ? options(Shell.ordeal("test"), plan) + UserClassPath.option()
+        : plan.origin();
   }
 
-  /** Returns the command without the user's class path: the same for the same trial everywhere. */
+  /** Returns the command without the user's launcher and class path: the same everywhere. */
   public static String options(TrialPlan plan) {
-    List<String> words = new ArrayList<>(List.of("./ordeal test"));
+    return options("./ordeal test", plan);
+  }
+
+  private static String options(String command, TrialPlan plan) {
+    List<String> words = new ArrayList<>(List.of(command));
     for (TrialOption<?> option : TrialOptions.ALL) {
       String value = option.text(plan);
       if (value != null) {
@@ -31,14 +38,19 @@ public final class TrialCommand {
     return String.join(" ", words);
   }
 
+  /** Returns whether a command lists the options of a trial, whichever launcher it names. */
+  static boolean listsOptions(String command) {
+    return command.startsWith("./ordeal test ") || command.contains(" test --on ");
+  }
+
   /** Returns the command that removes what a trial of this plan may leave. */
   public static String clean(TrialPlan plan) {
     String engines = TrialOptions.named("engines").text(plan);
-    return "./ordeal clean" + (engines == null ? "" : " --engines " + quoted(engines));
+    return engines == null ? Shell.ordeal("clean") : Shell.ordeal("clean", "--engines", engines);
   }
 
   /** Quotes an argument for the shell if necessary. */
   public static String quoted(String value) {
-    return value.matches("[\\w.,:;@%+=/|-]+") ? value : "'" + value.replace("'", "'\\''") + "'";
+    return Shell.quoted(value);
   }
 }

@@ -155,7 +155,7 @@ public final class TrialJson {
       }
     }
     String command = json.path("command").asText();
-    boolean repeats = command.isEmpty() || command.startsWith("./ordeal test ");
+    boolean repeats = command.isEmpty() || TrialCommand.listsOptions(command);
     return (repeats ? trial : trial.origin(command)).plan();
   }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.registry;
 
+import dev.ordeal.harness.shell.Shell;
+
 /**
  * The class path that a user gave with {@code --classpath}. Commands that repeat a trial must name
  * it again, or they would not know the user's classes.
@@ -13,6 +15,6 @@ public final class UserClassPath {
   /** Returns {@code --classpath PATH} with a blank in front, or nothing if none was given. */
   public static String option() {
     String path = System.getProperty(PROPERTY);
-    return path == null ? "" : " --classpath '" + path + "'";
+    return path == null ? "" : " --classpath " + Shell.quoted(path);
   }
 }

@@ -20,6 +20,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
@@ -297,8 +298,8 @@ public final class TrialLifecycle {
     if (text.isEmpty()) {
       throw new TrialException(
           TrialException.Kind.REFUSED,
-          "Java programs can be simulated with given operations and faults only by ./ordeal"
-              + " replay");
+          "Java programs can be simulated with given operations and faults only by "
+              + Shell.ordeal("replay"));
     }
     WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);

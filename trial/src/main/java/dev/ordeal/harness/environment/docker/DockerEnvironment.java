@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
@@ -202,7 +203,9 @@ public final class DockerEnvironment implements Environment {
   }
 
   private String cleanCommand() {
-    return "ordeal clean" + (addresses.isEmpty() ? "" : " --engines " + settings().get(ENGINES));
+    return addresses.isEmpty()
+        ? Shell.ordeal("clean")
+        : Shell.ordeal("clean", "--engines", settings().get(ENGINES));
   }
 
   private void requireUnusedName(Machines machines, ClusterPlan plan) throws EnvironmentException {
