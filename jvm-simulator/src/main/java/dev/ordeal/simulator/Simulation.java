@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.net.Internet;
 import dev.ordeal.simulator.process.HostDisk;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.TimeZone;
+import java.util.function.Predicate;
 
 /**
  * A simulated world of hosts that run Java programs. All of it happens in the thread that calls
@@ -114,6 +116,18 @@ public final class Simulation implements AutoCloseable {
   /** Runs a task soon; the only method besides {@link #stop} for other threads. */
   public void execute(Runnable task) {
     loop.execute(task);
+  }
+
+  /**
+   * Sets who is told of the events of all programs, in place of an earlier listener. It is called
+   * while the program's thread stands still, on the thread that runs the simulation.
+   *
+   * <p>If it returns true, what it has given to {@link #execute} runs before any thread takes
+   * another step. If it returns false, the run goes on as without a listener. A thread that cannot
+   * be stopped, as in a class initialiser or below a native method, has no events.
+   */
+  public void watch(Predicate<ProgramEvent> listener) {
+    loop.watch(listener);
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.thread.Events;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,6 +20,7 @@ final class TimedLines extends FilterOutputStream {
   private static final int BUFFER = 1 << 16;
 
   private final LongSupplier now;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private boolean lineBegins = true;
 
   TimedLines(OutputStream out, LongSupplier now) {
@@ -31,17 +35,25 @@ final class TimedLines extends FilterOutputStream {
 
   @Override
   public void write(byte[] data, int from, int length) throws IOException {
+    int end = from + length;
     int begin = from;
-    for (int i = from; i < from + length; i++) {
-      if (lineBegins) {
-        out.write(data, begin, i - begin);
-        begin = i;
-        out.write(time().getBytes(StandardCharsets.US_ASCII));
-        lineBegins = false;
+    while (begin < end) {
+      int stop = begin;
+      while (stop < end && data[stop] != '\n') {
+        stop++;
       }
-      lineBegins = data[i] == '\n';
+      if (lineBegins) {
+        out.write(time().getBytes(StandardCharsets.US_ASCII));
+        line.reset();
+      }
+      lineBegins = stop < end;
+      out.write(data, begin, stop - begin + (lineBegins ? 1 : 0));
+      line.write(data, begin, stop - begin);
+      if (lineBegins && Events.areWatched()) {
+        Events.after(ProgramEvent.Kind.LOG, line.toString(StandardCharsets.UTF_8));
+      }
+      begin = stop + 1;
     }
-    out.write(data, begin, from + length - begin);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,12 +56,18 @@ final class Script {
       simulation.run(simulation.now() + Long.parseLong(words.get(1)) * MILLION);
       return;
     }
+    if (words.get(0).equals("trace")) {
+      System.out.println("trace " + simulation.trace().hash());
+      return;
+    }
     Host host = host(words.get(1));
     switch (words.get(0)) {
       case "host" -> {}
       case "start" -> start(host, words.get(2), words.subList(3, words.size()));
       case "serve" -> host.start(System.out);
       case "print" -> host.run("task", () -> print(words.get(2)));
+      case "watch" -> watch(host);
+      case "power-off-at" -> powerOffAt(host, String.join(" ", words.subList(2, words.size())));
       case "kill" -> host.kill();
       case "pause" -> host.pause();
       case "resume" -> host.resume();
@@ -76,6 +83,31 @@ final class Script {
       case "heal" -> host.network().setCut(host(words.get(2)).network(), false);
       default -> throw new IllegalArgumentException(words.get(0));
     }
+  }
+
+  private void watch(Host host) {
+    simulation.watch(
+        event -> {
+          if (event.host().equals(host.name())) {
+            System.out.println(inWords(event));
+          }
+          return false;
+        });
+  }
+
+  private void powerOffAt(Host host, String wanted) {
+    simulation.watch(
+        event -> {
+          boolean isIt = inWords(event).equals(wanted);
+          if (isIt) {
+            simulation.execute(host::powerOff);
+          }
+          return isIt;
+        });
+  }
+
+  private static String inWords(ProgramEvent event) {
+    return (event.after() ? "after " : "before ") + event.kind() + " " + event.subject();
   }
 
   private void start(Host host, String program, List<String> arguments) throws IOException {

@@ -56,6 +56,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
   private static final String FILE_COPIES = "sun/nio/ch/FileDispatcherImpl";
   private static final String FILE_WRITES = "sun/nio/ch/UnixFileDispatcherImpl";
   private static final String OLDER_FILES = "java/io/UnixFileSystem";
+  private static final String OUTPUT = "java/io/FileOutputStream";
+  private static final String RANDOM_ACCESS = "java/io/RandomAccessFile";
   private static final String PROVIDER = "sun/nio/fs/UnixFileSystemProvider";
   private static final String QUEUE = "java/lang/ref/ReferenceQueue";
   private static final String RESOLVER = "java/net/InetAddress$PlatformResolver";
@@ -295,6 +297,30 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(OLDER_FILES, "createDirectory", PASS_RETURN, "FolderHooks.madeFolder"),
           first(OLDER_FILES, "delete", PASS_RETURN, "FolderHooks.deletedFile"),
           first(OLDER_FILES, "rename", PASS_RETURN, "FolderHooks.renamedFile"),
+
+          // Events of files. They come last, since the process may end at one.
+          first(FILE_CALLS, "open", CALL_FIRST, "FileEventHooks.opening"),
+          first(FILE_CALLS, "open", PASS_RETURN, "FileEventHooks.doneWith"),
+          first(OUTPUT, "open", CALL_FIRST, "FileEventHooks.openingStream"),
+          first(OUTPUT, "open", PASS_RETURN, "FileEventHooks.done"),
+          first(RANDOM_ACCESS, "open", CALL_FIRST, "FileEventHooks.openingRandom"),
+          first(RANDOM_ACCESS, "open", PASS_RETURN, "FileEventHooks.done"),
+          first(OLDER_FILES, "createFileExclusively", CALL_FIRST, "FileEventHooks.creating"),
+          first(OLDER_FILES, "createFileExclusively", PASS_RETURN, "FileEventHooks.doneIf"),
+          first(FILE_WRITES, "truncate", CALL_FIRST, "FileEventHooks.truncating"),
+          first(FILE_WRITES, "truncate", PASS_RETURN, "FileEventHooks.doneWith"),
+          first(RANDOM_ACCESS, "setLength", CALL_FIRST, "FileEventHooks.settingLength"),
+          first(RANDOM_ACCESS, "setLength", PASS_RETURN, "FileEventHooks.done"),
+          first(FILE_CALLS, "unlink", CALL_FIRST, "FileEventHooks.deleting"),
+          first(FILE_CALLS, "unlink", PASS_RETURN, "FileEventHooks.done"),
+          first(FILE_CALLS, "rmdir", CALL_FIRST, "FileEventHooks.deleting"),
+          first(FILE_CALLS, "rmdir", PASS_RETURN, "FileEventHooks.done"),
+          first(OLDER_FILES, "delete", CALL_FIRST, "FileEventHooks.deletingFile"),
+          first(OLDER_FILES, "delete", PASS_RETURN, "FileEventHooks.doneIf"),
+          first(FILE_CALLS, "rename", CALL_FIRST, "FileEventHooks.renaming"),
+          first(FILE_CALLS, "rename", PASS_RETURN, "FileEventHooks.done"),
+          first(OLDER_FILES, "rename", CALL_FIRST, "FileEventHooks.renamingFile"),
+          first(OLDER_FILES, "rename", PASS_RETURN, "FileEventHooks.doneIf"),
 
           // Classes keep hash codes of their own, or the JDK's tables of classes become very slow.
           at(

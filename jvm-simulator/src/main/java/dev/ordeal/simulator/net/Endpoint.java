@@ -1,6 +1,8 @@
 package dev.ordeal.simulator.net;
 
+import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.thread.CurrentLoop;
+import dev.ordeal.simulator.thread.Events;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -48,6 +50,9 @@ final class Endpoint extends Waiters {
 
   /** When the last packet arrives, because TCP keeps the order. */
   private long lastArrival;
+
+  /** Whether the program has begun to connect, and does not know yet that it is connected. */
+  private boolean unfinished;
 
   private boolean ended;
   private boolean reset;
@@ -97,11 +102,13 @@ final class Endpoint extends Waiters {
       throw new NoRouteToHostException(
           "No route to host: the simulated network has no " + to.getAddress().getHostAddress());
     }
+    Events.before(ProgramEvent.Kind.CONNECT, remoteHost.name());
     if (local == null) {
       local = new InetSocketAddress(host.address(), host.freePort());
     }
     remote = new InetSocketAddress(remoteHost.address(), to.getPort());
     state = State.CONNECTING;
+    unfinished = true;
     host.opened(this);
     send(this::arrive);
   }
@@ -169,6 +176,10 @@ final class Endpoint extends Waiters {
     if (state == State.REFUSED) {
       close(false);
       throw new ConnectException("Connection refused");
+    }
+    if (state == State.CONNECTED && unfinished) {
+      unfinished = false;
+      Events.after(ProgramEvent.Kind.CONNECT, remoteHost.name());
     }
     return state == State.CONNECTED;
   }
@@ -241,6 +252,11 @@ final class Endpoint extends Waiters {
 
   /** Writes; returns how much, which is all unless it must not block. */
   int write(byte[] data, int from, int length, boolean block) throws IOException {
+    boolean watched = length > 0 && (block || unread < WINDOW) && Events.areWatched();
+    if (watched) {
+      checkWritable();
+      Events.before(ProgramEvent.Kind.SEND, sender());
+    }
     int written = 0;
     while (written < length) {
       checkWritable();
@@ -257,7 +273,14 @@ final class Endpoint extends Waiters {
         break;
       }
     }
+    if (watched && written > 0) {
+      Events.after(ProgramEvent.Kind.SEND, sender());
+    }
     return written;
+  }
+
+  private static String sender() {
+    return CurrentLoop.get().current().visible().getName();
   }
 
   private void checkWritable() throws SocketException {

@@ -1,6 +1,8 @@
 package dev.ordeal.simulator.process;
 
+import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.thread.CurrentLoop;
+import dev.ordeal.simulator.thread.Events;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -87,6 +89,11 @@ public final class HostDisk {
     }
   }
 
+  /** Returns whether a file is one of the simulator's own, which programs do not see. */
+  public boolean hides(Path file) {
+    return file.startsWith(links);
+  }
+
   /** Copies a native library to where programs do not see it. */
   Path copyLibrary(Path library) throws IOException {
     Files.createDirectories(links);
@@ -115,6 +122,8 @@ public final class HostDisk {
 
   /** Forces a file, which takes virtual time. Call it in a simulated thread. */
   public void force(Path file) throws IOException {
+    String name = String.valueOf(file.getFileName());
+    Events.before(ProgramEvent.Kind.FSYNC, name);
     boolean isData = remembers && Files.isRegularFile(file);
     FileContent content = isData ? read(file) : null;
     ThreadLoop loop = CurrentLoop.get();
@@ -136,6 +145,7 @@ public final class HostDisk {
     if (isData && Files.exists(file)) {
       keep(file, content);
     }
+    Events.after(ProgramEvent.Kind.FSYNC, name);
   }
 
   /** Regards all writes to a file as forced, since a program has opened it so. */

@@ -15,6 +15,7 @@ public final class SimulatedThread implements Runnable {
   private long waitBegun;
   private boolean discarded;
   private boolean listed;
+  private Runnable atReturn;
 
   SimulatedThread(int number, Thread virtual, Thread platform, ThreadOwner owner, boolean daemon) {
     this.number = number;
@@ -91,6 +92,20 @@ public final class SimulatedThread implements Runnable {
   /** Remembers how many steps its owner has made, as a wait for a notification begins. */
   public void setWaitBegun(long steps) {
     waitBegun = steps;
+  }
+
+  /** Sets what to do when its present call of the JDK returns; null for nothing. */
+  public void setAtReturn(Runnable action) {
+    atReturn = action;
+  }
+
+  /** Does that, once. */
+  public void returned() {
+    Runnable action = atReturn;
+    atReturn = null;
+    if (action != null) {
+      action.run();
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.thread;
 
+import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -9,6 +10,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Runs simulated threads and timers, one at a time on the calling thread and in virtual time.
@@ -73,6 +75,11 @@ public final class ThreadLoop {
   private final StepTrace trace = new StepTrace();
   private Thread runner;
   private SimulatedThread current;
+  private Predicate<ProgramEvent> listener;
+
+  /** The event at which the running thread has stopped; null if it stopped for another reason. */
+  private ProgramEvent event;
+
   private int threads;
   private int threadNames;
   private long now;
@@ -256,7 +263,9 @@ public final class ThreadLoop {
 
   private void submitted(SimulatedThread thread) {
     if (isInside()) {
-      makeReady(thread);
+      if (event == null || thread != current) {
+        makeReady(thread);
+      }
     } else {
       wokenFromOutside(thread);
       arrived.add(() -> makeReady(thread));
@@ -269,6 +278,46 @@ public final class ThreadLoop {
     } else if (!thread.owner().isEnded()) {
       held.add(thread);
     }
+  }
+
+  // ---- events
+
+  /** Sets who is told of events, and returns whether the step ends there; null for nobody. */
+  public void watch(Predicate<ProgramEvent> newListener) {
+    listener = newListener;
+  }
+
+  boolean watches(Thread caller) {
+    return listener != null && current != null && current.virtual() == caller;
+  }
+
+  /**
+   * Hands an event of the running thread to the loop. A thread that is pinned cannot leave the
+   * carrier, so the loop never hears of its events.
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
+  void stopAt(ProgramEvent reached) {
+    event = reached;
+    Thread.yield();
+    event = null;
+  }
+
+  /** Runs a step, which goes on through all events that the listener lets pass. */
+  private void step(SimulatedThread thread) {
+    current = thread;
+    thread.run();
+    while (event != null) {
+      ProgramEvent reached = event;
+      event = null;
+      current = null;
+      if (listener.test(reached) || !thread.owner().mayRun()) {
+        makeReady(thread);
+      } else {
+        current = thread;
+        thread.run();
+      }
+    }
+    current = null;
   }
 
   // ---- processes
@@ -399,10 +448,8 @@ public final class ThreadLoop {
     }
     trace.step(now, thread);
     thread.owner().countStep();
-    current = thread;
     Preemption.begin(interleaving.slice());
-    thread.run();
-    current = null;
+    step(thread);
     if (VirtualThreads.isTerminated(thread.virtual())) {
       thread.owner().threadEnded(thread.isDaemon());
     } else if (thread.owner().isEnded()) {
