@@ -7,7 +7,9 @@ import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.PlantedBug;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.workload.RegisterWorkload;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /**
  * The space of trials that an exploration draws from.
@@ -83,6 +86,9 @@ public record ExplorationSpace(
         throw new IllegalArgumentException(refusal.get());
       }
     }
+    if (isAll) {
+      faults.removeIf(each -> !promises(target, known, each));
+    }
     boolean listed = !isAll && !nemesis.strip().equals("none");
     return new ExplorationSpace(
         target,
@@ -90,6 +96,37 @@ public record ExplorationSpace(
         known,
         nemesis,
         listed ? Arrays.stream(nemesis.split(",", -1)).map(String::strip).toList() : faults);
+  }
+
+  private static boolean promises(Target target, Faults known, String fault) {
+    return !(target instanceof SearchableTarget searchable)
+        || known.parse(fault).stream().allMatch(each -> searchable.unpromised(each).isEmpty());
+  }
+
+  private static List<Variation<?>> variations(Target target) {
+    return target instanceof SearchableTarget searchable ? searchable.variations() : List.of();
+  }
+
+  /**
+   * Returns the target with drawn values for some settings that the user did not set. One trial in
+   * four keeps all defaults, and the others keep each with a chance of one half. A value is not
+   * taken if the target would no longer promise to survive one of the faults.
+   */
+  Target drawn(Target target, SplittableRandom random) {
+    if (variations(target).isEmpty() || random.nextInt(4) == 0) {
+      return target;
+    }
+    List<String> promised = faults.stream().filter(each -> promises(target, known, each)).toList();
+    Target drawn = target;
+    for (Variation<?> variation : variations(target)) {
+      if (!target.settings().isGiven(variation.setting()) && random.nextBoolean()) {
+        Target varied = drawn.with(variation.drawn(drawn.settings(), random));
+        if (promised.stream().allMatch(each -> promises(varied, known, each))) {
+          drawn = varied;
+        }
+      }
+    }
+    return drawn;
   }
 
   /**
@@ -170,6 +207,11 @@ public record ExplorationSpace(
       command.append(" --workload ").append(workload.name());
     }
     Map<String, Object> settings = new LinkedHashMap<>(target.settings().changes());
+    // A default that the user has set is not drawn, so a seed means another trial without it.
+    variations(target).stream()
+        .map(Variation::setting)
+        .filter(target.settings()::isGiven)
+        .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     settings.remove(PLANT);
     settings.putAll(workload.settings().changes());
     settings.forEach(

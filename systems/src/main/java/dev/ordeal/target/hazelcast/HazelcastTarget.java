@@ -9,7 +9,9 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
-import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -27,7 +29,7 @@ import java.util.concurrent.CompletionStage;
  * @param settings the version on trial, what becomes of a write without an answer, and when a
  *     silent leader or member is given up
  */
-public record HazelcastTarget(Settings settings) implements Target {
+public record HazelcastTarget(Settings settings) implements SearchableTarget {
   static final String CLIENT = "client";
   static final String MEMBER = "member";
   static final String STATUS = "status";
@@ -72,6 +74,18 @@ public record HazelcastTarget(Settings settings) implements Target {
   @Override
   public HazelcastTarget with(Settings chosen) {
     return new HazelcastTarget(chosen);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(new Variation<>(HEARTBEAT, List.of(200, 2_000)));
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return List.of("kill", "shutdown", "restarts", "power").contains(fault.family())
+        ? Optional.of("members keep their data in memory, so it is lost when a majority restarts")
+        : Optional.empty();
   }
 
   @Override

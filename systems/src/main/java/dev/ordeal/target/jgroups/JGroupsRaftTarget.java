@@ -7,6 +7,9 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.RaftClient;
 import dev.ordeal.target.raft.RaftTarget;
@@ -15,13 +18,14 @@ import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A cluster of small servers that replicate a map with jgroups-raft, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read, and when a silent member is given up
  */
-public record JGroupsRaftTarget(Settings settings) implements RaftTarget {
+public record JGroupsRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 
@@ -54,6 +58,18 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget {
   @Override
   public JGroupsRaftTarget with(Settings chosen) {
     return new JGroupsRaftTarget(chosen);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(new Variation<>(TIMEOUT, List.of(1_000)));
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("power")
+        ? Optional.of("by default, the library does not force its log to disk")
+        : Optional.empty();
   }
 
   @Override

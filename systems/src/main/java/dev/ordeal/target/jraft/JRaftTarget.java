@@ -4,18 +4,23 @@ import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A cluster of small servers that replicate a map with SOFAJRaft, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read, time-outs, and where the log is
  */
-public record JRaftTarget(Settings settings) implements RaftTarget {
+public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
   private static final int HEAP_MEGABYTES = 128;
 
   private static final Setting<String> VERSION =
@@ -65,6 +70,24 @@ public record JRaftTarget(Settings settings) implements RaftTarget {
   @Override
   public JRaftTarget with(Settings chosen) {
     return new JRaftTarget(chosen);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(
+        new Variation<>(READS, List.of("log", "lease")),
+        new Variation<>(SNAPSHOTS, List.of(1, 3)),
+        new Variation<>(TIMEOUT, List.of(500)));
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    if (fault.family().equals("power") && !settings.get(SYNC_META)) {
+      return Optional.of("without sync-meta=true, a node does not force its vote to disk");
+    }
+    return fault.family().equals("clock") && settings.get(READS).equals("lease")
+        ? Optional.of("a lease relies on the clocks")
+        : Optional.empty();
   }
 
   @Override

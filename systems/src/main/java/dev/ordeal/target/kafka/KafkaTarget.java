@@ -11,7 +11,8 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
-import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
@@ -32,7 +33,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings the version on trial, and when a message counts as acknowledged
  */
-public record KafkaTarget(Settings settings) implements Target {
+public record KafkaTarget(Settings settings) implements SearchableTarget {
   static final String CLIENT = "client";
   static final String BROKER = "broker";
   static final String CONTROLLER = "controller";
@@ -72,6 +73,18 @@ public record KafkaTarget(Settings settings) implements Target {
   @Override
   public KafkaTarget with(Settings chosen) {
     return new KafkaTarget(chosen);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("power")
+        ? Optional.of("Kafka leaves it to the operating system when messages reach the disk")
+        : Optional.empty();
   }
 
   @Override

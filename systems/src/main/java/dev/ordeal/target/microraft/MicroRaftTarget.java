@@ -4,12 +4,16 @@ import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -17,7 +21,7 @@ import java.util.stream.Collectors;
  *
  * @param settings the version on trial, how clients read, and when a silent leader is given up
  */
-public record MicroRaftTarget(Settings settings) implements RaftTarget {
+public record MicroRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
   private static final int HEAP_MEGABYTES = 96;
@@ -47,6 +51,18 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget {
   @Override
   public MicroRaftTarget with(Settings chosen) {
     return new MicroRaftTarget(chosen);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(new Variation<>(READS, List.of("log")), new Variation<>(TIMEOUT, List.of(2, 5)));
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("clock") && settings.get(READS).equals("lease")
+        ? Optional.of("a lease relies on the clocks")
+        : Optional.empty();
   }
 
   @Override

@@ -4,18 +4,23 @@ import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A cluster of small servers that replicate a map with Apache Ratis, as published on Maven Central.
  *
  * @param settings the version on trial, how clients read, and when a silent leader is given up
  */
-public record RatisTarget(Settings settings) implements RaftTarget {
+public record RatisTarget(Settings settings) implements RaftTarget, SearchableTarget {
   private static final int HEAP_MEGABYTES = 192;
 
   private static final Setting<String> VERSION =
@@ -44,6 +49,19 @@ public record RatisTarget(Settings settings) implements RaftTarget {
   @Override
   public RatisTarget with(Settings chosen) {
     return new RatisTarget(chosen);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(
+        new Variation<>(READS, List.of("log", "lease")), new Variation<>(TIMEOUT, List.of(1_000)));
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("clock") && settings.get(READS).equals("lease")
+        ? Optional.of("a lease relies on the clocks")
+        : Optional.empty();
   }
 
   @Override

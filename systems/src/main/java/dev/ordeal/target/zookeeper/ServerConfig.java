@@ -2,6 +2,8 @@ package dev.ordeal.target.zookeeper;
 
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
 
 /** Writes the configuration of a server, {@code zoo.cfg}. */
 final class ServerConfig {
@@ -18,15 +20,12 @@ final class ServerConfig {
   /**
    * Returns the configuration.
    *
-   * @param tickMillis the server's unit of time
-   * @param forceSync whether it forces writes to disk before it confirms them: {@code yes}, {@code
-   *     no}
    * @param byName whether servers know each other by name instead of address
    */
-  static String of(NodeView view, int tickMillis, String forceSync, boolean byName) {
+  static String of(NodeView view, Settings settings, boolean byName) {
     HostPort client = view.bind(ZooKeeperTarget.CLIENT);
     StringBuilder config = new StringBuilder();
-    line(config, "tickTime", tickMillis);
+    line(config, "tickTime", settings.get(ZooKeeperTarget.TICK));
     line(config, "initLimit", INIT_TICKS);
     line(config, "syncLimit", SYNC_TICKS);
     line(config, "dataDir", view.dataDirectory());
@@ -34,11 +33,18 @@ final class ServerConfig {
     line(config, "clientPort", client.port());
     // All clients of a trial have the same address.
     line(config, "maxClientCnxns", 0);
-    line(config, "forceSync", forceSync);
+    line(config, "forceSync", settings.get(ZooKeeperTarget.FORCE_SYNC));
     line(config, "preAllocSize", LOG_ALLOCATION_KILOBYTES);
     line(config, "standaloneEnabled", false);
     line(config, "admin.enableServer", false);
     line(config, "4lw.commands.whitelist", "srvr,conf");
+    ifChanged(config, "snapCount", settings, ZooKeeperTarget.SNAPSHOT_AFTER);
+    ifChanged(config, "snapshotSizeFactor", settings, ZooKeeperTarget.LOG_SYNC);
+    ifChanged(config, "learner.asyncSending", settings, ZooKeeperTarget.ASYNC_SENDING);
+    if (settings.get(ZooKeeperTarget.PURGE)) {
+      // In hours; the first purge is at the start.
+      line(config, "autopurge.purgeInterval", 1);
+    }
     for (String member : view.nodes()) {
       HostPort quorum = view.address(member, ZooKeeperTarget.QUORUM);
       String host = byName ? member : quorum.host();
@@ -51,6 +57,13 @@ final class ServerConfig {
   /** Returns the number of a server: its place in the list of nodes, from 1. */
   static int id(NodeView view, String node) {
     return view.nodes().indexOf(node) + 1;
+  }
+
+  private static void ifChanged(
+      StringBuilder config, String name, Settings settings, Setting<?> setting) {
+    if (!settings.get(setting).equals(setting.standard())) {
+      line(config, name, settings.get(setting));
+    }
   }
 
   private static void line(StringBuilder config, String name, Object value) {

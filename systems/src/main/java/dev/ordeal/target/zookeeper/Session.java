@@ -40,9 +40,11 @@ final class Session implements AutoCloseable {
   private final AtomicInteger connections = new AtomicInteger();
 
   private final ZooKeeper library;
+  private final Writes writes;
 
   /** Begins to connect; does not wait for it. */
-  Session(HostPort server) throws IOException {
+  Session(HostPort server, Writes writes) throws IOException {
+    this.writes = writes;
     ZKClientConfig config = new ZKClientConfig();
     config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
     library = new ZooKeeper(server.toString(), TIMEOUT_MILLIS, this::changed, false, config);
@@ -74,6 +76,9 @@ final class Session implements AutoCloseable {
 
   /** Replaces the content of a znode that still has this version. */
   CompletionStage<Reply> set(String path, String content, int version) {
+    if (writes == Writes.MULTI) {
+      return multi(Op.setData(path, content.getBytes(UTF_8), version));
+    }
     Request request = new Request();
     library.setData(
         path,
@@ -86,6 +91,11 @@ final class Session implements AutoCloseable {
 
   /** Creates a znode. */
   CompletionStage<Reply> create(String path, String content) {
+    if (writes == Writes.MULTI) {
+      return multi(
+          Op.create(
+              path, content.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
+    }
     Request request = new Request();
     library.create(
         path,
@@ -108,11 +118,13 @@ final class Session implements AutoCloseable {
    * Waits until the server has applied a new transaction, which needs a quorum and changes nothing.
    */
   CompletionStage<Reply> commitNothing() {
+    return multi(Op.check("/", ANY_VERSION));
+  }
+
+  private CompletionStage<Reply> multi(Op only) {
     Request request = new Request();
     library.multi(
-        List.of(Op.check("/", ANY_VERSION)),
-        (code, p, context, results) -> request.answer(code, null, null),
-        null);
+        List.of(only), (code, p, context, results) -> request.answer(code, null, null), null);
     return request.reply;
   }
 

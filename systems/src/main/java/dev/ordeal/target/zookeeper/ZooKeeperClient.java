@@ -37,18 +37,20 @@ final class ZooKeeperClient implements Client {
   private final ObjectMapper json = new ObjectMapper();
   private final HostPort server;
   private final Reads reads;
+  private final Writes writes;
   private Session session;
 
-  ZooKeeperClient(HostPort server, Reads reads) {
+  ZooKeeperClient(HostPort server, Reads reads, Writes writes) {
     this.server = server;
     this.reads = reads;
+    this.writes = writes;
   }
 
   @Override
   public CompletionStage<Completion> invoke(Operation operation) {
     try {
       if (session == null || !session.lives()) {
-        session = new Session(server);
+        session = new Session(server, writes);
       }
       String path = path(operation.key());
       return switch (operation.f()) {

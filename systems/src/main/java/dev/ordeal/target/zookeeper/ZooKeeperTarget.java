@@ -10,7 +10,9 @@ import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
-import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -24,10 +26,9 @@ import org.apache.zookeeper.version.Info;
 /**
  * An ensemble of Apache ZooKeeper servers, as published on Maven Central. Each key is a znode.
  *
- * @param settings the version on trial, how clients read, the servers' unit of time, and whether
- *     they force writes to disk
+ * @param settings the version on trial, how clients read and write, and how servers are configured
  */
-public record ZooKeeperTarget(Settings settings) implements Target {
+public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   static final String CLIENT = "client";
   static final String QUORUM = "quorum";
   static final String ELECTION = "election";
@@ -54,23 +55,87 @@ public record ZooKeeperTarget(Settings settings) implements Target {
           Reads.QUORUM,
           "Read after a quorum has answered, after a sync, or at once (may be stale)");
 
-  private static final Setting<Integer> TICK =
+  static final Setting<Integer> TICK =
       new Setting<>(
           "tick",
           ValueType.whole(50, 10_000),
           500,
           "The servers' tickTime in ms; a leader without a quorum gives up after 4 ticks");
 
-  private static final Setting<String> FORCE_SYNC =
+  static final Setting<String> FORCE_SYNC =
       new Setting<>(
           "force-sync",
           ValueType.oneOf("yes", "no"),
           "yes",
           "Whether servers force writes to disk before they confirm them");
 
+  private static final Setting<Writes> WRITES =
+      new Setting<>(
+          "writes",
+          ValueType.oneOf(Writes.class),
+          Writes.SINGLE,
+          "Write by setData and create, or by a multi that contains one of them");
+
+  static final Setting<Integer> SNAPSHOT_AFTER =
+      new Setting<>(
+          "snapshot-after",
+          ValueType.whole(2, 100_000),
+          100_000,
+          "After how many transactions, at the latest, a server takes a snapshot (snapCount)");
+
+  static final Setting<Double> LOG_SYNC =
+      new Setting<>(
+          "log-sync",
+          ValueType.number(-1, 1_000),
+          0.33,
+          "How large a log may be, relative to the snapshot, to be sent in its place"
+              + " (snapshotSizeFactor)");
+
+  static final Setting<Boolean> PURGE =
+      new Setting<>(
+          "purge",
+          ValueType.flag(),
+          false,
+          "Whether a server deletes all but three snapshots, and their logs, when it starts");
+
+  static final Setting<Boolean> ASYNC_SENDING =
+      new Setting<>(
+          "async-sending",
+          ValueType.flag(),
+          false,
+          "Whether a follower sends in a thread of its own (learner.asyncSending)");
+
   /** The newest version, with linearizable reads. */
   public ZooKeeperTarget() {
-    this(Settings.of(VERSION, READS, TICK, FORCE_SYNC));
+    this(
+        Settings.of(
+            VERSION,
+            READS,
+            TICK,
+            FORCE_SYNC,
+            WRITES,
+            SNAPSHOT_AFTER,
+            LOG_SYNC,
+            PURGE,
+            ASYNC_SENDING));
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(
+        new Variation<>(SNAPSHOT_AFTER, List.of(4, 10, 50)),
+        new Variation<>(LOG_SYNC, List.of(-1.0, 1_000.0)),
+        new Variation<>(PURGE, List.of(true)),
+        new Variation<>(ASYNC_SENDING, List.of(true)),
+        new Variation<>(TICK, List.of(200, 2_000)),
+        new Variation<>(WRITES, List.of(Writes.MULTI)));
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("power") && settings.get(FORCE_SYNC).equals("no")
+        ? Optional.of("with force-sync=no, servers confirm writes that are not on disk")
+        : Optional.empty();
   }
 
   @Override
@@ -141,8 +206,7 @@ public record ZooKeeperTarget(Settings settings) implements Target {
     }
     Launch launch =
         Launch.of(server.command(view))
-            .file(
-                CONFIG, ServerConfig.of(view, settings.get(TICK), settings.get(FORCE_SYNC), byName))
+            .file(CONFIG, ServerConfig.of(view, settings, byName))
             .dataFile("myid", ServerConfig.id(view, view.node()) + "\n");
     return byName ? launch.file(HOSTS, view.hosts(ELECTION)) : launch;
   }
@@ -164,7 +228,7 @@ public record ZooKeeperTarget(Settings settings) implements Target {
 
   @Override
   public Client client(int process, ClientView view) {
-    return new ZooKeeperClient(view.address(CLIENT), settings.get(READS));
+    return new ZooKeeperClient(view.address(CLIENT), settings.get(READS), settings.get(WRITES));
   }
 
   @Override

@@ -55,7 +55,8 @@ class ZooKeeperClientTests {
   }
 
   private static Completion invoke(int port, Reads reads, Operation operation) throws Exception {
-    try (Client client = new ZooKeeperClient(new HostPort("127.0.0.1", port), reads)) {
+    try (Client client =
+        new ZooKeeperClient(new HostPort("127.0.0.1", port), reads, Writes.SINGLE)) {
       return client.invoke(operation).toCompletableFuture().get(1, TimeUnit.MINUTES);
     }
   }

@@ -1,10 +1,12 @@
 package dev.ordeal.workload.settings;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings that a workload or target declares, with their values. Immutable.
@@ -30,9 +32,11 @@ public final class Settings {
   public static final Settings NONE = of();
 
   private final Map<Setting<?>, Object> values;
+  private final Set<Setting<?>> given;
 
-  private Settings(Map<Setting<?>, Object> values) {
+  private Settings(Map<Setting<?>, Object> values, Set<Setting<?>> given) {
     this.values = Collections.unmodifiableMap(values);
+    this.given = given;
   }
 
   /** Declares settings, each with its default value. */
@@ -41,7 +45,7 @@ public final class Settings {
     for (Setting<?> setting : declared) {
       values.put(setting, setting.standard());
     }
-    return new Settings(values);
+    return new Settings(values, Set.of());
   }
 
   /** Returns the declared settings, in order. */
@@ -130,7 +134,14 @@ public final class Settings {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(setting.name() + ": " + e.getMessage(), e);
     }
-    return new Settings(changed);
+    Set<Setting<?>> allGiven = new HashSet<>(given);
+    allGiven.add(setting);
+    return new Settings(changed, allGiven);
+  }
+
+  /** Returns whether a setting was given a value, even if that is its default. */
+  public boolean isGiven(Setting<?> setting) {
+    return given.contains(setting);
   }
 
   private Setting<?> named(String name) {

@@ -1,0 +1,37 @@
+package dev.ordeal.harness.target;
+
+import dev.ordeal.nemesis.Fault;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A target that tells a search what to vary, and which faults would only show a known weakness.
+ *
+ * <p>This type is API.
+ */
+public interface SearchableTarget extends Target {
+
+  /**
+   * Returns the values that a trial may draw for its settings: those that make rare code run, such
+   * as a snapshot every few writes, and other ways to read and write. The system must promise the
+   * same results with each of them as with the default.
+   */
+  List<Variation<?>> variations();
+
+  /**
+   * Returns why the system, with its present settings, does not promise to survive a fault, in one
+   * line; empty if it does. A search injects such a fault only if it is named.
+   */
+  default Optional<String> unpromised(Fault fault) {
+    return Optional.empty();
+  }
+
+  /** Returns this target with one drawn setting back at its default, for each of them. */
+  @Override
+  default List<Target> simpler() {
+    return variations().stream()
+        .filter(each -> each.isIn(settings()))
+        .map(each -> with(each.undone(settings())))
+        .toList();
+  }
+}
