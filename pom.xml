@@ -51,8 +51,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Whether tests tagged slow run, and the list of skipped tests; see the module testing -->
+    <!-- Whether tests tagged slow or nightly run, and the list of skipped tests; see the module testing -->
     <ordeal.slow>false</ordeal.slow>
+    <ordeal.nightly>false</ordeal.nightly>
     <ordeal.skipped>${maven.multiModuleProjectDirectory}/target/skipped/${maven.build.timestamp}.txt</ordeal.skipped>
 
     <!-- Quick tests end before the optimizing compiler has paid. -->
@@ -548,6 +549,7 @@
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <ordeal.slow>${ordeal.slow}</ordeal.slow>
+            <ordeal.nightly>${ordeal.nightly}</ordeal.nightly>
             <ordeal.skipped>${ordeal.skipped}</ordeal.skipped>
           </systemPropertyVariables>
         </configuration>

@@ -35,7 +35,7 @@ jobs:
           # What a hosted runner may lack, and what only a night has time for.
           ORDEAL_ALLOWED_SKIPS: >-
             need root, mount namespace, ORDEAL_ENGINES, Knossos cannot be asked, no promtool,
-            no recorded histories, no chromium, run only with -D
+            no recorded histories, no chromium
         run: mvn -B -ntp verify -Plint,slow
       - name: A short trial of what was built
         env:

@@ -63,6 +63,34 @@ jobs:
           path: results/runs
           if-no-files-found: error
 
+  # What a build leaves out: the tests and documented commands that are marked nightly, and most
+  # rounds of the property tests.
+  everything:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      - name: Install Prometheus
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus
+      - name: Run all tests with all rounds
+        env:
+          ORDEAL_ALLOWED_SKIPS: ORDEAL_ENGINES, Knossos cannot be asked, no recorded histories, root may look
+        run: sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly
+      - name: Run all documented commands
+        if: ${{ !cancelled() }}
+        run: sudo --preserve-env env "PATH=$PATH" .ci/doc-commands --nightly
+
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:
     runs-on: ubuntu-24.04
@@ -81,12 +109,12 @@ jobs:
             25
             17
           cache: maven
-      - name: Run a hundred simulated trials of three systems twice
+      - name: Run a hundred simulated trials of five systems twice
         env:
           ORDEAL_ALLOWED_SKIPS: none
         run: >-
           mvn -B -ntp verify -Dtest=RepeatedTrialTests -Dsurefire.failIfNoSpecifiedTests=false
-          -Dordeal.seeds=100
+          -Dordeal.nightly -Dordeal.seeds=100
 
   # A build runs its tests on JDK 17, and only simulations on the newest one.
   newest-jdk:
@@ -187,7 +215,7 @@ jobs:
         run: >-
           mvn -B -ntp verify -Dtest=RepeatedProgramTests,StdioTrialTests
           -Dsurefire.failIfNoSpecifiedTests=false
-          -Dordeal.repetitions=20 -Dordeal.all-languages=true
+          -Dordeal.nightly -Dordeal.repetitions=20 -Dordeal.all-languages=true
       - name: Find the mistake of every program that is subtly wrong
         run: .ci/wrong-nodes
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code ordeal bench} as a real process, which runs real benchmarks in real JVMs of their own. */
 @Tag("slow")
+@Tag("nightly")
 class BenchTests {
   private static final long PATIENCE_SECONDS = 120;
   private static final String SHORT = "RunnerBenchmark.answeredInVirtualTime";

@@ -18,6 +18,7 @@ import dev.ordeal.node.paxos.Entry;
 import dev.ordeal.node.paxos.LogRecord;
 import dev.ordeal.node.paxos.Rules;
 import dev.ordeal.node.policy.Policies;
+import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class SimulatedInvariantsTests {
-  private static final long SEEDS = Long.getLong("invariants.seeds", 3);
+  private static final long SEEDS = Long.getLong("invariants.seeds", Rounds.of(1, 3));
 
   /** Seeds after which a broken node that was not found counts as missed. */
   private static final int BUDGET = 25;

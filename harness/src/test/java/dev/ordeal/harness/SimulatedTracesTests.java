@@ -12,6 +12,7 @@ import dev.ordeal.node.mutants.Mutants;
 import dev.ordeal.node.policy.Policies;
 import dev.ordeal.node.trace.TraceCheck;
 import dev.ordeal.node.trace.TraceWriter;
+import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks invariants against traces alone, of simulated clusters whose nodes were killed. */
 @Tag("slow")
 class SimulatedTracesTests {
-  private static final long SEEDS = Long.getLong("trace.seeds", 6);
+  private static final long SEEDS = Long.getLong("trace.seeds", Rounds.of(2, 6));
 
   /** Seeds after which a planted bug counts as missed. */
   private static final long BUDGET = 20;

@@ -41,6 +41,14 @@ class SkipRulesTests {
     void slow() {}
   }
 
+  static class Lengthy {
+    @RegisterExtension static final SkipRules RULES = new SkipRules("");
+
+    @Tag("nightly")
+    @Test
+    void nightly() {}
+  }
+
   static class LackingFromTheStart {
     @RegisterExtension static final SkipRules RULES = new SkipRules("");
 
@@ -78,6 +86,14 @@ class SkipRulesTests {
     assertThat(run(Lacking.class, Map.of("ordeal.slow", "true")).skipped().count()).isZero();
     assertThat(run(Lacking.class, Map.of("ordeal.slow", "false", "test", "L*")).skipped().count())
         .isZero();
+  }
+
+  @Test
+  void nightly_tests_need_their_switch_even_if_a_pattern_names_them() {
+    assertThat(
+            run(Lengthy.class, Map.of("ordeal.nightly", "false", "test", "L*")).skipped().count())
+        .isOne();
+    assertThat(run(Lengthy.class, Map.of("ordeal.nightly", "true")).skipped().count()).isZero();
   }
 
   @Test

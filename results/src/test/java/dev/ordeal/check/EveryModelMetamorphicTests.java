@@ -8,6 +8,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.generate.HistoryPlan;
 import dev.ordeal.model.Models;
+import dev.ordeal.testing.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Changes histories of every model in ways that must not change the verdict. */
 @Tag("slow")
 class EveryModelMetamorphicTests {
-  private static final int ROUNDS = 120;
+  private static final int ROUNDS = Rounds.of(24, 120);
   private static final Set<String> NUMERIC =
       Set.of(
           "counter", "semaphore", "versioned-register", "fenced-mutex", "reentrant-fenced-mutex");

@@ -11,6 +11,7 @@ import dev.ordeal.history.generate.HistoryPlan;
 import dev.ordeal.model.Model;
 import dev.ordeal.model.Models;
 import dev.ordeal.model.SetModel;
+import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -73,7 +74,8 @@ class EveryModelProofTests {
       throws IOException {
     Model<?> model = Models.named(name);
     int invalid = 0;
-    for (int seed = 0; seed < 120; seed++) {
+    int rounds = Rounds.of(32, 120);
+    for (int seed = 0; seed < rounds; seed++) {
       HistoryPlan plan = plan(name, seed);
       History history = EveryModelTests.history(plan);
       Path file = write(history);
@@ -96,7 +98,7 @@ class EveryModelProofTests {
             .matches(a -> !a.accepted());
       }
     }
-    assertThat(invalid).isBetween(15, 90);
+    assertThat(invalid).isBetween(rounds / 8, 3 * rounds / 4);
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.generate.GeneratedHistory;
 import dev.ordeal.history.generate.HistoryPlan;
 import dev.ordeal.model.Models;
+import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,9 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class EveryModelTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(60));
-  private static final int SMALL = 6_000;
+  private static final int SMALL = Rounds.of(800, 6_000);
 
-  private static final int LARGER = 400;
+  private static final int LARGER = Rounds.of(60, 400);
+  private static final int PLANS = Rounds.of(50, 300);
 
   /**
    * Enough time, but so little memory that the search gives up on hard histories. This does not
@@ -140,7 +142,7 @@ class EveryModelTests {
   @ParameterizedTest
   @MethodSource("models")
   void finds_the_same_with_any_reduction_switched_off(String model) {
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < PLANS; seed++) {
       Random random = new Random(seed);
       HistoryPlan plan =
           new HistoryPlan(model, 14, 4, 1, 1 + random.nextInt(3), 0.1 * random.nextInt(3), seed);
@@ -164,7 +166,7 @@ class EveryModelTests {
   @Test
   void what_is_generated_is_valid_and_the_same_for_the_same_plan() {
     for (String model : Models.names()) {
-      for (int seed = 0; seed < 300; seed++) {
+      for (int seed = 0; seed < PLANS; seed++) {
         HistoryPlan plan = small(model, seed);
         History history = GeneratedHistory.of(plan);
 

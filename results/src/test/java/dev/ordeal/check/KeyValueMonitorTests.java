@@ -3,6 +3,7 @@ package dev.ordeal.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
+import dev.ordeal.testing.Rounds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class KeyValueMonitorTests {
   private static final String MODEL = "kv";
-  private static final int ROUNDS = 30_000;
+  private static final int ROUNDS = Rounds.of(6_000, 30_000);
 
   private static Verdict judge(Story story, Engine engine) {
     return EveryModelTests.judge(MODEL, story.history(), engine);

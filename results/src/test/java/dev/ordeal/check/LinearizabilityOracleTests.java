@@ -7,6 +7,7 @@ import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,7 +50,7 @@ class LinearizabilityOracleTests {
   @Test
   void agrees_with_trying_everything() {
     int[] valid = new int[2];
-    int rounds = 20_000;
+    int rounds = Rounds.of(3_000, 20_000);
     for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
       History history = small(random, 2 + random.nextInt(3));
@@ -69,7 +70,7 @@ class LinearizabilityOracleTests {
 
   @Test
   void finds_the_same_with_any_reduction_switched_off() {
-    for (int seed = 0; seed < 4_000; seed++) {
+    for (int seed = 0; seed < Rounds.of(600, 4_000); seed++) {
       Random random = new Random(seed);
       History history = new RandomHistory(random, 4, 1, 3, 0.1 * random.nextInt(3)).operations(18);
       if (random.nextInt(4) != 0) {
@@ -92,7 +93,8 @@ class LinearizabilityOracleTests {
   @Test
   void counterexamples_claim_only_what_is_so() {
     int seen = 0;
-    for (int seed = 0; seed < 8_000; seed++) {
+    int rounds = Rounds.of(1_600, 8_000);
+    for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
       History history = small(random, 3);
       Verdict verdict = judge(history, FailedCas.IGNORE, Reductions.ALL);
@@ -113,7 +115,7 @@ class LinearizabilityOracleTests {
           .isEqualTo(Verdict.Status.INVALID);
       assertPossibleStates(seed, history, example);
     }
-    assertThat(seen).isGreaterThan(1_500);
+    assertThat(seen).isGreaterThan(3 * rounds / 16);
   }
 
   private static void assertPossibleStates(int seed, History history, Counterexample example) {

@@ -7,6 +7,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.generate.GeneratedHistory;
 import dev.ordeal.history.generate.HistoryPlan;
 import dev.ordeal.model.Models;
+import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MonitorTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(60));
-  private static final int ROUNDS = 12_000;
+  private static final int ROUNDS = Rounds.of(2_000, 12_000);
+  private static final int LONGER = Rounds.of(150, 1_000);
 
   private static Verdict judge(String model, History history, Engine engine) {
     return EveryModelTests.judge(model, history, engine);
@@ -50,7 +52,9 @@ class MonitorTests {
   void agree_with_trying_everything(String model) {
     int applied = 0;
     int invalid = 0;
-    for (int seed = 0; seed < ROUNDS; seed++) {
+    for (int round = 0; round < ROUNDS; round++) {
+      // Neighbouring seeds draw the same number of clients, so a few are taken from far apart.
+      int seed = round * Rounds.of(7, 1);
       History history = history(model, seed, 3 + seed % 9);
       Verdict verdict = judge(model, history, Engine.MONITOR);
       if (verdict instanceof Verdict.Unknown unknown) {
@@ -73,14 +77,14 @@ class MonitorTests {
   @ValueSource(strings = {"set", "fifo-queue", "unordered-queue", "mutex", "stack", "kv"})
   void agree_with_the_search_on_longer_histories(String model) {
     int decided = 0;
-    for (int seed = 0; seed < 1_000; seed++) {
+    for (int seed = 0; seed < LONGER; seed++) {
       History history = history(model, seed, 12 + seed % 30);
       Verdict verdict =
           new Linearizability(Models.named(model), FailedCas.IGNORE, Engine.ALL)
               .check(history, new Budget(Duration.ofSeconds(60), 1 << 20));
       decided += verdict.status() == Verdict.Status.UNKNOWN ? 0 : 1;
     }
-    assertThat(decided).isGreaterThan(900);
+    assertThat(decided).isGreaterThan(9 * LONGER / 10);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.History;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.testing.Rounds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +27,8 @@ class WitnessVerifierTests {
   @Test
   void accepts_exactly_the_orders_that_are_proofs() {
     int accepted = 0;
-    for (int seed = 0; seed < 20_000; seed++) {
+    int rounds = Rounds.of(4_000, 20_000);
+    for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
       List<Call> judged =
           judged(new RandomHistory(random, 3, 1, 2, 0.2).operations(2 + random.nextInt(4)));
@@ -42,7 +44,7 @@ class WitnessVerifierTests {
       assertThat(refusal(judged, order) == null).as("seed %d: %s", seed, order).isEqualTo(proof);
       accepted += proof ? 1 : 0;
     }
-    assertThat(accepted).isGreaterThan(1_000);
+    assertThat(accepted).isGreaterThan(rounds / 20);
   }
 
   /** The definition of a proof, pair by pair. */

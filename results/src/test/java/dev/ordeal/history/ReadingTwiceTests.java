@@ -2,6 +2,7 @@ package dev.ordeal.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.testing.Rounds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class ReadingTwiceTests {
-  private static final int FILES = 4_000;
+  private static final int FILES = Rounds.of(500, 4_000);
 
   /** Bits of lines that are good, unusual or broken. */
   private static final List<String> BITS =
@@ -142,7 +143,7 @@ class ReadingTwiceTests {
   @Test
   void pairs_as_it_reads() throws IOException {
     Path file = folder.resolve("history.jsonl");
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < Rounds.of(50, 300); seed++) {
       List<Event> events = CallsTests.events(new Random(seed));
       Files.write(file, written(events));
 

@@ -29,9 +29,16 @@ class PublishedFindingsTests {
 
   /** These run at the same time, since load cannot change a simulation. */
   @Test
-  void each_fails_and_passes_on_simulated_nodes() throws Exception {
+  void some_fail_and_pass_on_simulated_nodes() throws Exception {
     require(SimulatorJvm::find);
-    show("zookeeper", "jgroups-raft", "microraft", "kafka");
+    show("microraft", "kafka");
+  }
+
+  @Tag("nightly")
+  @Test
+  void more_fail_and_pass_on_simulated_nodes() throws Exception {
+    require(SimulatorJvm::find);
+    show("zookeeper", "jgroups-raft");
   }
 
   @ParameterizedTest

@@ -2,7 +2,6 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
@@ -11,6 +10,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +20,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,12 +33,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the same simulated trials twice: in another order, and in a JVM with another compiler, heap
- * and temporary folder. The property {@code ordeal.seeds} sets how many, 3 by default.
+ * and temporary folder. The property {@code ordeal.seeds} sets how many.
  */
 @Tag("slow")
 class RepeatedTrialTests {
-  private static final String SEEDS = "ordeal.seeds";
-  private static final Set<String> SLOW = Set.of("hazelcast", "sofa-jraft");
+  private static final long SEEDS = Long.getLong("ordeal.seeds", Rounds.of(2, 3));
   private static final String AS_SCENARIO = "ordeal.as-scenario";
   private static final List<String> OTHER_OPTIONS = List.of("-XX:TieredStopAtLevel=4", "-Xmx700m");
 
@@ -112,21 +111,27 @@ class RepeatedTrialTests {
     }
   }
 
+  @Test
+  void a_seed_gives_the_same_trial_of_zookeeper() throws Exception {
+    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill");
+  }
+
+  @Test
+  void the_scenario_of_a_trial_of_jgroups_raft_repeats_it() throws Exception {
+    the_scenario_of_a_trial_repeats_it_step_by_step("jgroups-raft");
+  }
+
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
-    "zookeeper, kill",
     "jgroups-raft, kill",
     "sofa-jraft, kill",
     "hazelcast, kill:one", // It keeps its data in memory.
     "paxos, kill"
   })
   void a_seed_gives_the_same_trial_wherever_it_runs(String target, String kill) throws Exception {
-    assumeTrue(
-        !SLOW.contains(target) || System.getProperty(SEEDS) != null,
-        "its trials are slow, so they run only with -D" + SEEDS);
     List<String> seeds =
-        new ArrayList<>(
-            LongStream.rangeClosed(1, Long.getLong(SEEDS, 3)).mapToObj(Long::toString).toList());
+        new ArrayList<>(LongStream.rangeClosed(1, SEEDS).mapToObj(Long::toString).toList());
     String faults = kill + ",partition,pause";
     List<String> options = new ArrayList<>(OTHER_OPTIONS);
     options.add("-Djava.io.tmpdir=" + directory);
@@ -149,8 +154,9 @@ class RepeatedTrialTests {
   }
 
   /** Shrinking begins with this scenario, which lists the operations and faults of the trial. */
+  @Tag("nightly")
   @ParameterizedTest
-  @ValueSource(strings = {"zookeeper", "jgroups-raft"})
+  @ValueSource(strings = "zookeeper")
   void the_scenario_of_a_trial_repeats_it_step_by_step(String target) throws Exception {
     List<String> seeds = List.of("1", "2");
     String faults = "kill,partition,pause";

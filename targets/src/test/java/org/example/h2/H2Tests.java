@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The example of a Java server from Maven Central in the docs. */
 @Tag("slow")
+@Tag("nightly")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the environment local needs Linux")
 class H2Tests {
   private static TrialResult killed(Trial trial, H2Target target) throws Exception {

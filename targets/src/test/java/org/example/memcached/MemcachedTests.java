@@ -36,6 +36,7 @@ class MemcachedTests {
         .run();
   }
 
+  @Tag("nightly")
   @OrdealTrial
   void is_linearizable_while_it_runs(Trial trial) throws Exception {
     assertThat(run(trial, "pause")).isLinearizable();

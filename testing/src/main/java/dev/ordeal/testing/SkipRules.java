@@ -13,7 +13,8 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Decides which tests may be skipped. A test tagged {@code slow} runs only in Maven's profile
- * {@code slow}, or if it is named. A test that lacks something aborts with a reason; if {@code
+ * {@code slow}, or if it is named. One tagged {@code nightly} runs only with {@code
+ * -Dordeal.nightly}. A test that lacks something aborts with a reason; if {@code
  * ORDEAL_ALLOWED_SKIPS} is set, it fails unless the reason has one of the phrases listed there.
  */
 public final class SkipRules
@@ -23,6 +24,9 @@ public final class SkipRules
         LifecycleMethodExecutionExceptionHandler {
   static final String SLOW = "tagged slow; -Pslow runs them";
 
+  static final String NIGHTLY_PROPERTY = "ordeal.nightly";
+
+  private static final String NIGHTLY = "tagged nightly; -Pslow -Dordeal.nightly runs them";
   private static final String VARIABLE = "ORDEAL_ALLOWED_SKIPS";
 
   private final Optional<String> allowed;
@@ -39,13 +43,19 @@ public final class SkipRules
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    // Only Maven sets ordeal.slow to false, so slow tests still run in an IDE.
-    boolean leftOut =
-        context.getConfigurationParameter("ordeal.slow").equals(Optional.of("false"))
-            && context.getConfigurationParameter("test").isEmpty();
-    return leftOut && context.getTags().contains("slow")
-        ? ConditionEvaluationResult.disabled(SLOW)
+    // Only Maven sets these to false, so all tests still run in an IDE.
+    if (context.getTags().contains("slow")
+        && isFalse(context, "ordeal.slow")
+        && context.getConfigurationParameter("test").isEmpty()) {
+      return ConditionEvaluationResult.disabled(SLOW);
+    }
+    return context.getTags().contains("nightly") && isFalse(context, NIGHTLY_PROPERTY)
+        ? ConditionEvaluationResult.disabled(NIGHTLY)
         : ConditionEvaluationResult.enabled("quick, or asked for");
+  }
+
+  private static boolean isFalse(ExtensionContext context, String parameter) {
+    return context.getConfigurationParameter(parameter).equals(Optional.of("false"));
   }
 
   @Override

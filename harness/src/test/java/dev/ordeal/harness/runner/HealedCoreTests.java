@@ -16,6 +16,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.nemesis.Heal;
+import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HealedCoreTests {
   /** Seeds over which the right node must keep its word. */
-  private static final int SEEDS = Integer.getInteger("ordeal.core.seeds", 6);
+  private static final int SEEDS = Integer.getInteger("ordeal.core.seeds", Rounds.of(2, 6));
 
   @TempDir private Path store;
 

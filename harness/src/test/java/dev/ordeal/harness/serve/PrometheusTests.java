@@ -75,6 +75,7 @@ class PrometheusTests {
         List.of("--nemesis", "kill:majority@5s+9m"));
   }
 
+  @Tag("nightly")
   @Test
   void a_slow_disk_raises_an_alert() throws Exception {
     LocalDiskFaults.assumePossible();
@@ -82,6 +83,7 @@ class PrometheusTests {
   }
 
   /** With the planted bug M16, a replica skips the slots that it has missed. */
+  @Tag("nightly")
   @Test
   void diverged_replicas_raise_an_alert() throws Exception {
     awaitDuringTrial(

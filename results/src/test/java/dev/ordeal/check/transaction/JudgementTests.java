@@ -3,6 +3,7 @@ package dev.ordeal.check.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
+import dev.ordeal.testing.Rounds;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the checker with a search through all orders. */
 class JudgementTests {
-  private static final int HISTORIES = Integer.getInteger("ordeal.transactions.histories", 10_000);
+  private static final int HISTORIES =
+      Integer.getInteger("ordeal.transactions.histories", Rounds.of(2_000, 10_000));
 
   private static final List<IsolationLevel> STRONGEST_FIRST =
       Arrays.stream(IsolationLevel.values()).sorted(Comparator.reverseOrder()).toList();

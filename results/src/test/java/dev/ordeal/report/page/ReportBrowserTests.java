@@ -159,6 +159,7 @@ class ReportBrowserTests {
     assertThat(chrome.errors()).isEmpty();
   }
 
+  @Tag("nightly")
   @Test
   void fits_every_screen_and_fills_every_canvas() throws Exception {
     Map<String, RunDirectory> runs = new LinkedHashMap<>();

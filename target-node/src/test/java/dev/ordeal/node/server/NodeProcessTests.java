@@ -118,6 +118,7 @@ class NodeProcessTests {
   }
 
   /** All values together need more than the heap. */
+  @Tag("nightly")
   @Test
   void a_node_restarts_with_a_small_heap_after_200_000_writes() throws Exception {
     cluster = NodeProcess.cluster(directory, 1, 47, "writeback");

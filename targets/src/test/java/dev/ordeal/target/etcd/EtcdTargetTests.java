@@ -41,6 +41,7 @@ class EtcdTargetTests {
     assertThat(result.run().events()).content().contains("\"version\":\"3.");
   }
 
+  @Tag("nightly")
   @OrdealTrial
   void a_leader_leaves_and_joins_again_without_its_data(Trial trial) throws Exception {
     requireDocker();
@@ -59,6 +60,7 @@ class EtcdTargetTests {
   }
 
   /** As etcd reports its revisions, the order of all writes is known, also of blind ones. */
+  @Tag("nightly")
   @OrdealTrial
   void transactions_stay_strict_serializable_when_the_leader_is_cut_off(Trial trial)
       throws Exception {

@@ -47,6 +47,7 @@ class ZooKeeperTargetTests {
         .hasOperation("cas", Call.Outcome.OK);
   }
 
+  @Tag("nightly")
   @Tag("slow")
   @OrdealTrial
   void keeps_every_element_of_a_set_when_servers_are_killed(Trial trial) throws Exception {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** What becomes of packets that a delay holds when that delay ends, changes, or gives way. */
 @Tag("slow")
+@Tag("nightly")
 class DockerHeldPacketsTests {
   private static final String NAME = "held-" + ProcessHandle.current().pid();
   private static final List<String> NODES = List.of("n1", "n2", "n3");

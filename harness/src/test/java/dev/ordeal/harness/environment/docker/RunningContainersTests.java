@@ -120,6 +120,7 @@ class RunningContainersTests {
         .timeLimit(Duration.ofSeconds(8));
   }
 
+  @Tag("nightly")
   @Test
   void a_store_that_keeps_its_data_passes_twice() throws Exception {
     try (GenericContainer<?> store = store("/data")) {

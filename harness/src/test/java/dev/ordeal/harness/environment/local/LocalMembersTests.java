@@ -68,6 +68,7 @@ class LocalMembersTests {
     }
   }
 
+  @Tag("nightly")
   @Test
   @Tag("slow")
   void a_node_that_fails_while_it_joins_is_started_again() throws Exception {

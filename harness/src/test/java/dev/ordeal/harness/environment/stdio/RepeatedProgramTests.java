@@ -8,6 +8,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.stdio.StdioTarget;
+import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,12 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the same trial again and again with programs in five languages, which use threads, timers,
- * random numbers and the order of maps. The property {@code ordeal.repetitions} sets how often, 3
- * times by default.
+ * random numbers and the order of maps. The property {@code ordeal.repetitions} sets how often.
  */
 @Tag("slow")
 class RepeatedProgramTests {
-  private static final int REPETITIONS = Integer.getInteger("ordeal.repetitions", 3);
+  private static final int REPETITIONS = Integer.getInteger("ordeal.repetitions", Rounds.of(2, 3));
 
   /** More than there are processors, so that the trials disturb each other. */
   private static final int AT_ONCE = 2 * Runtime.getRuntime().availableProcessors();

@@ -119,6 +119,7 @@ class StdioTrialTests {
   /**
    * Those in Java take minutes, so they run only with the property {@code ordeal.all-languages}.
    */
+  @Tag("nightly")
   @TestFactory
   Stream<DynamicTest> one_program_is_right_or_wrong_in_all_workloads() {
     List<String> programs = new ArrayList<>(List.of("leader.sh", "leader.js"));
