@@ -1,9 +1,7 @@
 package dev.ordeal.nemesis;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -16,12 +14,22 @@ public record Evidence(Map<String, Effect> effects) {
 
   /** How much of an effect was observed. */
   public enum Status {
-    /** All of it was observed. */
+    /** It was observed wherever that was possible. */
     INSTALLED,
-    /** Some of it was observed, some not. */
+    /** Some of it was observed, and some failed. */
     PARTLY,
-    /** It was not observed, or could not be done. */
-    REFUSED;
+    /** It could not be done, or had no effect. */
+    REFUSED,
+    /** It was done, but nothing could show it: the node was down, or did not use its disk. */
+    UNOBSERVED;
+
+    /** Returns the status of two parts together; one that could not be observed does not count. */
+    Status and(Status other) {
+      if (this == other || other == UNOBSERVED) {
+        return this;
+      }
+      return this == UNOBSERVED ? other : PARTLY;
+    }
 
     /** Returns the word written into histories. */
     public String word() {
@@ -38,7 +46,7 @@ public record Evidence(Map<String, Effect> effects) {
   public record Effect(Status status, String seen) {
     /** Returns this effect and another one on the same node. */
     public Effect and(Effect other) {
-      return new Effect(status == other.status ? status : Status.PARTLY, seen + "; " + other.seen);
+      return new Effect(status.and(other.status), seen + "; " + other.seen);
     }
   }
 
@@ -54,16 +62,15 @@ public record Evidence(Map<String, Effect> effects) {
     return new Evidence(effects);
   }
 
-  /** Returns installed if every node's effect is, refused if every node's is, partly otherwise. */
+  /**
+   * Returns the status that all nodes share, or partly. Nodes that could not be observed count only
+   * if no other could.
+   */
   public Status status() {
-    List<Status> all = new ArrayList<>();
-    effects.values().forEach(effect -> all.add(effect.status()));
-    if (all.stream().allMatch(status -> status == Status.INSTALLED)) {
-      return Status.INSTALLED;
-    }
-    return all.stream().allMatch(status -> status == Status.REFUSED)
-        ? Status.REFUSED
-        : Status.PARTLY;
+    return effects.values().stream()
+        .map(Effect::status)
+        .reduce(Status::and)
+        .orElse(Status.INSTALLED);
   }
 
   /** Returns this as a JSON value for the history. */

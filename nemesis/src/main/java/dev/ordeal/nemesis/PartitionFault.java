@@ -37,7 +37,10 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
     LEADER,
     /** One node still hears all others but is heard by none. */
     MUTE,
-    /** Two sides that do not hear each other, and one node that still hears both. */
+    /**
+     * Two sides that do not hear each other, and one node that still hears both. With two nodes it
+     * cuts halves.
+     */
     BRIDGE,
     /** A bare majority against the rest, which has the leader. */
     LEADER_MINORITY,
@@ -116,20 +119,30 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
     return switch (shape) {
       case ONE -> split(shape, NodeSelector.ONE.select(context, random), context);
       case LEADER -> split(shape, NodeSelector.LEADER.select(context, random), context);
-      case HALVES -> split(shape, NodeSelector.MAJORITY.select(context, random), context);
+      case HALVES -> halves(context, random);
       case LEADER_MINORITY -> split(shape, majorityWithoutLeader(context, random), context);
       case LEADER_CLIENTS ->
           withClients(NodeSelector.LEADER.select(context, random).get(0), context);
       case RING ->
           context.nodes().size() < 4
-              ? split(Shape.HALVES, NodeSelector.MAJORITY.select(context, random), context)
+              ? halves(context, random)
               : ring(Shuffle.of(context.nodes(), random));
-      case BRIDGE -> bridge(Shuffle.of(context.nodes(), random));
+      case BRIDGE ->
+          context.nodes().size() < 3
+              ? halves(context, random)
+              : bridge(Shuffle.of(context.nodes(), random));
       case MUTE -> mute(NodeSelector.ONE.select(context, random).get(0), context);
       case MACHINE -> split(shape, NodeSelector.MACHINE.select(context, random), context);
       case MACHINE_LINK ->
           between(shape, Shuffle.of(context.machines(), random).stream().limit(2).toList());
     };
+  }
+
+  /** The majority of two nodes is both, so one of them goes to the other side. */
+  private static FaultInjection halves(FaultContext context, RandomGenerator random) {
+    List<String> majority = NodeSelector.MAJORITY.select(context, random);
+    int side = Math.min(majority.size(), context.nodes().size() - 1);
+    return split(Shape.HALVES, majority.subList(0, side), context);
   }
 
   private static List<String> majorityWithoutLeader(FaultContext context, RandomGenerator random) {

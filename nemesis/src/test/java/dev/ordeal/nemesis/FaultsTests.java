@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
@@ -196,15 +197,21 @@ class FaultsTests {
           .as(single)
           .isEqualTo(Evidence.Status.REFUSED);
     }
-    FaultInjection halves =
-        aimed("partition:ring", new FaultContext(List.of("n1", "n2"), Map.of()), 1);
-    Evidence evidence = halves.inject(anything).toCompletableFuture().join();
-    assertThat(evidence.status()).isEqualTo(Evidence.Status.REFUSED);
-    assertThat(evidence.effects().get("n2").seen()).isEqualTo("there is no link to cut");
+  }
 
-    FaultInjection one = aimed("partition:one", new FaultContext(List.of("n1", "n2"), Map.of()), 1);
-    assertThat(one.inject(anything).toCompletableFuture().join().status())
-        .isEqualTo(Evidence.Status.INSTALLED);
+  @Test
+  void every_partition_of_several_nodes_cuts_a_link() {
+    for (int size = 2; size <= 9; size++) {
+      List<String> nodes = IntStream.rangeClosed(1, size).mapToObj(each -> "n" + each).toList();
+      List<List<String>> machines = List.of(nodes.subList(0, 1), nodes.subList(1, size));
+      FaultContext context = new FaultContext(nodes, Map.of(), List.of(), List.of(), machines);
+      for (PartitionFault.Shape shape : PartitionFault.Shape.values()) {
+        for (long seed = 0; seed < 10; seed++) {
+          FaultInjection cut = aimed("partition:" + shape.word(), context, seed);
+          assertThat((Map<?, ?>) cut.details().get("deaf")).as(cut.what()).isNotEmpty();
+        }
+      }
+    }
   }
 
   private static FaultInjection aimed(String spec, FaultContext aim, long seed) {

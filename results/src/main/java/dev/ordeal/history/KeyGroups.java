@@ -41,10 +41,19 @@ public final class KeyGroups extends AbstractCollection<Calls> {
    */
   public static KeyGroups of(Path file, int mostEvents, Consumer<Event> clientEvents)
       throws IOException {
+    return of(file, mostEvents, clientEvents, event -> {});
+  }
+
+  /** The same, and calls {@code nemesisEvents} with every event of the nemesis, in order. */
+  public static KeyGroups of(
+      Path file, int mostEvents, Consumer<Event> clientEvents, Consumer<Event> nemesisEvents)
+      throws IOException {
     Map<String, Integer> events = new LinkedHashMap<>();
     try (HistoryReader reader = JsonlHistory.open(file)) {
       for (Event event = reader.next(); event != null; event = reader.next()) {
-        if (!event.isNemesis()) {
+        if (event.isNemesis()) {
+          nemesisEvents.accept(event);
+        } else {
           events.merge(event.operation().key(), 1, Integer::sum);
           clientEvents.accept(event);
         }

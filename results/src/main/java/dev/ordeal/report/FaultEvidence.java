@@ -8,8 +8,8 @@ import java.util.Objects;
 /**
  * The observations on each node after the injection or the healing of a fault.
  *
- * @param status {@code installed}, {@code partly} or {@code refused}; {@code unknown} if the
- *     history has no evidence
+ * @param status {@code installed}, {@code partly}, {@code refused} or {@code unobserved}; {@code
+ *     unknown} if the history has no evidence
  * @param nodes the observation on each node, in the order of the history
  */
 public record FaultEvidence(String status, Map<String, Seen> nodes) {
@@ -20,7 +20,8 @@ public record FaultEvidence(String status, Map<String, Seen> nodes) {
   /**
    * The observation on one node.
    *
-   * @param status {@code installed}, {@code partly}, {@code refused} or {@code unknown}
+   * @param status {@code installed}, {@code partly}, {@code refused}, {@code unobserved} or {@code
+   *     unknown}
    * @param words the observation in words
    */
   public record Seen(String status, String words) {
@@ -37,12 +38,17 @@ public record FaultEvidence(String status, Map<String, Seen> nodes) {
     nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
   }
 
-  /** Returns whether the whole effect was observed. */
+  /** Returns whether the effect was observed wherever that was possible. */
   public boolean installed() {
     return status.equals("installed");
   }
 
-  /** Returns whether no effect was observed. */
+  /** Returns whether it was done, but nothing could show the effect, as when the node was down. */
+  public boolean unobserved() {
+    return status.equals("unobserved");
+  }
+
+  /** Returns whether it could not be done, or had no effect. */
   public boolean refused() {
     return status.equals("refused");
   }

@@ -53,7 +53,7 @@ public record FaultWindow(
     return healedNanos != NEVER;
   }
 
-  /** Returns whether injection and healing were both observed on every node. */
+  /** Returns whether injection and healing were both observed. */
   public boolean observed() {
     return installing.installed() && healed() && healing.installed();
   }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * The last lines that the command line prints for a trial.
@@ -30,13 +31,9 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
     text.append(Terminal.out().verdict(result.verdict().status())).append(": ");
     FailureMessage.lines(result.verdict()).forEach(line -> text.append(line).append('\n'));
     text.append(availability.line()).append('\n');
-    long unseen = faultsNotSeen();
-    if (unseen > 0) {
-      text.append(unseen)
-          .append(" of ")
-          .append(availability.faults().size())
-          .append(" faults not (fully) injected; the report says which\n");
-    }
+    long failed = availability.faults().stream().filter(each -> failed(each.fault())).count();
+    text.append(someFaults(failed, "not (fully) injected; the report says which"));
+    text.append(someFaults(faultsNotSeen() - failed, "could not be observed; the report says why"));
     long neverBegun = faultsNeverBegun();
     if (neverBegun > 0) {
       text.append(neverBegun)
@@ -82,6 +79,17 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
     json.put("remarks", result.remarks());
     result.trace().ifPresent(trace -> json.put("trace", trace.hash()));
     return json;
+  }
+
+  private String someFaults(long count, String what) {
+    return count == 0
+        ? ""
+        : count + " of " + availability.faults().size() + " faults " + what + "\n";
+  }
+
+  private static boolean failed(FaultWindow fault) {
+    return Stream.of(fault.installing(), fault.healing())
+        .anyMatch(each -> !each.installed() && !each.unobserved());
   }
 
   private long faultsNotSeen() {

@@ -229,7 +229,7 @@ public final class Experiment {
             : ConditionResult.proportion(valid, ran.size(), confidence) + control(ran),
         ran.isEmpty()
             ? "Run ordeal test with the same options to see what fails."
-            : "The checker gave up. Try fewer operations per key, or a longer check-timeout.");
+            : "The report of each unknown repetition says why.");
   }
 
   private static String control(List<Repetition> ran) {

@@ -62,6 +62,7 @@ record FaultRow(FaultWindow window) {
     return switch (evidence.status()) {
       case "installed" -> done;
       case "partly" -> "partly " + done;
+      case "unobserved" -> "could not be observed";
       case "unknown" -> "not recorded";
       default -> evidence.status();
     };
@@ -101,7 +102,12 @@ record FaultRow(FaultWindow window) {
   static String badge(String status) {
     return switch (status) {
       case "injected", "healed" -> "good";
-      case "partly injected", "partly healed", "not recorded" -> "doubtful";
+      case "partly injected",
+          "partly healed",
+          "not recorded",
+          "unobserved",
+          "could not be observed" ->
+          "doubtful";
       default -> "bad";
     };
   }

@@ -88,7 +88,10 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     return this;
   }
 
-  /** Verifies that some fault of this family struck, and that its whole effect was observed. */
+  /**
+   * Verifies that some fault of this family struck, and that its effect was observed wherever that
+   * was possible.
+   */
   public HistoryAssert hasFault(String family) {
     List<FaultWindow> faults = faults();
     if (faults.stream()
@@ -98,7 +101,7 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
     return this;
   }
 
-  /** Verifies that of every fault the whole effect was observed, and that it was healed. */
+  /** Verifies that of every fault the effect was observed, and that it was healed. */
   public HistoryAssert hasOnlyObservedFaults() {
     List<FaultWindow> unseen =
         faults().stream()

@@ -39,8 +39,7 @@ public final class ImpairmentEvidence {
    */
   public static Effect of(Impairment asked, boolean begun, List<Probes> links) {
     if (links.isEmpty()) {
-      return new Effect(
-          begun ? Status.REFUSED : Status.PARTLY, "it has no link to probe, or all are cut");
+      return new Effect(Status.UNOBSERVED, "it has no link to probe, or all are cut");
     }
     return switch (asked.kind()) {
       case DELAY -> delay(asked, begun, links);

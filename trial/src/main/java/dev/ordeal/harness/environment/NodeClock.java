@@ -54,13 +54,13 @@ public record NodeClock(String node, Script script) {
     }
     if (!runs) {
       return new Effect(
-          nanos == 0 ? Status.INSTALLED : Status.PARTLY,
+          nanos == 0 ? Status.INSTALLED : Status.UNOBSERVED,
           "does not run now, and will read " + words(nanos));
     }
     String started = names("new ", printed);
     if (!started.isEmpty()) {
       return new Effect(
-          Status.PARTLY,
+          Status.UNOBSERVED,
           "only %s read %s, after starting in the meantime".formatted(started, words(nanos)));
     }
     return new Effect(

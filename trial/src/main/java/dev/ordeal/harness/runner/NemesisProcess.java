@@ -15,7 +15,6 @@ import dev.ordeal.nemesis.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -133,7 +132,7 @@ final class NemesisProcess {
                   cluster.programs(),
                   cluster.machines());
           FaultInjection injection =
-              begin.fault().choose(context, new SplittableRandom(begin.seed()));
+              Victims.choose(begin.fault(), context, begin.seed(), inForce.values());
           begin(begin.number(), injection);
         });
   }
@@ -143,9 +142,7 @@ final class NemesisProcess {
     for (FaultInjection each : inForce.values()) {
       last = each;
     }
-    return last != null && last.details().get("nodes") instanceof List<?> nodes
-        ? nodes.stream().map(Object::toString).toList()
-        : List.of();
+    return last == null ? List.of() : Victims.of(last);
   }
 
   private void begin(int number, FaultInjection injection) {

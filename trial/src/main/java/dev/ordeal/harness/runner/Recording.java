@@ -74,6 +74,6 @@ record Recording(
         footprint,
         begunAtNanos,
         endedAtNanos,
-        TrialVerdicts.of(script.workload(), history, violations, new Budget(plan.checkTimeout())));
+        TrialVerdicts.of(script, history, violations, new Budget(plan.checkTimeout())));
   }
 }

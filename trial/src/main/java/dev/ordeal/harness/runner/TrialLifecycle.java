@@ -195,8 +195,12 @@ public final class TrialLifecycle {
           "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
               .formatted(plan.target().name(), plan.nodes()));
     }
+    Optional<String> withoutLinks = SingleNode.refusal(plan);
+    if (withoutLinks.isPresent()) {
+      return withoutLinks;
+    }
     Set<Capability> capabilities = plan.environment().capabilities(plan.target());
-    for (Fault fault : plan.nemesis().faults()) {
+    for (Fault fault : SingleNode.nemesis(plan).faults()) {
       Optional<String> refused = plan.target().refusal(fault);
       if (refused.isPresent()) {
         return refused;
@@ -440,8 +444,7 @@ public final class TrialLifecycle {
   }
 
   private Verdict checkClients(RunDirectory run) throws IOException {
-    return TrialVerdicts.ofClients(
-        script.workload(), run.history(), new Budget(plan.checkTimeout()));
+    return TrialVerdicts.ofClients(script, run.history(), new Budget(plan.checkTimeout()));
   }
 
   /** Finds violated invariants in the traces of the nodes, which show more than clients see. */

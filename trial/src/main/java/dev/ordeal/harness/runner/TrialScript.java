@@ -26,7 +26,8 @@ public record TrialScript(Workload workload, Schedule schedule, Heal heal) {
     SplittableRandom seeds = new SplittableRandom(plan.seed());
     Workload workload = workload(plan, seeds.split());
     long seed = seeds.split().nextLong();
-    return new TrialScript(workload, plan.nemesis().draw(seed, plan.interval()), heal(plan));
+    return new TrialScript(
+        workload, SingleNode.nemesis(plan).draw(seed, plan.interval()), heal(plan));
   }
 
   /** Returns which nodes recover at the end, drawn from the seed if the plan leaves it open. */

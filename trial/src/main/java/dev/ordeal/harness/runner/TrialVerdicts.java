@@ -29,11 +29,14 @@ final class TrialVerdicts {
 
   /** Decides a trial whose history is in memory. */
   static Verdict of(
-      Workload workload, History history, List<ObservedViolation> violations, Budget budget) {
+      TrialScript script, History history, List<ObservedViolation> violations, Budget budget) {
+    Workload workload = script.workload();
     SucceededOperations succeeded = new SucceededOperations();
+    FaultEffects faults = new FaultEffects(script.schedule());
     history.events().forEach(succeeded::accept);
+    history.events().forEach(faults::accept);
     Verdict seen = workload.checker().check(history, budget);
-    return of(workload, proven(seen, succeeded, workload), violations);
+    return of(workload, proven(seen, succeeded, faults, workload), violations);
   }
 
   /**
@@ -42,14 +45,16 @@ final class TrialVerdicts {
    *
    * @param history the file with the history
    */
-  static Verdict ofClients(Workload workload, Path history, Budget budget) throws IOException {
+  static Verdict ofClients(TrialScript script, Path history, Budget budget) throws IOException {
+    Workload workload = script.workload();
     if (!(workload.checker() instanceof KeyedChecker checker)) {
-      return of(workload, JsonlHistory.read(history), List.of(), budget);
+      return of(script, JsonlHistory.read(history), List.of(), budget);
     }
     SucceededOperations succeeded = new SucceededOperations();
+    FaultEffects faults = new FaultEffects(script.schedule());
     try {
-      KeyGroups groups = KeyGroups.of(history, eventsMax(), succeeded::accept);
-      return proven(checker.checkGroups(groups, budget), succeeded, workload);
+      KeyGroups groups = KeyGroups.of(history, eventsMax(), succeeded::accept, faults::accept);
+      return proven(checker.checkGroups(groups, budget), succeeded, faults, workload);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -64,8 +69,9 @@ final class TrialVerdicts {
     return violations.isEmpty() ? seen : with(violations.get(0), seen, workload);
   }
 
-  private static Verdict proven(Verdict seen, SucceededOperations succeeded, Workload workload) {
-    Optional<String> missing = succeeded.missing(workload.evidence());
+  private static Verdict proven(
+      Verdict seen, SucceededOperations succeeded, FaultEffects faults, Workload workload) {
+    Optional<String> missing = succeeded.missing(workload.evidence()).or(faults::missing);
     return seen.status() == Verdict.Status.VALID && missing.isPresent()
         ? new Verdict.Unknown(missing.get())
         : seen;

@@ -128,7 +128,7 @@ class CutObserverTests {
     links.cut(Set.of(THERE));
 
     Observation cut = observer.observeCut(List.of(THERE)).get(0);
-    assertThat(cut.status()).isEqualTo(Status.PARTLY);
+    assertThat(cut.status()).isEqualTo(Status.UNOBSERVED);
     assertThat(cut.words()).isEqualTo("cut, but no node has ever sent anything there");
   }
 

@@ -91,7 +91,7 @@ class LocalClocksTests {
     Process checks = ofNode("sh", "-c", "while true; do date; sleep 0.1; done").start();
     try (BufferedReader output = checks.inputReader()) {
       output.readLine();
-      assertThat(clocks.get("n1").set(MILLION, true).status()).isEqualTo(Status.PARTLY);
+      assertThat(clocks.get("n1").set(MILLION, true).status()).isEqualTo(Status.UNOBSERVED);
     } finally {
       checks.destroyForcibly().waitFor();
     }

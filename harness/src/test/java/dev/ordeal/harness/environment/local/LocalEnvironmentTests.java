@@ -3,8 +3,8 @@ package dev.ordeal.harness.environment.local;
 import static dev.ordeal.harness.environment.local.TinyTrial.THREE;
 import static dev.ordeal.harness.environment.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
-import static dev.ordeal.nemesis.Evidence.Status.PARTLY;
 import static dev.ordeal.nemesis.Evidence.Status.REFUSED;
+import static dev.ordeal.nemesis.Evidence.Status.UNOBSERVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Await;
@@ -191,7 +191,7 @@ class LocalEnvironmentTests {
       Await.until("all hear all, if later", () -> allHearAll(trial));
 
       Await.result(trial.cluster.kill(Set.of("n1")));
-      assertThat(status(trial.cluster.impair(slow))).as("of a dead node").isEqualTo(REFUSED);
+      assertThat(status(trial.cluster.impair(slow))).as("of a dead node").isEqualTo(UNOBSERVED);
       Await.result(trial.cluster.start(Set.of("n1")));
 
       Evidence ended = Await.result(trial.cluster.unimpair(slow));
@@ -231,7 +231,7 @@ class LocalEnvironmentTests {
       assertThat(Await.result(trial.deployment.ready())).isFalse();
       assertThat(status(trial.cluster.kill(Set.of("n1")))).as("again").isEqualTo(INSTALLED);
       assertThat(status(trial.cluster.pause(Set.of("n1")))).isEqualTo(REFUSED);
-      assertThat(status(trial.cluster.mend())).as("n1 and n2 are dead").isEqualTo(PARTLY);
+      assertThat(status(trial.cluster.mend())).as("n1 and n2 are dead").isEqualTo(UNOBSERVED);
 
       assertThat(status(trial.cluster.start(Set.of("n1", "n2")))).isEqualTo(INSTALLED);
       assertThat(status(trial.cluster.start(Set.of("n1")))).as("again").isEqualTo(INSTALLED);
@@ -303,7 +303,7 @@ class LocalEnvironmentTests {
     try (trial) {
       Grudge alone = Grudge.between(List.of(List.of("n1"), List.of("n2", "n3")));
       Await.result(trial.cluster.kill(Set.of("n1")));
-      assertThat(status(trial.cluster.cut(alone))).as("n1 is dead").isEqualTo(PARTLY);
+      assertThat(status(trial.cluster.cut(alone))).as("n1 is dead").isEqualTo(UNOBSERVED);
 
       assertThat(status(trial.cluster.start(Set.of("n1")))).isEqualTo(INSTALLED);
       assertThat(trial.heardBy("n1")).containsExactly("");

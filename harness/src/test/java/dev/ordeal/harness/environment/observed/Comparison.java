@@ -109,6 +109,7 @@ final class Comparison {
             switch (said.status()) {
               case INSTALLED -> begun ? effect.isAll() : effect.isNone();
               case PARTLY -> !begun || !effect.isNone();
+              case UNOBSERVED -> true;
               case REFUSED -> begun ? effect.isNone() : !effect.isNone();
             };
       }

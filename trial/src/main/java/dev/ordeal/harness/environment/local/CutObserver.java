@@ -45,7 +45,7 @@ final class CutObserver {
 
   /**
    * Checks for 300 ms that no bytes arrive in these directions and that new connections fail. The
-   * status is at most {@link Status#PARTLY} if one end does not run, or if two nodes have never
+   * status is at best {@link Status#UNOBSERVED} if one end does not run, or if two nodes have never
    * used their link, because no traffic can stop there. This does not apply to links of clients,
    * since most clients use only one node.
    */
@@ -89,7 +89,7 @@ final class CutObserver {
           && isUnused(after.get(direction))
           && isUnused(after.get(direction.opposite()))) {
         observations.add(
-            judged(direction, Status.PARTLY, "cut, but no node has ever sent anything there"));
+            judged(direction, Status.UNOBSERVED, "cut, but no node has ever sent anything there"));
       } else {
         observations.add(judged(direction, status, words));
       }
@@ -111,7 +111,7 @@ final class CutObserver {
 
   /**
    * Checks that these directions work again: bytes of the nodes arrive, or a new connection is
-   * answered. If one end does not run, this cannot be observed, so the result is partly.
+   * answered. If one end does not run, this cannot be observed.
    *
    * @param before the traffic before the links were healed
    */
@@ -123,7 +123,7 @@ final class CutObserver {
       if (stoppedEnd(direction) == null) {
         open.add(direction);
       } else {
-        seen.put(direction, judged(direction, Status.PARTLY, "healed, but not observed"));
+        seen.put(direction, judged(direction, Status.UNOBSERVED, "healed, but not observed"));
       }
     }
     long until = System.nanoTime() + WINDOW.toNanos();
@@ -174,7 +174,7 @@ final class CutObserver {
     if (stoppedEnd == null) {
       return new Observation(direction, status, words);
     }
-    Status atMost = status == Status.INSTALLED ? Status.PARTLY : status;
+    Status atMost = status == Status.INSTALLED ? Status.UNOBSERVED : status;
     return new Observation(direction, atMost, words + " (" + stoppedEnd + ")");
   }
 

@@ -89,8 +89,7 @@ final class ImpairmentObserver {
       String node, Impairment asked, boolean begun, List<Long> nanos, int links) {
     if (nanos.isEmpty()) {
       return new Effect(
-          begun ? Status.REFUSED : Status.PARTLY,
-          "no new connection over its links was answered" + stopped(node));
+          Status.UNOBSERVED, "no new connection over its links was answered" + stopped(node));
     }
     long least = Collections.min(nanos);
     long most = Collections.max(nanos);
@@ -105,7 +104,7 @@ final class ImpairmentObserver {
     if (begun ? least < asked.nanos() : most >= asked.nanos()) {
       return new Effect(Status.REFUSED, words);
     }
-    return new Effect(nanos.size() == links ? Status.INSTALLED : Status.PARTLY, words);
+    return new Effect(Status.INSTALLED, words);
   }
 
   /**
@@ -145,7 +144,7 @@ final class ImpairmentObserver {
       chunks += after.get(direction).chunks() - before.get(direction).chunks();
     }
     if (chunks == 0) {
-      return new Effect(Status.PARTLY, "no traffic on its links" + stopped(node));
+      return new Effect(Status.UNOBSERVED, "no traffic on its links" + stopped(node));
     }
     String words =
         "%s of %s chunks on %s links were corrupted"

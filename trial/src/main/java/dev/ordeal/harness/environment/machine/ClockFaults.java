@@ -193,7 +193,7 @@ public final class ClockFaults {
 
   private static Effect effect(Machine machine, Reading reading, Judge judge) {
     if (reading.boot != machine.starts()) {
-      return new Effect(Status.PARTLY, "its machine was restarted during the observation");
+      return new Effect(Status.UNOBSERVED, "its machine was restarted during the observation");
     }
     return new Effect(judge.asWanted(reading) ? Status.INSTALLED : Status.REFUSED, reading.words());
   }

@@ -67,7 +67,7 @@ final class DiskFaults<M extends Machine> {
   private static Effect slow(Machine machine, long nanosMin) {
     MachineDisk disk = machine.faultyDisk();
     if (disk.forces() == 0) {
-      return new Effect(Status.PARTLY, "slow from now on, but no fsync was tried");
+      return new Effect(Status.UNOBSERVED, "slow from now on, but no fsync was tried");
     }
     return new Effect(
         disk.fastestNanos() >= nanosMin ? Status.INSTALLED : Status.REFUSED, times(disk));
@@ -77,7 +77,7 @@ final class DiskFaults<M extends Machine> {
     MachineDisk disk = machine.faultyDisk();
     if (disk.forces() == 0) {
       return new Effect(
-          machine.runs() ? Status.PARTLY : Status.INSTALLED,
+          machine.runs() ? Status.UNOBSERVED : Status.INSTALLED,
           "as fast as before, but no fsync was tried");
     }
     return new Effect(
@@ -118,7 +118,8 @@ final class DiskFaults<M extends Machine> {
     return machine.faultyDisk().failures() > 0
         ? new Effect(Status.INSTALLED, "an fsync failed; " + processState(machine))
         : new Effect(
-            Status.PARTLY, "the next fsync fails, but none was tried; " + processState(machine));
+            Status.UNOBSERVED,
+            "the next fsync fails, but none was tried; " + processState(machine));
   }
 
   private static String processState(Machine machine) {
@@ -133,7 +134,7 @@ final class DiskFaults<M extends Machine> {
         ? new Effect(
             Status.INSTALLED, refusals + " appends found no space; " + processState(machine))
         : new Effect(
-            Status.PARTLY,
+            Status.UNOBSERVED,
             "no space from now on, but nothing was appended; " + processState(machine));
   }
 }

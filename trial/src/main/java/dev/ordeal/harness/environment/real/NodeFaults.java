@@ -159,7 +159,8 @@ final class NodeFaults {
         .limitWrites(disk(), FsyncTimes.SLOW_WRITES_PER_SECOND)
         .map(FsyncTimes::slow)
         .orElse(
-            new Effect(Status.PARTLY, "no process is running; its disk is slow once it starts"));
+            new Effect(
+                Status.UNOBSERVED, "no process is running; its disk is slow once it starts"));
   }
 
   /** Ends a fault of the disk, and starts the process if it has exited. */

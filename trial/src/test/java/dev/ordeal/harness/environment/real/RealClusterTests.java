@@ -246,7 +246,7 @@ class RealClusterTests {
   void a_limit_that_ends_with_the_process_is_set_again_whatever_starts_the_node() {
     n1.state = State.ENDED;
     n2.keepsWriteLimit = true;
-    assertThat(ofN1(cluster.spoil(SLOW, TWO)).status()).isEqualTo(PARTLY);
+    assertThat(ofN1(cluster.spoil(SLOW, TWO)).status()).isEqualTo(Evidence.Status.UNOBSERVED);
 
     assertThat(ofN1(cluster.join(N1)).status()).isEqualTo(INSTALLED);
     await(cluster.kill(TWO));

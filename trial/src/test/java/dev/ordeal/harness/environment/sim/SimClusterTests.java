@@ -116,7 +116,7 @@ class SimClusterTests {
     Cluster cluster = cluster(idle);
     seen(cluster.cut(Grudge.between(List.of(List.of("n1"), List.of("n2"), List.of("n3")))));
 
-    assertStatus(seen(cluster.impair(half(Kind.LOSS))), Status.REFUSED, "cut");
+    assertStatus(seen(cluster.impair(half(Kind.LOSS))), Status.UNOBSERVED, "cut");
   }
 
   @Test
@@ -146,7 +146,9 @@ class SimClusterTests {
 
     Cluster quiet = cluster(idle);
     assertStatus(
-        seen(quiet.spoil(DiskFault.Kind.SLOW, Set.of("n1"))), Status.PARTLY, "no fsync was tried");
+        seen(quiet.spoil(DiskFault.Kind.SLOW, Set.of("n1"))),
+        Status.UNOBSERVED,
+        "no fsync was tried");
   }
 
   @Test
@@ -170,7 +172,7 @@ class SimClusterTests {
     Cluster quiet = cluster(idle);
     assertStatus(
         seen(quiet.spoil(DiskFault.Kind.FULL, Set.of("n1"))),
-        Status.PARTLY,
+        Status.UNOBSERVED,
         "nothing was appended; process 1 still runs");
     assertStatus(
         seen(quiet.restore(DiskFault.Kind.FULL, Set.of("n1"))), Status.INSTALLED, "no process");
@@ -192,7 +194,7 @@ class SimClusterTests {
     Cluster quiet = cluster(idle);
     assertStatus(
         seen(quiet.spoil(DiskFault.Kind.EIO, Set.of("n1"))),
-        Status.PARTLY,
+        Status.UNOBSERVED,
         "none was tried; process 1 still runs");
   }
 

@@ -1,0 +1,61 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.history.Event;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.NemesisStep;
+import dev.ordeal.nemesis.Schedule;
+import java.util.Map;
+import java.util.Optional;
+
+/** Follows the faults of a history. If none took effect, the trial did not test what it was to. */
+final class FaultEffects {
+  private final boolean wanted;
+  private boolean anyTookEffect;
+
+  /** The first fault that had no effect, and what was seen of it. */
+  private Optional<String> firstInVain = Optional.empty();
+
+  FaultEffects(Schedule schedule) {
+    this.wanted = !(schedule.next(0) instanceof NemesisStep.Done);
+  }
+
+  /** Looks at the next event. */
+  void accept(Event event) {
+    if (!event.isNemesis()
+        || !event.operation().f().startsWith("start-")
+        || !(event.operation().value() instanceof Map<?, ?> fault)
+        || !(fault.get("evidence") instanceof Map<?, ?> evidence)) {
+      return;
+    }
+    Object status = evidence.get("status");
+    if (Evidence.Status.INSTALLED.word().equals(status)
+        || Evidence.Status.PARTLY.word().equals(status)) {
+      anyTookEffect = true;
+    } else if (firstInVain.isEmpty()) {
+      firstInVain =
+          Optional.of(
+              "%s (%s) was %s%s"
+                  .formatted(fault.get("fault"), fault.get("what"), status, seen(evidence)));
+    }
+  }
+
+  private static String seen(Map<?, ?> evidence) {
+    return evidence.get("nodes") instanceof Map<?, ?> nodes
+            && nodes.values().stream().findFirst().orElse(null) instanceof Map<?, ?> first
+        ? ": " + first.get("seen")
+        : "";
+  }
+
+  /** Returns why the history says nothing about faults, if faults were wanted and that is so. */
+  Optional<String> missing() {
+    if (!wanted || anyTookEffect) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        firstInVain
+            .map(first -> "No fault was seen to take effect. The first, " + first + ".")
+            .orElse(
+                "No fault began before the trial ended: raise the time limit, lower the interval,"
+                    + " or choose the nemesis none."));
+  }
+}
