@@ -87,6 +87,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <rabbitmq.version>5.26.0</rabbitmq.version>
     <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <jna.version>5.18.1</jna.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <uplot.version>1.6.30</uplot.version>
@@ -243,6 +244,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-statistics-distribution</artifactId>
         <version>${commons-statistics.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

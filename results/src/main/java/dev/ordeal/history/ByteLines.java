@@ -1,14 +1,12 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
 /** Cuts a stream of bytes into lines, and knows whether the last one was finished. */
 final class ByteLines {
-  /** A longer line is refused: no event is near that size, and memory stays bounded. */
-  static final int MAX_LINE_BYTES = 16 << 20;
-
   private final InputStream in;
   private final byte[] buffer = new byte[1 << 16];
   private int position;
@@ -31,7 +29,7 @@ final class ByteLines {
    * Goes to the next line.
    *
    * @return whether there is one
-   * @throws IllegalArgumentException if it is longer than {@link #MAX_LINE_BYTES}
+   * @throws IllegalArgumentException if it is longer than {@link Limits#RECORD_BYTES}
    */
   boolean next() throws IOException {
     length = 0;
@@ -84,9 +82,11 @@ final class ByteLines {
   }
 
   private void take(int count) {
-    if (length + count > MAX_LINE_BYTES) {
+    if (length + count > Limits.RECORD_BYTES) {
       throw new IllegalArgumentException(
-          "the line is longer than " + MAX_LINE_BYTES + " bytes; an event is one short line");
+          "the line is longer than "
+              + (Limits.RECORD_BYTES >> 20)
+              + " MiB; an event is one short line");
     }
     if (length + count > gathered.length) {
       gathered = Arrays.copyOf(gathered, Math.max(length + count, 2 * gathered.length));

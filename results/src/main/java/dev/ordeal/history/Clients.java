@@ -24,6 +24,11 @@ final class Clients {
    */
   record Lane(Object client, int place) {}
 
+  private record Search(int from, int step) {}
+
+  /** Where each search for a free number ended, so that the next one goes on from there. */
+  private final Map<Search, Integer> found = new HashMap<>();
+
   private final ReadingNotes notes;
   private final Map<Object, Integer> processes = new HashMap<>();
   private final Set<Integer> taken = new HashSet<>();
@@ -99,10 +104,12 @@ final class Clients {
   }
 
   private int free(int from, int step) {
-    int free = from;
+    Search search = new Search(from, step);
+    int free = found.getOrDefault(search, from);
     while (!taken.add(free)) {
-      free = Math.floorMod(free + step, Integer.MAX_VALUE);
+      free = Math.floorMod((long) free + step, Integer.MAX_VALUE);
     }
+    found.put(search, free);
     return free;
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.history.edn.EdnText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Takes one EDN map apart into what it records, or says what is wrong with it. */
 final class EdnOperation {
@@ -20,15 +21,19 @@ final class EdnOperation {
   private static final EdnKeyword NODE = new EdnKeyword("node");
   private static final EdnKeyword ERROR = new EdnKeyword("error");
   private static final EdnKeyword NEMESIS = new EdnKeyword("nemesis");
+  private static final Set<EdnKeyword> READ =
+      Set.of(INDEX, TIME, PROCESS, TYPE, F, KEY, VALUE, NODE, ERROR);
   private static final EventType[] TYPES = EventType.values();
 
   private final boolean keyRequired;
+  private final UnreadFields unread;
   private final KeyNames keys = new KeyNames();
 
   /** The number of transactions so far that do not name their process. */
   private int anonymous;
 
-  EdnOperation(boolean keyRequired) {
+  EdnOperation(boolean keyRequired, UnreadFields unread) {
+    this.unread = unread;
     this.keyRequired = keyRequired;
   }
 
@@ -58,6 +63,9 @@ final class EdnOperation {
     if (keyRequired && !process.equals(Event.NEMESIS)) {
       required(map, KEY);
     }
+    if (type == EventType.INVOKE && !process.equals(Event.NEMESIS)) {
+      noteUnread(map);
+    }
     return new ForeignEvent(
         count(map, INDEX),
         count(map, TIME),
@@ -77,6 +85,16 @@ final class EdnOperation {
    */
   boolean readsAnonymous() {
     return anonymous > 0;
+  }
+
+  /** Only for invocations: Jepsen adds much to completions that says nothing about objects. */
+  private void noteUnread(Map<?, ?> map) {
+    map.forEach(
+        (field, value) -> {
+          if (value != null && field != null && !READ.contains(field)) {
+            unread.see(EdnText.of(field), false);
+          }
+        });
   }
 
   private static Object required(Map<?, ?> map, EdnKeyword field) {

@@ -2,9 +2,9 @@ package dev.ordeal.history;
 
 import dev.ordeal.history.edn.EdnReader;
 import dev.ordeal.history.edn.EdnSyntaxException;
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -26,10 +26,9 @@ final class EdnParser implements EventParser {
    * @param options what the file does not tell
    * @param keyRequired whether each operation has a {@code :key}
    */
-  EdnParser(HistoryBytes in, ReadOptions options, boolean keyRequired, ReadingNotes notes) {
-    // This decoder reports malformed bytes, where one made from the charset would replace them.
-    this.edn = new EdnReader(new InputStreamReader(in, StandardCharsets.UTF_8.newDecoder()));
-    this.operation = new EdnOperation(keyRequired);
+  EdnParser(TextFile in, ReadOptions options, boolean keyRequired, ReadingNotes notes) {
+    this.edn = new EdnReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+    this.operation = new EdnOperation(keyRequired, notes.fields());
     this.notes = notes;
     this.converter = new ForeignEventConverter(options, notes);
   }
@@ -48,19 +47,17 @@ final class EdnParser implements EventParser {
         throw new IllegalArgumentException(
             "there is more after the list of operations; a file has one list, or none");
       }
+      converter.end();
       return null;
     } catch (EdnSyntaxException e) {
       line = e.line();
       // In a list, what looks cut off may be a bracket that is missing long before the end.
       if (e.cutOff() && !inList && line > lastLine && converter.count() > 0) {
         notes.dropLastLine(line, "the last line was cut off and is left out");
+        converter.end();
         return null;
       }
       throw new IllegalArgumentException(e.getMessage(), e);
-    } catch (CharacterCodingException e) {
-      line = edn.line();
-      throw new IllegalArgumentException(
-          "on or after this line the file is not UTF-8; EDN must be", e);
     }
   }
 

@@ -1,25 +1,16 @@
 package dev.ordeal.history;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** Reads records that are one event each: an invocation or a completion. */
 final class EventRecords {
   private static final String NEMESIS = "nemesis";
   private static final List<String> ERROR = List.of("error", "err", "reason", "exception");
-  static final List<String> TIME =
-      List.of("time", "timestamp", "ts", "at", "timens", "timeus", "timems", "timestampms");
   private static final List<String> VALUE = List.of("value", "val", "arg", "argument");
   private static final List<String> FUNCTION = List.of("f", "op", "operation", "function", "func");
 
-  private final TimeScale times;
   private final KeyNames keys = new KeyNames();
-
-  EventRecords(TimeScale times) {
-    this.times = times;
-  }
 
   /** Returns the type of event that a word stands for, or null if there is none. */
   private static EventType type(Object word) {
@@ -34,16 +25,19 @@ final class EventRecords {
 
   /** Returns a word in lower case, without the colon of a keyword. */
   static String plain(Object word) {
-    return String.valueOf(word).toLowerCase(Locale.ROOT).replaceFirst("^:", "");
+    return bare(String.valueOf(word)).toLowerCase(Locale.ROOT);
+  }
+
+  private static String bare(String word) {
+    return (word.startsWith(":") ? word.substring(1) : word).strip();
   }
 
   /**
-   * Returns the event of a record.
+   * Returns the event of a record, without its time.
    *
    * @throws IllegalArgumentException if it is none; the message says what is missing or wrong
    */
-  ForeignEvent event(Map<String, Object> record) {
-    RecordFields fields = new RecordFields(record);
+  ForeignEvent event(RecordFields fields) {
     Object client = client(required(fields, RecordFields.CLIENT, "process"));
     Object typed = required(fields, List.of("type"), "type");
     EventType type = type(typed);
@@ -55,12 +49,11 @@ final class EventRecords {
     if (!(f instanceof String name)) {
       throw new IllegalArgumentException("\"f\" is " + f + "; it must be a string");
     }
-    BigDecimal time = RecordTime.of(fields.get(TIME));
     Object error = fields.get(ERROR);
     Object node = fields.get("node");
     return new ForeignEvent(
         index(fields.get("index")),
-        time == null ? null : times.nanos(time),
+        null,
         client,
         type,
         function(name),
@@ -74,7 +67,7 @@ final class EventRecords {
 
   /** Returns the name of a function, in lower case if all of its letters are capitals. */
   private static String function(String name) {
-    String bare = name.replaceFirst("^:", "");
+    String bare = bare(name);
     return bare.equals(bare.toUpperCase(Locale.ROOT)) ? bare.toLowerCase(Locale.ROOT) : bare;
   }
 
@@ -109,7 +102,7 @@ final class EventRecords {
   }
 
   /** Returns an index, or null if it is not a whole number; the order of the file then counts. */
-  private static Long index(Object value) {
+  static Long index(Object value) {
     return isWhole(value) && ((Number) value).longValue() >= 0
         ? (Long) ((Number) value).longValue()
         : null;

@@ -46,6 +46,11 @@ record ForeignEvent(
     return new ForeignEvent(index, newTime, process, type, f, key, value, node, hasError, error);
   }
 
+  /** Returns the same event of another type. */
+  ForeignEvent as(EventType newType) {
+    return new ForeignEvent(index, time, process, newType, f, key, value, node, hasError, error);
+  }
+
   /** Returns whether the nemesis did this, not a client. */
   boolean isNemesis() {
     return process.equals(Event.NEMESIS);

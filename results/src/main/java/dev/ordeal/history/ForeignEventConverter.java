@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +32,10 @@ final class ForeignEventConverter {
   private static final Set<String> RETURNING_VALUES =
       Set.of("read", "get", "peek", "dequeue", "pop");
 
+  /** The functions that mean nothing without a value. */
+  private static final Set<String> WRITING =
+      Set.of("write", "put", "append", "cas", "add", "enqueue");
+
   private static final String CAS = "cas";
 
   private static final int CAS_WITH_KEY = 3;
@@ -44,6 +49,11 @@ final class ForeignEventConverter {
   /** The last operation that each process invoked; only filled if values contain the keys. */
   private final Map<Object, Operation> invoked = new HashMap<>();
 
+  /** For each process whose invocation went back in time, the time that it went back from. */
+  private final Map<Object, Long> invokedAfter = new HashMap<>();
+
+  private long firstWriteLine;
+  private boolean wroteValue;
   private long count;
   private long lastIndex = -1;
   private long lastTime;
@@ -75,6 +85,10 @@ final class ForeignEventConverter {
       invoked.put(foreign.process(), operation);
     }
     EventType type = foreign.type();
+    if (!wroteValue && type == EventType.INVOKE && !foreign.isNemesis() && WRITING.contains(f)) {
+      wroteValue = operation.value() != null;
+      firstWriteLine = firstWriteLine == 0 ? line : firstWriteLine;
+    }
     String error = error(foreign, f);
     if (type == EventType.OK && isNilRead(operation)) {
       // It counts as a failed read, which says nothing about the object either.
@@ -86,6 +100,17 @@ final class ForeignEventConverter {
     int process =
         foreign.isNemesis() ? Event.NEMESIS : clients.process(foreign.process(), type, line);
     return new Event(count++, time(foreign, line), process, type, operation, foreign.node(), error);
+  }
+
+  /** Refuses at the end of the file a history whose values were not found: any would be valid. */
+  void end() throws TextException {
+    if (firstWriteLine > 0 && !wroteValue) {
+      String unread = notes.fields().words();
+      throw new TextException(
+          firstWriteLine,
+          "no write has a value; it must be in the field \"value\""
+              + (unread.isEmpty() ? "" : "; " + unread));
+    }
   }
 
   private boolean isNilRead(Operation operation) {
@@ -126,6 +151,9 @@ final class ForeignEventConverter {
 
   private long time(ForeignEvent foreign, long line) {
     Long time = foreign.time();
+    if (time != null && foreign.index() == null && (retimed || time < lastTime)) {
+      checkOrder(foreign, time);
+    }
     if (time != null && time < lastTime && !retimed) {
       retimed = true;
       notes.add(
@@ -138,6 +166,17 @@ final class ForeignEventConverter {
     }
     lastTime = time == null ? lastTime : Math.max(lastTime, time);
     return lastTime;
+  }
+
+  /** Times go back a little if threads share a log, but never by a whole operation. */
+  private void checkOrder(ForeignEvent foreign, long time) {
+    if (foreign.type() == EventType.INVOKE) {
+      invokedAfter.put(foreign.process(), lastTime);
+    } else if (time < invokedAfter.getOrDefault(foreign.process(), time)) {
+      throw new IllegalArgumentException(
+          "by its :time, this operation ended before events that the file has before its"
+              + " invocation; sort the events by :time, or say their order with :index");
+    }
   }
 
   private Operation operation(ForeignEvent foreign, String f) {

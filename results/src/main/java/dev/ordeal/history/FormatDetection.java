@@ -4,34 +4,34 @@ import dev.ordeal.history.edn.EdnKeyword;
 import dev.ordeal.history.edn.EdnReader;
 import dev.ordeal.history.edn.EdnSyntaxException;
 import dev.ordeal.history.edn.EdnTagged;
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Finds out from the beginning of a file in which format it is. */
 final class FormatDetection {
-  private static final int HEAD_BYTES = 1 << 14;
-
   /** So many characters are enough to tell one format from another. */
   private static final int MARKS = 16;
 
   /** EDN may tag what each map is: {@code #jepsen.history.Op{…}}. */
   private static final Pattern TAGGED_MAP =
       Pattern.compile(
-          "(?s)([\\s,]|;[^\n]*\n)*[\\[(]?([\\s,]|;[^\n]*\n)*#[\\w.*+!?$%&=<>/-]+\\s*\\{.*");
+          "(?:[\\s,]|;[^\n]*\n)*+[\\[(]?(?:[\\s,]|;[^\n]*\n)*+#[\\w.*+!?$%&=<>/-]+\\s*\\{");
 
   private static final String BLANKS = " \t\u000b\f";
 
   private FormatDetection() {}
 
   /** Returns the format; an empty file is jsonl, and what looks like nothing else a log. */
-  static HistoryFormat of(HistoryBytes bytes) throws IOException {
-    byte[] head = bytes.head(HEAD_BYTES);
-    // What tells one format from another is ASCII; in this, every byte is a character.
-    String ascii = new String(head, StandardCharsets.ISO_8859_1);
-    String marks = firstMarks(ascii);
+  static HistoryFormat of(TextFile bytes) throws IOException {
+    String head = bytes.head();
+    String marks = firstMarks(head);
+    // The rows of a table may all begin with a semicolon, as EDN's comments do.
+    if (marks.isEmpty() && CsvHeader.find(head).isPresent()) {
+      return HistoryFormat.CSV;
+    }
     // A single brace is what a killed harness leaves of its first event.
     if (marks.isEmpty()
         || marks.equals("{")
@@ -39,17 +39,15 @@ final class FormatDetection {
         || marks.startsWith("[{\"")) {
       return HistoryFormat.JSONL;
     }
-    boolean tagged = marks.indexOf('#') >= 0 && TAGGED_MAP.matcher(ascii).matches();
+    boolean tagged = marks.indexOf('#') >= 0 && TAGGED_MAP.matcher(head).lookingAt();
     if (marks.startsWith("{") || tagged || opensList(marks)) {
-      return firstOperationIsPorcupines(new String(head, StandardCharsets.UTF_8))
-          ? HistoryFormat.PORCUPINE_KV
-          : HistoryFormat.EDN;
+      return firstOperationIsPorcupines(head) ? HistoryFormat.PORCUPINE_KV : HistoryFormat.EDN;
     }
-    String firstLine = ascii.stripLeading().lines().findFirst().orElse("");
+    String firstLine = head.stripLeading().lines().findFirst().orElse("");
     if (SessionsParser.isStep(firstLine)) {
       return HistoryFormat.SESSIONS;
     }
-    return CsvRecords.isHeader(firstLine) ? HistoryFormat.CSV : HistoryFormat.JEPSEN_LOG;
+    return CsvHeader.find(head).isPresent() ? HistoryFormat.CSV : HistoryFormat.JEPSEN_LOG;
   }
 
   private static boolean opensList(String marks) {

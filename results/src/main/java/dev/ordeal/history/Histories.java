@@ -1,11 +1,16 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextException;
+import dev.ordeal.history.text.TextFile;
 import dev.ordeal.history.version.StoredFormat;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /** Opens histories of every format that Ordeal knows, gzipped or not. */
 public final class Histories {
@@ -20,13 +25,32 @@ public final class Histories {
    * @throws MalformedHistoryException if the options do not go with the format
    */
   public static HistoryReader open(Path file, ReadOptions options) throws IOException {
-    return open(file, options, options.changesEvents());
+    return open(new Source(file, () -> false), options, options.changesEvents());
   }
 
-  private static HistoryReader open(Path file, ReadOptions options, boolean anyJson)
+  /** A file that may be opened several times, within one time limit. */
+  private record Source(Path file, BooleanSupplier timeIsUp) {
+    TextFile open() throws IOException {
+      if (Files.readAttributes(file, BasicFileAttributes.class).isOther()) {
+        throw new IOException("it is a pipe or a device; save the history to a file first");
+      }
+      return TextFile.open(file, timeIsUp);
+    }
+  }
+
+  private static HistoryReader open(Source source, ReadOptions options, boolean anyJson)
       throws IOException {
-    StoredFormat.checkHistory(file);
-    HistoryBytes bytes = HistoryBytes.open(file);
+    StoredFormat.checkHistory(source.file());
+    try {
+      return open(source, source.open(), options, anyJson);
+    } catch (TextException e) {
+      throw new MalformedHistoryException(source.file().toString(), e.line(), e.problem());
+    }
+  }
+
+  private static HistoryReader open(
+      Source source, TextFile bytes, ReadOptions options, boolean anyJson) throws IOException {
+    Path file = source.file();
     try {
       HistoryFormat format =
           options.format() == null ? FormatDetection.of(bytes) : options.format();
@@ -40,7 +64,7 @@ public final class Histories {
       }
       EventParser parser =
           records
-              ? records(file, bytes, format, options, notes)
+              ? records(source, bytes, format, options, notes)
               : parser(bytes, format, options, notes);
       return new HistoryReader(file.toString(), bytes, parser, notes);
     } catch (IOException | RuntimeException e) {
@@ -50,7 +74,7 @@ public final class Histories {
   }
 
   private static EventParser parser(
-      HistoryBytes bytes, HistoryFormat format, ReadOptions options, ReadingNotes notes) {
+      TextFile bytes, HistoryFormat format, ReadOptions options, ReadingNotes notes) {
     return switch (format) {
       case JSONL -> new JsonlParser(bytes, notes);
       case EDN -> new EdnParser(bytes, options, false, notes);
@@ -63,18 +87,20 @@ public final class Histories {
 
   /** Reads a file of records twice: first for the unit of its times, then for its events. */
   private static EventParser records(
-      Path file, HistoryBytes bytes, HistoryFormat format, ReadOptions options, ReadingNotes notes)
+      Source source, TextFile bytes, HistoryFormat format, ReadOptions options, ReadingNotes notes)
       throws IOException {
-    try (HistoryBytes again = HistoryBytes.open(file)) {
-      Records ahead = records(again, format, new ReadingNotes(file.toString()));
+    try (TextFile again = source.open()) {
+      Records ahead = records(again, format, new ReadingNotes(""));
       TimeScale times = TimeScale.of(ahead, options.timeUnit());
       return new RecordParser(records(bytes, format, notes), times, options, notes);
     }
   }
 
-  private static Records records(HistoryBytes bytes, HistoryFormat format, ReadingNotes notes)
+  private static Records records(TextFile bytes, HistoryFormat format, ReadingNotes notes)
       throws IOException {
-    return format == HistoryFormat.CSV ? new CsvRecords(bytes) : new JsonRecords(bytes, notes);
+    return format == HistoryFormat.CSV
+        ? new CsvRecords(bytes, notes)
+        : new JsonRecords(bytes, notes);
   }
 
   /**
@@ -83,22 +109,38 @@ public final class Histories {
    * @throws MalformedHistoryException if it is broken
    */
   public static History read(Path file, ReadOptions options) throws IOException {
-    History history = readAsTold(file, options);
+    return read(new Source(file, () -> false), options);
+  }
+
+  /**
+   * Reads a whole history as {@link #read(Path, ReadOptions)} does, within a time limit.
+   *
+   * @throws java.io.InterruptedIOException if the time is up before the file is read
+   */
+  public static History read(Path file, ReadOptions options, Duration limit) throws IOException {
+    long begun = System.nanoTime();
+    return read(
+        new Source(file, () -> Duration.ofNanos(System.nanoTime() - begun).compareTo(limit) > 0),
+        options);
+  }
+
+  private static History read(Source source, ReadOptions options) throws IOException {
+    History history = readAsTold(source, options);
     if (options.keyed() == null && KeysInValues.areEvident(history)) {
-      return KeysInValues.noted(file, readAsTold(file, options.withKeyed(true)));
+      return KeysInValues.noted(source.file(), readAsTold(source, options.withKeyed(true)));
     }
     return history;
   }
 
-  private static History readAsTold(Path file, ReadOptions options) throws IOException {
-    try (HistoryReader reader = open(file, options)) {
+  private static History readAsTold(Source source, ReadOptions options) throws IOException {
+    try (HistoryReader reader = open(source, options, options.changesEvents())) {
       return reader.readAll();
     } catch (MalformedHistoryException strict) {
       // In a run of our own, a malformed line means that something was lost.
-      if (isOfOwnRun(file) || options.changesEvents() || !isJson(file, options)) {
+      if (isOfOwnRun(source.file()) || options.changesEvents() || !isJson(source, options)) {
         throw strict;
       }
-      return readAnyJson(file, options, strict);
+      return readAnyJson(source, options, strict);
     }
   }
 
@@ -107,19 +149,21 @@ public final class Histories {
     return Files.exists(file.toAbsolutePath().resolveSibling("trial.json"));
   }
 
-  private static boolean isJson(Path file, ReadOptions options) throws IOException {
+  private static boolean isJson(Source source, ReadOptions options) throws IOException {
     if (options.format() != null) {
       return options.format() == HistoryFormat.JSONL;
     }
-    try (HistoryBytes bytes = HistoryBytes.open(file)) {
+    try (TextFile bytes = source.open()) {
       return FormatDetection.of(bytes) == HistoryFormat.JSONL;
+    } catch (TextException e) {
+      return false;
     }
   }
 
   /** Reads JSON in any layout. */
   private static History readAnyJson(
-      Path file, ReadOptions options, MalformedHistoryException strict) throws IOException {
-    try (HistoryReader reader = open(file, options, true)) {
+      Source source, ReadOptions options, MalformedHistoryException strict) throws IOException {
+    try (HistoryReader reader = open(source, options, true)) {
       return reader.readAll();
     } catch (MalformedHistoryException e) {
       // Both parsers report invalid JSON, but the message of the strict one is better.

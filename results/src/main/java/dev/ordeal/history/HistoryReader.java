@@ -1,5 +1,7 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextException;
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.util.List;
 
@@ -9,13 +11,13 @@ import java.util.List;
  */
 public final class HistoryReader implements AutoCloseable {
   private final String file;
-  private final HistoryBytes in;
+  private final TextFile in;
   private final EventParser parser;
   private final ReadingNotes notes;
   private final HistoryRules rules = new HistoryRules();
   private boolean ended;
 
-  HistoryReader(String file, HistoryBytes in, EventParser parser, ReadingNotes notes) {
+  HistoryReader(String file, TextFile in, EventParser parser, ReadingNotes notes) {
     this.file = file;
     this.in = in;
     this.parser = parser;
@@ -34,6 +36,8 @@ public final class HistoryReader implements AutoCloseable {
         rules.accept(event);
       }
       return event;
+    } catch (TextException e) {
+      throw new MalformedHistoryException(file, e.line(), e.problem());
     } catch (IllegalArgumentException e) {
       throw new MalformedHistoryException(file, parser.line(), e.getMessage());
     }
@@ -49,6 +53,8 @@ public final class HistoryReader implements AutoCloseable {
         events.readFrom(parser.line());
         pairing.accept(events.size() - 1);
       }
+    } catch (TextException e) {
+      throw new MalformedHistoryException(file, e.line(), e.problem());
     } catch (IllegalArgumentException e) {
       throw new MalformedHistoryException(file, parser.line(), e.getMessage());
     }

@@ -1,9 +1,10 @@
 package dev.ordeal.history;
 
-import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Holds the rules that make a sequence of events a history: dense indexes, time that does not go
@@ -13,7 +14,7 @@ import java.util.Objects;
  */
 final class HistoryRules {
   private final Map<Integer, Event> open = new HashMap<>();
-  private final BitSet indeterminate = new BitSet();
+  private final Set<Integer> indeterminate = new HashSet<>();
   private long nextIndex;
   private long lastTime;
 
@@ -98,13 +99,13 @@ final class HistoryRules {
               + "); both must have the same key");
     }
     if (event.type() == EventType.INFO) {
-      indeterminate.set(process);
+      indeterminate.add(process);
     }
     return invocation;
   }
 
   private Event begin(int process, Event event) {
-    if (indeterminate.get(process)) {
+    if (indeterminate.contains(process)) {
       throw broken(
           "process "
               + process

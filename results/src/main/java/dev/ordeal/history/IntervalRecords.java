@@ -1,12 +1,10 @@
 package dev.ordeal.history;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reads records that are one operation each, with its start and end, as in Porcupine. Returns their
@@ -32,49 +30,60 @@ final class IntervalRecords {
 
   private static final String CAS = "cas";
 
-  private final EventRecords events;
+  private final EventRecords events = new EventRecords();
   private final ReadOptions options;
   private final ReadingNotes notes;
-  private final TimeScale times;
   private final Intervals intervals = new Intervals();
   private boolean numbered;
   private boolean unclear;
 
-  IntervalRecords(ReadOptions options, TimeScale times, ReadingNotes notes) {
+  IntervalRecords(ReadOptions options, ReadingNotes notes) {
     this.options = options;
-    this.times = times;
-    this.events = new EventRecords(times);
     this.notes = notes;
   }
 
-  /** Returns whether a record is an operation with a start and an end. */
-  static boolean isOne(Map<String, Object> record) {
-    RecordFields fields = new RecordFields(record);
-    return RecordTime.name(fields, RecordFields.BEGIN) != null
-        && RecordTime.name(fields, RecordFields.END) != null;
-  }
-
-  /** Reads the rest of the records, and returns their events in order of time. */
-  List<Intervals.Moment> all(Map<String, Object> first, Records records) throws IOException {
-    for (Map<String, Object> each = first; each != null; each = records.next()) {
-      add(each, records.line());
-    }
+  /** Returns the events of all operations in order of time. */
+  List<Intervals.Moment> moments() {
     List<Intervals.Moment> moments = intervals.moments();
-    moments.replaceAll(each -> each.at(times.nanos(each.time())));
+    int times = 1;
+    for (int i = 1; i < moments.size(); i++) {
+      times += moments.get(i).time().equals(moments.get(i - 1).time()) ? 0 : 1;
+    }
+    if (times < moments.size() / 2) {
+      String note =
+          "%s operations have only %s; the times may be rounded, and operations at the same time overlap"
+              .formatted(moments.size() / 2, times == 1 ? "one time" : times + " different times");
+      notes.atEnd(() -> note);
+    }
     return moments;
   }
 
-  private void add(Map<String, Object> record, long line) {
-    RecordFields fields = new RecordFields(record);
-    String begins = RecordTime.name(fields, RecordFields.BEGIN);
-    String ends = RecordTime.name(fields, RecordFields.END);
-    if (begins == null || ends == null || fields.get(begins) == null) {
-      throw new IllegalArgumentException(
-          "the operation has no " + (begins == null || ends != null ? "start" : "end"));
+  /** Returns the time in a field, or null if it is empty. */
+  private static BigDecimal time(RecordFields.Field field, String role) {
+    if (field == null) {
+      throw new IllegalArgumentException("the operation has no " + role);
     }
-    BigDecimal begin = RecordTime.of(fields.take(begins));
-    BigDecimal end = RecordTime.of(fields.take(ends));
+    if (field.isNoTime()) {
+      throw new IllegalArgumentException(
+          "\"%s\" is \"%s\"; it must be %s"
+              .formatted(field.name, field.value, RecordTime.EXAMPLES));
+    }
+    return field.time() == null ? null : field.time().value();
+  }
+
+  /** Takes the record of an operation. */
+  void add(RecordFields fields, long line) {
+    RecordFields.Field begins = fields.take(TimeName.Role.START);
+    RecordFields.Field ends = fields.take(TimeName.Role.END);
+    BigDecimal begin = time(begins, "start");
+    BigDecimal end = time(ends, "end");
+    if (begin == null) {
+      throw new IllegalArgumentException("the operation has no start");
+    }
     boolean open = end == null || (end.signum() < 0 && end.compareTo(begin) < 0) || isNever(end);
+    if (!open) {
+      checkAlike(begins, ends);
+    }
     if (!open && end.compareTo(begin) < 0) {
       throw new IllegalArgumentException(
           "the operation ends at " + end.toPlainString() + ", before it starts at " + begin);
@@ -112,9 +121,20 @@ final class IntervalRecords {
             line));
   }
 
+  private static void checkAlike(RecordFields.Field start, RecordFields.Field end) {
+    TimeUnit one = start.timeName.unit();
+    TimeUnit other = end.timeName.unit();
+    if (start.time().kind() != end.time().kind()
+        || (one != null && other != null && one != other)) {
+      throw new IllegalArgumentException(
+          "\"%s\" is %s and \"%s\" is %s; both must be written in the same way and unit"
+              .formatted(start.name, start.value, end.name, end.value));
+    }
+  }
+
   /** Some tools write the greatest number as the end of an operation that never returned. */
   private static boolean isNever(BigDecimal end) {
-    return end.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) >= 0;
+    return end.compareTo(RecordTime.MOST) >= 0;
   }
 
   private static ForeignEvent event(
@@ -144,7 +164,7 @@ final class IntervalRecords {
       return KEYVALUE.get(number.intValue());
     }
     if (f instanceof String name && !name.isBlank()) {
-      return name.replaceFirst("^:", "").toLowerCase(Locale.ROOT);
+      return EventRecords.plain(name);
     }
     throw new IllegalArgumentException(
         "the record does not say what the operation was; it needs a field such as \"f\": \"read\"");

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 
 /**
@@ -19,6 +21,7 @@ import java.util.Set;
  */
 final class Intervals {
   private final List<Interval> intervals = new ArrayList<>();
+  private final List<Moment> moments = new ArrayList<>();
 
   /**
    * An operation.
@@ -48,11 +51,30 @@ final class Intervals {
    * @param rank the order of events at the same time
    * @param line the line that it was read from
    */
-  record Moment(BigDecimal time, int rank, ForeignEvent event, long line) {
-    /** Returns the same moment, whose event now has its time in nanoseconds. */
-    Moment at(long nanos) {
-      return new Moment(time, rank, event.at(nanos), line);
+  record Moment(BigDecimal time, int rank, ForeignEvent event, long line) {}
+
+  /** The operations that one client runs at the same time, each in the first free lane. */
+  private static final class Lanes {
+    private record Taken(BigDecimal until, int lane) {}
+
+    private final Queue<Taken> taken = new PriorityQueue<>(1, Comparator.comparing(Taken::until));
+    private final Queue<Integer> free = new PriorityQueue<>(1);
+
+    /** Returns the lane of an operation that begins no earlier than those before. */
+    int take(Interval interval, boolean goesOn) {
+      while (!taken.isEmpty()
+          && taken.peek().until().compareTo(interval.begin()) < (goesOn ? 1 : 0)) {
+        free.add(taken.remove().lane());
+      }
+      int lane = free.isEmpty() ? taken.size() : free.remove();
+      taken.add(new Taken(interval.end(), lane));
+      return lane;
     }
+  }
+
+  /** Adds an event that belongs to no operation. */
+  void add(Moment moment) {
+    moments.add(moment);
   }
 
   void add(Interval interval) {
@@ -63,8 +85,7 @@ final class Intervals {
   List<Moment> moments() {
     Map<BigDecimal, Object> sure = goingOn();
     intervals.sort(Comparator.comparing(Interval::begin).thenComparing(Interval::end));
-    Map<Object, List<BigDecimal>> busy = new HashMap<>();
-    List<Moment> moments = new ArrayList<>();
+    Map<Object, Lanes> busy = new HashMap<>();
     for (Interval each : intervals) {
       boolean first = isSure(sure, each.begin(), each);
       Object process = process(each, busy, first);
@@ -93,7 +114,8 @@ final class Intervals {
     }
     Map<BigDecimal, Set<Object>> both = new HashMap<>();
     for (Interval each : intervals) {
-      if (ended.getOrDefault(each.begin(), Set.of()).contains(each.client())) {
+      if (each.client() != null
+          && ended.getOrDefault(each.begin(), Set.of()).contains(each.client())) {
         both.computeIfAbsent(each.begin(), time -> new HashSet<>()).add(each.client());
       }
     }
@@ -101,7 +123,7 @@ final class Intervals {
     both.forEach(
         (time, clients) -> {
           Object client = clients.iterator().next();
-          boolean alone = clients.size() == 1 && client != null;
+          boolean alone = clients.size() == 1;
           if (alone && !atOnce.getOrDefault(time, Set.of()).contains(client)) {
             sure.put(time, client);
           }
@@ -110,19 +132,9 @@ final class Intervals {
   }
 
   /** Returns the client, or a lane of it if an earlier operation of the client still runs. */
-  private static Object process(
-      Interval interval, Map<Object, List<BigDecimal>> busy, boolean goesOn) {
+  private static Object process(Interval interval, Map<Object, Lanes> busy, boolean goesOn) {
     Object client = interval.client() == null ? "" : interval.client();
-    List<BigDecimal> lanes = busy.computeIfAbsent(client, each -> new ArrayList<>());
-    int lane = 0;
-    while (lane < lanes.size() && lanes.get(lane).compareTo(interval.begin()) >= (goesOn ? 1 : 0)) {
-      lane++;
-    }
-    if (lane == lanes.size()) {
-      lanes.add(interval.end());
-    } else {
-      lanes.set(lane, interval.end());
-    }
+    int lane = busy.computeIfAbsent(client, each -> new Lanes()).take(interval, goesOn);
     if (interval.client() == null) {
       return lane;
     }

@@ -4,6 +4,8 @@ import dev.ordeal.history.edn.EdnKeyword;
 import dev.ordeal.history.edn.EdnReader;
 import dev.ordeal.history.edn.EdnSyntaxException;
 import dev.ordeal.history.edn.EdnText;
+import dev.ordeal.history.text.TextException;
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
@@ -13,12 +15,13 @@ import java.util.List;
 /**
  * Parses the log of an old Jepsen test, or its {@code history.txt}. An operation is EDN: process,
  * type, function, value and sometimes an error, which may be a sentence, after {@code jepsen.util
- * -} or alone on a line. Other lines are skipped.
+ * -} or alone on a line. Other lines are skipped, unless they look like operations.
  */
 final class JepsenLogParser implements EventParser {
   private static final byte[] LOGGER = ascii("jepsen.util");
   private static final byte[] NEMESIS = ascii(":nemesis");
   private static final byte[] NIL = ascii("nil");
+  private static final byte ESCAPE = 0x1b;
   private static final int MAX_FORMS = 5;
 
   /** A whole number with this many digits fits into a long. */
@@ -30,12 +33,13 @@ final class JepsenLogParser implements EventParser {
   private final ByteLines lines;
   private final ReadingNotes notes;
   private final ForeignEventConverter converter;
+  private final JepsenLogLines others = new JepsenLogLines();
   private long line;
   private byte[] bytes;
   private int at;
   private int end;
 
-  JepsenLogParser(HistoryBytes in, ReadOptions options, ReadingNotes notes) {
+  JepsenLogParser(TextFile in, ReadOptions options, ReadingNotes notes) {
     this.lines = new ByteLines(in);
     this.notes = notes;
     this.converter = new ForeignEventConverter(options, notes);
@@ -47,23 +51,46 @@ final class JepsenLogParser implements EventParser {
 
   @Override
   public Event next() throws IOException {
-    while (lines.next()) {
-      line = lines.number();
+    while (nextLine()) {
       bytes = lines.bytes();
       at = lines.begin();
       end = at + lines.length();
-      ForeignEvent event = findOperation() ? operation() : null;
+      removeColours();
+      int begin = at;
+      if (!findOperation()) {
+        others.skip(new String(bytes, begin, end - begin, StandardCharsets.UTF_8), line);
+        continue;
+      }
+      ForeignEvent event = operation();
       if (event != null) {
         return converter.event(event, line);
       }
     }
     if (converter.count() == 0 && line > 0) {
-      throw new IllegalArgumentException(
-          "no line up to this one is an operation; formats are "
-              + HistoryFormat.words()
-              + ", and an operation in a log is like \"INFO  jepsen.util - 0 :invoke :write 3\"");
+      throw new TextException(others.blamed(line), others.problem());
     }
+    converter.end();
     return null;
+  }
+
+  private boolean nextLine() throws IOException {
+    // Set first, for the error that the line is too long.
+    line++;
+    boolean more = lines.next();
+    line -= more ? 0 : 1;
+    return more;
+  }
+
+  private void removeColours() {
+    for (int i = at; i < end; i++) {
+      if (bytes[i] == ESCAPE) {
+        String coloured = new String(bytes, at, end - at, StandardCharsets.UTF_8);
+        bytes = JepsenLogLines.withoutColours(coloured).getBytes(StandardCharsets.UTF_8);
+        at = 0;
+        end = bytes.length;
+        return;
+      }
+    }
   }
 
   @Override
@@ -125,7 +152,8 @@ final class JepsenLogParser implements EventParser {
       }
       return event;
     } catch (EdnSyntaxException | IllegalArgumentException e) {
-      if (!lines.terminated()) {
+      boolean whole = e instanceof EdnSyntaxException syntax && !syntax.cutOff();
+      if (!lines.terminated() && !whole) {
         notes.add(line, "the last line was cut off and is left out");
         return null;
       }
@@ -202,7 +230,7 @@ final class JepsenLogParser implements EventParser {
     List<Object> elements = new ArrayList<>();
     skipBlanks();
     while (at < end && bytes[at] != ']') {
-      Object element = simpleForm();
+      Object element = bytes[at] == '[' ? COMPLEX : simpleForm();
       if (element == COMPLEX) {
         return COMPLEX;
       }

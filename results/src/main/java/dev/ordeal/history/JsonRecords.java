@@ -8,45 +8,53 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Reads records that are JSON objects in any layout: one after the other, in a list, or in the only
  * list of an object around them.
  */
 final class JsonRecords implements Records {
-  private static final ObjectReader OBJECT =
-      JsonMapper.builder()
+  private static final JsonMapper JSON =
+      JsonMapper.builder(Limits.json())
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .build()
-          .readerForMapOf(Object.class);
+          .build();
+  private static final ObjectReader OBJECT = JSON.readerForMapOf(Object.class);
+  private static final ObjectReader VALUE = JSON.readerFor(Object.class);
 
+  /** Where Jackson's messages go on about its own settings and positions. */
+  private static final Pattern DETAILS =
+      Pattern.compile(
+          "(?s)[:;,]? ?\\(?(start marker|for |at \\[|enable `|not recognized|from `).*");
+
+  private final TextFile text;
   private final JsonParser json;
   private final ReadingNotes notes;
 
-  /** The next records, if they are in a list of an object around them. */
-  private final Deque<Map<String, Object>> within = new ArrayDeque<>();
+  /** Whether the records are in a list of an object around them. */
+  private boolean wrapped;
 
   private boolean listEnded;
   private int count;
   private long line = 1;
 
-  JsonRecords(InputStream in, ReadingNotes notes) throws IOException {
-    this.json = OBJECT.createParser(new RootCommas(in));
+  JsonRecords(TextFile text, ReadingNotes notes) throws IOException {
+    this.text = text;
+    this.json = OBJECT.createParser(new RootCommas(text));
     this.notes = notes;
   }
 
   @Override
   public Map<String, Object> next() throws IOException {
-    if (!within.isEmpty()) {
-      return within.remove();
-    }
+    text.beginRecord(line);
     try {
       Map<String, Object> record = record();
       count++;
@@ -65,17 +73,22 @@ final class JsonRecords implements Records {
 
   private Map<String, Object> record() throws IOException {
     JsonToken token = json.nextToken();
+    boolean mayWrap = token == JsonToken.START_OBJECT && count == 0;
     if (token == JsonToken.START_ARRAY && count == 0) {
       token = json.nextToken();
     }
     if (token == JsonToken.END_ARRAY) {
       listEnded = true;
+      if (wrapped && fieldsUpToRecords(new LinkedHashMap<>()) != null) {
+        throw new IllegalArgumentException("there is a second list of records; a file has one");
+      }
       token = json.nextToken();
     }
     if (token == null) {
       return null;
     }
     line = json.currentTokenLocation().getLineNr();
+    text.beginRecord(line);
     if (listEnded) {
       throw new IllegalArgumentException(
           "there is more after the list of records; a file has one list, or none");
@@ -84,40 +97,56 @@ final class JsonRecords implements Records {
       throw new IllegalArgumentException(
           "there is " + json.getText() + " where a JSON object must be that records an event");
     }
-    Map<String, Object> record = OBJECT.readValue(json);
-    return count == 0 && holdsRecords(record) ? within.remove() : record;
+    if (!mayWrap) {
+      return OBJECT.readValue(json);
+    }
+    Map<String, Object> fields = new LinkedHashMap<>();
+    Map<String, Object> first = fieldsUpToRecords(fields);
+    wrapped = first != null;
+    return wrapped ? first : fields;
   }
 
-  /** Takes the records out of an object that has only one list of them and is no event itself. */
-  private boolean holdsRecords(Map<String, Object> record) {
-    List<?> found = null;
-    for (Object value : record.values()) {
-      if (value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Map) {
-        if (found != null) {
-          return false;
+  /**
+   * Reads the fields of an object, up to its end or to a list of records.
+   *
+   * @return the first record of that list, or null at the end of the object
+   */
+  private Map<String, Object> fieldsUpToRecords(Map<String, Object> fields) throws IOException {
+    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      if (json.nextToken() != JsonToken.START_ARRAY) {
+        fields.put(name, VALUE.readValue(json));
+        continue;
+      }
+      List<Object> list = new ArrayList<>();
+      while (json.nextToken() != JsonToken.END_ARRAY) {
+        if (list.isEmpty() && json.isExpectedStartObjectToken() && !name.equals("value")) {
+          long begins = json.currentTokenLocation().getLineNr();
+          Map<String, Object> first = OBJECT.readValue(json);
+          if (isRecord(first) && !isRecord(fields)) {
+            line = begins;
+            return first;
+          }
+          list.add(first);
+        } else {
+          list.add(VALUE.readValue(json));
         }
-        found = list;
       }
+      fields.put(name, list);
     }
-    if (found == null || RecordFields.mayBeEvent(record)) {
-      return false;
-    }
-    for (Object each : found) {
-      if (!(each instanceof Map<?, ?> fields)) {
-        within.clear();
-        return false;
-      }
-      within.add(RecordFields.named(fields));
-    }
-    return true;
+    return null;
+  }
+
+  private static boolean isRecord(Map<String, Object> object) {
+    RecordFields fields = new RecordFields(object);
+    return fields.mayBeEvent() && (fields.has(RecordFields.F) || fields.has("input"));
   }
 
   private IllegalArgumentException malformed(JsonProcessingException e) {
     line = e.getLocation() == null ? line : Math.max(1, e.getLocation().getLineNr());
     int column = e.getLocation() == null ? 1 : e.getLocation().getColumnNr();
-    String problem =
-        e.getOriginalMessage().replaceFirst("(?s)[:;]? ?\\(?(start marker|for |at \\[).*", "");
-    return new IllegalArgumentException("invalid JSON at column " + column + ": " + problem, e);
+    String problem = DETAILS.matcher(e.getOriginalMessage()).replaceFirst("");
+    return new IllegalArgumentException(
+        Limits.exceeded(e).orElse("invalid JSON at column " + column + ": " + problem), e);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.Limits;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -15,8 +16,6 @@ import java.util.Map;
  * IllegalArgumentException} that names the column, in bytes from 1.
  */
 final class JsonScanner {
-  private static final int MAX_DEPTH = 1000;
-
   /** A whole number with this many digits fits into a long. */
   private static final int MAX_SAFE_DIGITS = 18;
 
@@ -143,8 +142,8 @@ final class JsonScanner {
   }
 
   private Object value(int depth) {
-    if (depth > MAX_DEPTH) {
-      throw invalid("values are nested more than " + MAX_DEPTH + " deep");
+    if (depth > Limits.DEPTH) {
+      throw new Limits.Exceeded(Limits.TOO_DEEP);
     }
     return switch (peek()) {
       case '"' -> string();
@@ -253,7 +252,7 @@ final class JsonScanner {
     if (digits <= MAX_SAFE_DIGITS) {
       return negative ? -magnitude : magnitude;
     }
-    BigInteger number = new BigInteger(ascii(from));
+    BigInteger number = new BigInteger(digits(from));
     return JsonValue.canonical(number);
   }
 
@@ -274,7 +273,7 @@ final class JsonScanner {
       at += at < end && (bytes[at] == '+' || bytes[at] == '-') ? 1 : 0;
       skipDigits();
     }
-    Double number = Double.valueOf(ascii(from));
+    Double number = Double.valueOf(digits(from));
     return lenient ? number : JsonValue.canonical(number);
   }
 
@@ -287,7 +286,10 @@ final class JsonScanner {
     }
   }
 
-  private String ascii(int from) {
+  private String digits(int from) {
+    if (at - from > Limits.DIGITS) {
+      throw new Limits.Exceeded(Limits.TOO_MANY_DIGITS);
+    }
     return new String(bytes, from, at - from, StandardCharsets.US_ASCII);
   }
 

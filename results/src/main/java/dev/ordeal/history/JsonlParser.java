@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ final class JsonlParser implements EventParser {
   private String node;
   private String error;
 
-  JsonlParser(HistoryBytes in, ReadingNotes notes) {
+  JsonlParser(TextFile in, ReadingNotes notes) {
     this.lines = new ByteLines(in);
     this.notes = notes;
   }
@@ -111,6 +112,7 @@ final class JsonlParser implements EventParser {
     // Only the value must be one that operations can have.
     Object found = json.value(field != Field.VALUE);
     if (field == null) {
+      notes.fields().see(name, false);
       return;
     }
     if (!seen.add(field)) {

@@ -22,7 +22,7 @@ final class LoggedFailure {
 
   /** A number, keyword, nil, string without quotes inside, or anything in brackets. */
   private static final Pattern VALUE =
-      Pattern.compile("(nil|-?\\d+|:\\S+|\"[^\"]*\"|[\\[{(].*?[\\])}]+)(?=[\\s,]|$)");
+      Pattern.compile("(nil|-?\\d+|:\\S+|\"[^\"]*\"|[\\[{(].*?[\\])}])(?=[\\s,]|$)");
 
   private LoggedFailure() {}
 
@@ -37,7 +37,7 @@ final class LoggedFailure {
     forms.add(who.startsWith(":") ? new EdnKeyword(who.substring(1)) : Long.valueOf(who));
     forms.add(new EdnKeyword(operation.group(2)));
     forms.add(new EdnKeyword(operation.group(3)));
-    forms.addAll(valueAndError(operation.group(4).replaceAll("^[\\s,]+|[\\s,]+$", "")));
+    forms.addAll(valueAndError(operation.group(4).replaceAll("^[\\s,]+|(?<![\\s,])[\\s,]++$", "")));
     return forms;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 
 /**
@@ -17,7 +18,7 @@ public final class MalformedHistoryException extends IOException {
    * @param problem what is wrong and what would be right, in one line
    */
   public MalformedHistoryException(String file, long line, String problem) {
-    super(file + ":" + line + ": " + problem);
+    super(file + ":" + line + ": " + Limits.shortened(problem));
     this.file = file;
     this.line = line;
   }

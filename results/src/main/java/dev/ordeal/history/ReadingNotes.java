@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -9,6 +10,7 @@ final class ReadingNotes {
   private final String file;
   private final List<String> notes = new ArrayList<>();
   private final List<Supplier<String>> last = new ArrayList<>();
+  private final UnreadFields fields = new UnreadFields();
   private boolean lastLineDropped;
 
   ReadingNotes(String file) {
@@ -16,7 +18,11 @@ final class ReadingNotes {
   }
 
   void add(long line, String note) {
-    notes.add(file + ":" + line + ": " + note);
+    notes.add(file + ":" + line + ": " + Limits.shortened(note));
+  }
+
+  UnreadFields fields() {
+    return fields;
   }
 
   /** Adds a note whose text is only known at the end of the file. */
@@ -32,6 +38,9 @@ final class ReadingNotes {
 
   /** Notes at the end of the file whether it was truncated, unless the last line shows that. */
   void end(boolean truncated) {
+    if (!fields.words().isEmpty()) {
+      notes.add(file + ": " + fields.words());
+    }
     last.forEach(note -> notes.add(file + ": " + note.get()));
     if (truncated && !lastLineDropped) {
       notes.add(file + ": the compressed file ends early; it was read as far as it goes");

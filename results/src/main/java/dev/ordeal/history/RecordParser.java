@@ -1,7 +1,9 @@
 package dev.ordeal.history;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -16,18 +18,26 @@ final class RecordParser implements EventParser {
   private final EventRecords events;
   private final TimeScale times;
 
-  /** The events of operations, if the records are these. */
+  /** All events, if their order is not that of the file. */
   private Iterator<Intervals.Moment> moments;
 
   private long line;
+  private boolean unreadTime;
 
   RecordParser(Records records, TimeScale times, ReadOptions options, ReadingNotes notes) {
     this.records = records;
     this.times = times;
-    this.events = new EventRecords(times);
+    this.events = new EventRecords();
     this.options = options;
     this.notes = notes;
     this.converter = new ForeignEventConverter(options, notes);
+    if (times.backLine() > 0) {
+      notes.add(
+          times.backLine(),
+          times.reorders()
+              ? "the time goes back, so events are ordered by their times, not as in the file"
+              : "the time goes back; the order of the index is taken to be that of the events");
+    }
     if (times.isUnclear()) {
       notes.atEnd(
           () ->
@@ -39,21 +49,68 @@ final class RecordParser implements EventParser {
   @Override
   public Event next() throws IOException {
     if (moments == null) {
-      Map<String, Object> record = records.next();
-      if (record == null) {
+      RecordFields fields = nextRecord();
+      if (fields == null) {
+        converter.end();
         return null;
       }
-      if (converter.count() > 0 || !IntervalRecords.isOne(record)) {
-        return converter.event(events.event(record), records.line());
+      boolean operations = converter.count() == 0 && fields.isOperation();
+      if (!operations && !times.reorders()) {
+        BigDecimal time = timeOfEvent(fields);
+        ForeignEvent event = event(fields);
+        return converter.event(time == null ? event : event.at(times.nanos(time)), records.line());
       }
-      moments = new IntervalRecords(options, times, notes).all(record, records).iterator();
+      moments = (operations ? operations(fields) : byTime(fields)).iterator();
     }
     if (!moments.hasNext()) {
+      converter.end();
       return null;
     }
     Intervals.Moment moment = moments.next();
     line = moment.line();
-    return converter.event(moment.event(), line);
+    return converter.event(moment.event().at(times.nanos(moment.time())), line);
+  }
+
+  private RecordFields nextRecord() throws IOException {
+    Map<String, Object> record = records.next();
+    return record == null ? null : new RecordFields(record);
+  }
+
+  private ForeignEvent event(RecordFields fields) {
+    ForeignEvent event = events.event(fields);
+    fields.tell(notes.fields());
+    return event;
+  }
+
+  /** Returns null if the event has no time that can be read. */
+  private BigDecimal timeOfEvent(RecordFields fields) {
+    RecordFields.Field field = fields.take(TimeName.Role.EVENT);
+    if (field != null && field.isNoTime() && !unreadTime) {
+      unreadTime = true;
+      notes.add(
+          records.line(),
+          "\"%s\" is \"%s\", not %s; only the order of the file counts"
+              .formatted(field.name, field.value, RecordTime.EXAMPLES));
+    }
+    return field == null || field.time() == null ? null : field.time().value();
+  }
+
+  private List<Intervals.Moment> operations(RecordFields first) throws IOException {
+    IntervalRecords operations = new IntervalRecords(options, notes);
+    for (RecordFields each = first; each != null; each = nextRecord()) {
+      operations.add(each, records.line());
+      each.tell(notes.fields());
+    }
+    return operations.moments();
+  }
+
+  private List<Intervals.Moment> byTime(RecordFields first) throws IOException {
+    EventsByTime all = new EventsByTime();
+    for (RecordFields each = first; each != null; each = nextRecord()) {
+      BigDecimal time = timeOfEvent(each);
+      all.add(event(each), time, records.line());
+    }
+    return all.moments();
   }
 
   @Override

@@ -2,82 +2,89 @@ package dev.ordeal.history;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the times of records: numbers of any unit, or dates of ISO 8601. */
-final class RecordTime {
-  private static final int NANO_DIGITS = 9;
+/**
+ * A time in a record. Spellings that mean different things in different countries, such as {@code
+ * 01/02/2024} and {@code 1,250}, are not read.
+ *
+ * @param value the number, or the seconds since 1970 of a date
+ * @param kind times of different kinds cannot be compared
+ */
+record RecordTime(BigDecimal value, Kind kind) {
+  /** How a time is written. */
+  enum Kind {
+    NUMBER("a number"),
+    LOCAL_DATE("a date without a zone"),
+    ZONED_DATE("a date with a zone");
+
+    final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+  }
+
   static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+  static final String EXAMPLES =
+      "a number such as 1250.5, or a date such as 2024-01-31T10:00:00.5Z";
 
-  private static final Pattern NUMBER = Pattern.compile("-?\\d{1,30}(\\.\\d{1,30})?");
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "(?!-?[1-9]\\d{0,2},\\d{3}$)[-+]?\\d{1,30}([.,]\\d{1,30})?([eE][-+]?\\d{1,2})?");
 
-  private RecordTime() {}
+  /** After the zone, Java and Go add its name, and Go the monotonic clock. */
+  private static final Pattern DATE =
+      Pattern.compile(
+          "(?i)(?:(\\d{4})[-/.](\\d\\d?)[-/.](\\d\\d?)|(\\d\\d?)\\.(\\d\\d?)\\.(\\d{4}))"
+              + "[T ](\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:[.,](\\d{1,12}))?)?"
+              + " ?(?:(Z|UTC|GMT)|([-+]\\d\\d(?::?\\d\\d)?)(?: [A-Z]{3,5})?)?"
+              + "(?:\\[[\\w/+-]+]| m=[-+][\\d.]+)?");
 
-  /** Returns a time as a number that is comparable within the file, or null if it is no time. */
-  static BigDecimal of(Object value) {
+  /** Returns the time, or null if the value is none. */
+  static RecordTime of(Object value) {
+    if (value instanceof Long whole) {
+      return new RecordTime(BigDecimal.valueOf(whole), Kind.NUMBER);
+    }
     if (value instanceof Number number) {
-      boolean finite = !(value instanceof Double real) || Math.abs(real) <= Double.MAX_VALUE;
-      return finite ? new BigDecimal(number.toString()) : null;
+      boolean finite = !(value instanceof Double real) || Double.isFinite(real);
+      return finite ? new RecordTime(new BigDecimal(number.toString()), Kind.NUMBER) : null;
     }
-    if (!(value instanceof String text)) {
-      return null;
+    String text = value instanceof String string ? string.strip() : "";
+    if (NUMBER.matcher(text).matches()) {
+      return new RecordTime(new BigDecimal(text.replace(',', '.')), Kind.NUMBER);
     }
-    if (NUMBER.matcher(text.strip()).matches()) {
-      return new BigDecimal(text.strip());
-    }
-    Instant instant = instant(text.strip().replaceFirst("^(\\d+-\\d+-\\d+) ", "$1T"));
-    return instant == null
-        ? null
-        : BigDecimal.valueOf(instant.getEpochSecond())
-            .add(BigDecimal.valueOf(instant.getNano(), NANO_DIGITS));
-  }
-
-  private static Instant instant(String text) {
-    Instant zoned = parsed(text, each -> OffsetDateTime.parse(each).toInstant());
-    return zoned != null
-        ? zoned
-        : parsed(text, each -> LocalDateTime.parse(each).toInstant(ZoneOffset.UTC));
-  }
-
-  private static Instant parsed(String text, Function<String, Instant> parser) {
+    Matcher date = DATE.matcher(text);
     try {
-      return parser.apply(text);
+      return date.matches() ? date(date) : null;
     } catch (DateTimeException e) {
       return null;
     }
   }
 
-  /** Returns whether a time is a date, not a number. */
-  static boolean isDate(Object time) {
-    return time instanceof String text && !NUMBER.matcher(text.strip()).matches();
+  private static RecordTime date(Matcher date) {
+    boolean dayFirst = date.group(1) == null;
+    LocalDateTime local =
+        LocalDateTime.of(
+            number(date, dayFirst ? 6 : 1),
+            number(date, dayFirst ? 5 : 2),
+            number(date, dayFirst ? 4 : 3),
+            number(date, 7),
+            number(date, 8),
+            number(date, 9));
+    String fraction = date.group(10);
+    String offset = date.group(12);
+    long seconds = local.toEpochSecond(offset == null ? ZoneOffset.UTC : ZoneOffset.of(offset));
+    return new RecordTime(
+        BigDecimal.valueOf(seconds)
+            .add(fraction == null ? BigDecimal.ZERO : new BigDecimal("0." + fraction)),
+        offset == null && date.group(11) == null ? Kind.LOCAL_DATE : Kind.ZONED_DATE);
   }
 
-  /** Returns the unit that the name of a field ends with, as in {@code startms}, or null. */
-  static TimeUnit unit(String name) {
-    if (name.endsWith("ms")) {
-      return TimeUnit.MILLISECONDS;
-    }
-    if (name.endsWith("us")) {
-      return TimeUnit.MICROSECONDS;
-    }
-    return name.endsWith("ns") ? TimeUnit.NANOSECONDS : null;
-  }
-
-  /** Returns the first of these names whose field holds a time or null; null if there is none. */
-  static String name(RecordFields fields, List<String> names) {
-    for (String name : names) {
-      Object value = fields.get(name);
-      if (fields.has(name) && (value == null || of(value) != null)) {
-        return name;
-      }
-    }
-    return null;
+  private static int number(Matcher date, int group) {
+    return date.group(group) == null ? 0 : Integer.parseInt(date.group(group));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class SessionsParser implements EventParser {
   private Iterator<Event> rest;
   private long line;
 
-  SessionsParser(HistoryBytes in, ReadOptions options) {
+  SessionsParser(TextFile in, ReadOptions options) {
     this.changed = options.changesEvents();
     this.lines = new ByteLines(in);
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
@@ -38,6 +39,9 @@ final class TimeScale {
   private TimeUnit unit;
   private BigDecimal first;
   private BigDecimal last;
+  private RecordTime.Kind kind;
+  private long backLine;
+  private boolean indexed = true;
 
   /** Whether every record has the fields of {@code history.jsonl}, whose unit is documented. */
   private boolean documented = true;
@@ -55,7 +59,7 @@ final class TimeScale {
     TimeScale scale = new TimeScale(given);
     try {
       for (Map<String, Object> each = records.next(); each != null; each = records.next()) {
-        scale.see(new RecordFields(each));
+        scale.see(new RecordFields(each), records.line());
       }
     } catch (IllegalArgumentException malformed) {
       // Whoever reads the records reports it.
@@ -66,23 +70,44 @@ final class TimeScale {
     return scale;
   }
 
-  private void see(RecordFields fields) {
-    String name = RecordTime.name(fields, RecordFields.BEGIN);
-    boolean event = name == null || RecordTime.name(fields, RecordFields.END) == null;
-    if (event) {
-      name = RecordTime.name(fields, EventRecords.TIME);
-    }
-    BigDecimal time = name == null ? null : RecordTime.of(fields.get(name));
-    if (time == null) {
+  private void see(RecordFields fields, long line) throws TextException {
+    boolean event = !fields.isOperation();
+    RecordFields.Field field = fields.take(event ? TimeName.Role.EVENT : TimeName.Role.START);
+    if (field == null || field.time() == null) {
       return;
+    }
+    if (kind != null && kind != field.time().kind()) {
+      throw new TextException(
+          line,
+          "\"%s\" is %s, but %s before; all times must be written in the same way"
+              .formatted(field.name, field.time().kind().words, kind.words));
+    }
+    kind = field.time().kind();
+    BigDecimal time = field.time().value();
+    if (event && backLine == 0 && last != null && time.compareTo(last) < 0) {
+      backLine = line;
     }
     first = first == null ? time : first.min(time);
     last = last == null ? time : last.max(time);
-    boolean whole = EventRecords.isWhole(fields.get(name));
-    documented &= event && whole && name.equals("time") && fields.has("index");
+    indexed &= EventRecords.index(fields.get("index")) != null;
+    documented &=
+        event
+            && EventRecords.isWhole(field.value)
+            && field.name.equals("time")
+            && fields.has("index");
     if (unit == null) {
-      unit = RecordTime.isDate(fields.get(name)) ? TimeUnit.SECONDS : RecordTime.unit(name);
+      unit = kind == RecordTime.Kind.NUMBER ? field.timeName.unit() : TimeUnit.SECONDS;
     }
+  }
+
+  /** Returns the first line on which the time of an event goes back, or 0. */
+  long backLine() {
+    return backLine;
+  }
+
+  /** Returns whether times go back, and no index says that the file's order is right. */
+  boolean reorders() {
+    return backLine > 0 && !indexed;
   }
 
   private TimeUnit since1970() {

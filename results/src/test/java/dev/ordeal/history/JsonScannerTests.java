@@ -187,7 +187,7 @@ class JsonScannerTests {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> json.value(false))
-        .withMessageContaining("nested more than 1000 deep");
+        .withMessageContaining("nested more than 256 deep");
   }
 
   @Test

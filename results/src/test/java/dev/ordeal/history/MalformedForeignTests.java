@@ -104,6 +104,6 @@ class MalformedForeignTests {
         catchThrowableOfType(
             MalformedHistoryException.class, () -> Histories.read(file, ReadOptions.DETECT));
 
-    assertThat(e).hasMessage(file + ":1: on or after this line the file is not UTF-8; EDN must be");
+    assertThat(e).hasMessage(file + ":1: the text is not UTF-8; save the file as UTF-8");
   }
 }

@@ -55,6 +55,7 @@ class LightLibraryTests {
             "jackson-annotations",
             "jackson-core",
             "jackson-databind",
+            "fastcsv",
             "HdrHistogram",
             "jte-runtime",
             "uplot");

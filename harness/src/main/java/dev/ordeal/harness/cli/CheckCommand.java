@@ -17,6 +17,7 @@ import dev.ordeal.model.Model;
 import dev.ordeal.model.ModelDetection;
 import dev.ordeal.model.Models;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -133,7 +134,7 @@ class CheckCommand implements Callable<Integer> {
     Drawing drawing = drawing(files.size());
     Model<?> chosen = model == null ? null : model();
     ReadOptions reading = meaning.reading();
-    Budget budget = budget();
+    Budget whole = budget();
     if (checker.linearizability()) {
       engine.prepare(meaning.failedCas(), err);
     }
@@ -141,7 +142,9 @@ class CheckCommand implements Callable<Integer> {
     for (Path file : files) {
       try {
         Path recorded = HistoryFile.of(file);
-        History history = Histories.read(recorded, reading);
+        long begun = System.nanoTime();
+        History history = Histories.read(recorded, reading, timeout);
+        Budget budget = rest(whole, Duration.ofNanos(System.nanoTime() - begun));
         Model<?> of = checker.needsModel() ? modelOf(history, chosen) : chosen;
         Checker decides = checker.checker(() -> linearizability(of), of, meaning.failedCas());
         // A recorder that broke would pass every check otherwise.
@@ -161,6 +164,11 @@ class CheckCommand implements Callable<Integer> {
           drawing.draw(recorded, history, verdict, json ? err : out);
         }
         tally.add(verdict.status());
+      } catch (InterruptedIOException e) {
+        Verdict late =
+            new Verdict.Unknown("The file was not read within --timeout: " + e.getMessage() + ".");
+        out.print(json ? jsonLine(file, late, null, List.of()) : text(file, late, null, List.of()));
+        tally.add(late.status());
       } catch (MalformedHistoryException e) {
         refuse(file, e.getMessage(), out, err);
         tally.addUnreadable();
@@ -232,6 +240,12 @@ class CheckCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     }
+  }
+
+  /** Takes off whole seconds, so that messages name a round limit. */
+  private static Budget rest(Budget whole, Duration reading) {
+    Duration rest = whole.time().minusSeconds(reading.toSeconds());
+    return new Budget(rest.toMillis() > 0 ? rest : Duration.ofMillis(1), whole.memoryBytes());
   }
 
   private Budget budget() {

@@ -117,7 +117,7 @@ final class OtherReadings {
       return "it would be valid if " + both + option;
     }
     try {
-      String beginning = beginning(Histories.read(file, other), model);
+      String beginning = beginning(Histories.read(file, other, budget.time()), model);
       return beginning == null ? null : beginning.replace(": ", ", and " + both + option + " ");
     } catch (IOException e) {
       return null;
@@ -207,7 +207,7 @@ final class OtherReadings {
 
   private boolean explains(ReadOptions other) {
     try {
-      History history = Histories.read(file, other);
+      History history = Histories.read(file, other, budget.time());
       return isValid(ModelDetection.of(history, asked), history);
     } catch (IOException | IllegalArgumentException e) {
       // The file cannot be read that way.

@@ -23,6 +23,8 @@ import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.TextFile;
 import dev.ordeal.nemesis.TimedSchedule;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -183,7 +185,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
     return path.getFileName().toString().endsWith(".json")
         ? trial(path)
-        : scenario(Files.readString(path));
+        : scenario(TextFile.readWhole(path, Limits.SCENARIO_BYTES));
   }
 
   private Repetition seed(SeedPath path) throws TrialException {

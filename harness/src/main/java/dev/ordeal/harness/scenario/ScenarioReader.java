@@ -10,6 +10,7 @@ import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
+import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.nemesis.FaultInjection;
@@ -34,11 +35,11 @@ import java.util.stream.Collectors;
 
 /** Reads the text of a scenario, as {@link ScenarioText} writes it. Lines may be in any order. */
 public final class ScenarioReader {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON = JsonMapper.builder(Limits.json()).build();
   private static final String NODES = "nodes";
 
   /** Blanks separate settings, except within a quoted value. */
-  private static final Pattern SETTING = Pattern.compile("(?:[^ \"]|\"(?:[^\"\\\\]|\\\\.)*\")+");
+  private static final Pattern SETTING = Pattern.compile("(?:[^ \"]|\"(?:[^\"\\\\]|\\\\.)*+\")++");
 
   private static final long SPARE_NANOS = 1_000_000_000L;
 
@@ -370,7 +371,8 @@ public final class ScenarioReader {
     try {
       return JSON.readValue(text, Object.class);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("expected a JSON value, found '" + text + "'", e);
+      throw new IllegalArgumentException(
+          Limits.exceeded(e).orElse("expected a JSON value, found '" + text + "'"), e);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.history.text.Limits;
 import java.math.BigDecimal;
 import java.time.Duration;
 
@@ -25,7 +26,8 @@ final class TimeText {
    */
   static long nanos(String text) {
     try {
-      if (text.endsWith("s")) {
+      // A long number or a great exponent would take minutes to expand.
+      if (text.length() <= Limits.DIGITS && text.matches("[-+\\d.]+([eE][-+]?\\d{1,2})?s")) {
         BigDecimal seconds = new BigDecimal(text.substring(0, text.length() - 1));
         long nanos = seconds.movePointRight(NANO_DIGITS).longValueExact();
         if (nanos >= 0) {

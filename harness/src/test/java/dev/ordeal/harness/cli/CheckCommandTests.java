@@ -290,7 +290,7 @@ class CheckCommandTests {
           --keyed | {:process 0 :type :invoke :f :read :value 7} | FILE:1: the value is 7; where keys are in the values (--keyed) it must be [key value]
           --format edn | xyz | FILE:1: there is xyz where an operation must be, such as {:process 0, :type :invoke, :f :read, :value nil}
           --format jsonl | {:a 1} | FILE:1: invalid JSON at column 2: expected a field name in quotes, found ':'
-          --model cas-register | {:process 0 :type :invoke :f :append} | FILE: a cas-register knows read, write, cas and delete, not the append of index 0
+          --model cas-register | {:process 0 :type :invoke :f :append :value 1} | FILE: a cas-register knows read, write, cas and delete, not the append of index 0
           """)
   void what_cannot_be_read_is_one_line_and_exit_code_254(
       String options, String text, String problem) throws IOException {

@@ -1,5 +1,6 @@
 package dev.ordeal.history.edn;
 
+import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -19,22 +20,17 @@ public final class EdnReader {
   /** Is returned where there is no further form. */
   public static final Object END = new Object();
 
-  /** A longer form is refused: no operation is near that size, and memory stays bounded. */
-  static final int MOST_CHARACTERS = 16 << 20;
-
-  /** A deeper form is refused: nothing an operation carries is near that, and stacks end. */
-  static final int MOST_DEPTH = 256;
-
   private static final Object DISCARDED = new Object();
 
   private final EdnInput in;
   private final EdnTokens tokens;
+  private int forms;
   private int bracket;
   private long bracketLine;
 
   /** Reads from there on; whoever made the reader closes it. */
   public EdnReader(Reader in) {
-    this.in = new EdnInput(in, MOST_CHARACTERS);
+    this.in = new EdnInput(in, Limits.RECORD_BYTES);
     this.tokens = new EdnTokens(this.in);
   }
 
@@ -110,8 +106,12 @@ public final class EdnReader {
 
   /** Returns the form that begins here, or that one was discarded. */
   private Object form(int depth) throws IOException {
-    if (depth > MOST_DEPTH) {
-      throw in.broken("forms are nested more than " + MOST_DEPTH + " deep");
+    if (depth > Limits.DEPTH) {
+      throw in.broken("forms are nested more than " + Limits.DEPTH + " deep");
+    }
+    forms = depth == 0 ? 0 : forms + 1;
+    if (forms > Limits.FORMS) {
+      throw in.broken("a form has more than " + Limits.FORMS + " parts; a bracket may be missing");
     }
     int c = in.peek();
     return switch (c) {

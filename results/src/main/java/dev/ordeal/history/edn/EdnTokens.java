@@ -1,5 +1,6 @@
 package dev.ordeal.history.edn;
 
+import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.BitSet;
@@ -74,6 +75,9 @@ final class EdnTokens {
   private Object number(String token) throws IOException {
     if (isPlain(token)) {
       return Long.parseLong(token);
+    }
+    if (token.length() > Limits.DIGITS) {
+      throw in.broken(Limits.TOO_MANY_DIGITS);
     }
     Matcher whole = WHOLE.matcher(token);
     if (whole.matches()) {

@@ -3,6 +3,7 @@ package dev.ordeal.history.version;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -58,7 +59,8 @@ public enum StoredFormat {
    */
   public void check(String file, String found) throws LaterVersionException {
     if (found.matches("[0-9]+")
-        && new BigInteger(found).compareTo(BigInteger.valueOf(version)) > 0) {
+        && (found.length() > Limits.DIGITS
+            || new BigInteger(found).compareTo(BigInteger.valueOf(version)) > 0)) {
       throw new LaterVersionException(
           "%s: %s version %s is from a later Ordeal; this build reads %s"
               .formatted(

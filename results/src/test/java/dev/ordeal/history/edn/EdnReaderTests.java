@@ -3,6 +3,7 @@ package dev.ordeal.history.edn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -99,11 +100,11 @@ class EdnReaderTests {
 
   @Test
   void refuses_what_is_too_long_but_not_many_forms() throws IOException {
-    assertThat(read("1 ".repeat(EdnReader.MOST_CHARACTERS))).hasSize(EdnReader.MOST_CHARACTERS);
+    assertThat(read("1 ".repeat(Limits.RECORD_BYTES))).hasSize(Limits.RECORD_BYTES);
 
     EdnSyntaxException e =
         catchThrowableOfType(
-            EdnSyntaxException.class, () -> read("\"" + "x".repeat(EdnReader.MOST_CHARACTERS)));
+            EdnSyntaxException.class, () -> read("\"" + "x".repeat(Limits.RECORD_BYTES)));
 
     assertThat(e).hasMessageStartingWith("a form is longer than 16777216 characters");
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.file;
 
+import dev.ordeal.history.text.Limits;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -16,14 +17,12 @@ final class Decimals {
   /** Returns the number; empty if the scalar is not a finite number of reasonable size. */
   static Optional<BigDecimal> read(ScalarNode scalar) {
     String text = scalar.getValue();
-    if (scalar.getTag().equals(Tag.INT)) {
-      return Optional.of(new BigDecimal(integer(text)));
-    }
-    if (!scalar.getTag().equals(Tag.FLOAT)) {
+    boolean whole = scalar.getTag().equals(Tag.INT);
+    if ((!whole && !scalar.getTag().equals(Tag.FLOAT)) || text.length() > Limits.DIGITS) {
       return Optional.empty();
     }
     try {
-      BigDecimal value = new BigDecimal(text);
+      BigDecimal value = whole ? new BigDecimal(integer(text)) : new BigDecimal(text);
       boolean sane = Math.abs((long) value.scale()) <= EXPONENT_MAX;
       return sane ? Optional.of(value) : Optional.empty();
     } catch (NumberFormatException infiniteOrNaN) {

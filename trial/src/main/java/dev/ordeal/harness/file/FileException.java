@@ -1,14 +1,16 @@
 package dev.ordeal.harness.file;
 
+import dev.ordeal.history.text.Limits;
+
 /** Reports an error in a file that a user wrote, with its position, in one line. */
 public final class FileException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   FileException(String line) {
-    super(line);
+    super(Limits.shortened(line));
   }
 
   FileException(String line, Throwable cause) {
-    super(line, cause);
+    super(Limits.shortened(line), cause);
   }
 }

@@ -27,6 +27,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  */
 public final class Value {
   private static final Pattern SHARE = Pattern.compile("(100(\\.0{1,9})?|\\d{1,2}(\\.\\d{1,9})?)%");
+  private static final Pattern NO_TEXT = Pattern.compile("(?i)[-+]?\\d[\\d.e+-]*|true|false");
   private static final int SHOWN_LENGTH_MAX = 60;
   private static final String VERSION = "version";
 
@@ -252,6 +253,7 @@ public final class Value {
     }
     String shown =
         text.length() <= SHOWN_LENGTH_MAX ? text : text.substring(0, SHOWN_LENGTH_MAX) + "…";
-    return "'" + shown + "'";
+    boolean quoted = !((ScalarNode) node).isPlain() && NO_TEXT.matcher(text).matches();
+    return "'" + shown + "'" + (quoted ? " in quotes, which make it a text" : "");
   }
 }

@@ -1,12 +1,20 @@
 package dev.ordeal.harness.file;
 
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
+import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.TextFile;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -24,11 +32,9 @@ public final class Yaml {
    */
   public static Value read(Path file) {
     try {
-      return parse(file.toString(), Files.readString(file));
+      return parse(file.toString(), TextFile.readWhole(file, Limits.YAML_BYTES));
     } catch (NoSuchFileException e) {
       throw new FileException("cannot read " + file + ": there is no such file", e);
-    } catch (CharacterCodingException e) {
-      throw new FileException("cannot read " + file + ": it is not UTF-8 text", e);
     } catch (java.io.IOException e) {
       throw new FileException("cannot read " + file + ": " + e.getMessage(), e);
     }
@@ -45,11 +51,14 @@ public final class Yaml {
         LoadSettings.builder()
             .setLabel(name)
             .setSchema(new CoreSchema())
+            // A smaller buffer is copied again and again for a long word.
+            .setBufferSize(text.length() + 1)
             // Fields reports both with a better message.
             .setAllowDuplicateKeys(true)
             .setAllowNonScalarKeys(true)
             .build();
     try {
+      checkNesting(name, new Parse(settings).parseString(text));
       Optional<Node> root = new Compose(settings).composeString(text);
       return new Value(
           name, root.orElseThrow(() -> new FileException(name + ":1:1: the file is empty")));
@@ -57,11 +66,44 @@ public final class Yaml {
       String problem = e.getProblem() == null ? e.getContext() : e.getProblem();
       Optional<Mark> mark = e.getProblemMark().or(e::getContextMark);
       throw new FileException(
-          place(name, mark) + "invalid YAML: " + oneLine(problem == null ? "" : problem), e);
+          place(name, mark)
+              + "invalid YAML: "
+              + oneLine(problem == null ? "" : problem)
+              + hint(text),
+          e);
     } catch (YamlEngineException e) {
       throw new FileException(
           name + ": invalid YAML: " + oneLine(String.valueOf(e.getMessage())), e);
     }
+  }
+
+  /** Refuses what the library would follow without end, or until the stack ends. */
+  private static void checkNesting(String name, Iterable<Event> events) {
+    Deque<Optional<Anchor>> open = new ArrayDeque<>();
+    for (Event event : events) {
+      if (event instanceof CollectionStartEvent start) {
+        open.push(start.getAnchor());
+      } else if (event instanceof CollectionEndEvent) {
+        open.pop();
+      } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
+        throw new FileException(
+            place(name, event.getStartMark())
+                + "*"
+                + alias.getAlias().getValue()
+                + " refers to a value that it is part of");
+      }
+      if (open.size() > Limits.DEPTH) {
+        throw new FileException(place(name, event.getStartMark()) + Limits.TOO_DEEP);
+      }
+    }
+  }
+
+  /** Names what copying from a page leaves in a file. */
+  private static String hint(String text) {
+    if (text.stripLeading().startsWith("```")) {
+      return "; remove the lines with ```";
+    }
+    return text.indexOf('\u00a0') >= 0 ? "; the file has no-break spaces, which are no blanks" : "";
   }
 
   /** Formats a position as compilers do, with line and column from 1: {@code nightly.yml:3:7: }. */

@@ -26,6 +26,7 @@ public final class Nearest {
   /** Returns the nearest word if at most every third letter differs. */
   public static Optional<String> of(String word, Collection<String> available) {
     return available.stream()
+        .filter(each -> word.length() <= 2 * each.length() + 2)
         .min(Comparator.comparingInt(each -> distance(word, each)))
         .filter(
             each ->

@@ -1,0 +1,86 @@
+package dev.ordeal.history.text;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import java.util.Optional;
+
+/** The limits on files that users give; {@code docs/files.md} lists them. */
+public final class Limits {
+  /** The length of a line or record of a history. */
+  public static final int RECORD_BYTES = 16 << 20;
+
+  /** How deep lists and maps may be nested. */
+  public static final int DEPTH = 256;
+
+  /** The digits of a number; parsing takes their square. */
+  public static final int DIGITS = 1000;
+
+  /** The forms within one form of EDN, each of which takes many times its length in memory. */
+  public static final int FORMS = 3_000_000;
+
+  /** The columns of a table, as in Excel. */
+  public static final int COLUMNS = 16_384;
+
+  /** The size of a YAML file. */
+  public static final int YAML_BYTES = 1 << 20;
+
+  /** The size of a scenario. */
+  public static final int SCENARIO_BYTES = 16 << 20;
+
+  /** How many times its size a gzipped file may unpack to, beyond {@link #UNPACKED_BYTES}. */
+  static final int UNPACKED_RATIO = 200;
+
+  static final int UNPACKED_BYTES = 16 << 20;
+
+  /** Says that {@link #DEPTH} is exceeded. */
+  public static final String TOO_DEEP = "values are nested more than " + DEPTH + " deep";
+
+  /** Says that {@link #DIGITS} is exceeded. */
+  public static final String TOO_MANY_DIGITS = "a number has more than " + DIGITS + " digits";
+
+  private static final int MESSAGE_CHARACTERS = 1000;
+  private static final int KEPT_CHARACTERS = 150;
+
+  private Limits() {}
+
+  /** Says that a limit is exceeded, so that no other reading of the text is tried. */
+  public static final class Exceeded extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    /** Names the limit. */
+    public Exceeded(String problem) {
+      super(problem);
+    }
+  }
+
+  /** Returns a factory for parsers of UTF-8 that keep these limits. */
+  public static JsonFactory json() {
+    return JsonFactory.builder()
+        .disable(JsonFactory.Feature.CHARSET_DETECTION)
+        .streamReadConstraints(
+            StreamReadConstraints.builder().maxNestingDepth(DEPTH).maxNumberLength(DIGITS).build())
+        .build();
+  }
+
+  /** Returns the limit that such a parser has met, in words. */
+  public static Optional<String> exceeded(JsonProcessingException e) {
+    String problem = String.valueOf(e.getOriginalMessage());
+    if (problem.startsWith("Document nesting depth")) {
+      return Optional.of(TOO_DEEP);
+    }
+    return Optional.of(TOO_MANY_DIGITS).filter(any -> problem.startsWith("Number value length"));
+  }
+
+  /** Returns a message in one line, without its middle if it quotes a long text. */
+  public static String shortened(String message) {
+    String text = String.valueOf(message);
+    if (text.length() > MESSAGE_CHARACTERS) {
+      text =
+          text.substring(0, KEPT_CHARACTERS)
+              + " … "
+              + text.substring(text.length() - KEPT_CHARACTERS);
+    }
+    return text.replace("\n", "\\n").replace("\r", "\\r");
+  }
+}
