@@ -89,10 +89,16 @@ public final class Host {
     begin(program.properties(), program.environment(), output, whenEnded);
     closeLog();
     log = lines;
-    ClassLoader classes = new ProgramClasses(name(), ++starts, program.classPath());
+    ProgramClasses classes = ProgramClasses.of(name(), program.classPath());
+    int number = ++starts;
     SimulatedProcess started = process;
     loop.start(
-        started, "start", () -> startMain(classes, program.mainClass(), program.arguments()));
+        started,
+        "start",
+        () -> {
+          classes.begin(number);
+          startMain(classes, program.mainClass(), program.arguments());
+        });
   }
 
   /** Writes to the program's log what is still in memory. */

@@ -1,5 +1,7 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.simulator.kept.KeptClasses;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -8,26 +10,48 @@ import java.security.cert.Certificate;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Loads the classes of one process. The agent rewrites all that come from here or from class
  * loaders below it.
  */
 public final class ProgramClasses extends URLClassLoader {
+  private static final String ASM = "org.objectweb.asm.";
+  private static final Predicate<String> NONE = className -> false;
+
   private final ClassFiles files;
   private final ClassLoader outside;
   private final Predicate<String> shared;
 
-  private final int hash;
+  private int hash;
 
-  /**
-   * Loads a program's classes, which see the JDK and themselves.
-   *
-   * @param start tells apart the processes of a host
-   */
-  ProgramClasses(String host, int start, List<Path> classPath) {
-    this(host, start, classPath, null, className -> false);
+  /** Where classes come from; {@code outside} is null if none are shared. */
+  private record Source(List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
+    ProgramClasses loader(String name) {
+      Supplier<ClassLoader> fresh = () -> new ProgramClasses(name, classPath, outside, shared);
+      ClassFiles files = ClassFiles.of(classPath);
+      return (ProgramClasses) Keeping.loader(name, this, fresh, type -> ownFile(files, type));
+    }
+
+    private Optional<byte[]> ownFile(ClassFiles files, String nameInFiles) {
+      String name = nameInFiles.replace('/', '.');
+      boolean isAsm = name.startsWith(ASM);
+      return Optional.ofNullable(!isAsm && shared.test(name) ? null : files.find(name))
+          .filter(file -> isAsm || !isOfJvm(name))
+          .map(ClassFiles.ClassFile::bytes);
+    }
+
+    private static boolean isOfJvm(String name) {
+      try {
+        ClassLoader.getPlatformClassLoader().loadClass(name);
+        return true;
+      } catch (ClassNotFoundException e) {
+        return false;
+      }
+    }
   }
 
   /**
@@ -38,16 +62,40 @@ public final class ProgramClasses extends URLClassLoader {
    */
   public ProgramClasses(
       String name, List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
-    this(name, 0, classPath, outside, shared);
-  }
-
-  private ProgramClasses(
-      String name, int start, List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
     super(name, new URL[0], ClassLoader.getPlatformClassLoader());
     this.files = ClassFiles.of(classPath);
     this.outside = outside;
     this.shared = shared;
-    this.hash = 31 * name.hashCode() + start;
+    this.hash = 31 * name.hashCode();
+  }
+
+  /** Returns the loader for a program, which sees the JDK and itself; see {@link #begin}. */
+  static ProgramClasses of(String host, List<Path> classPath) {
+    return new Source(classPath, null, NONE).loader(host);
+  }
+
+  /**
+   * Returns a loader like the constructor. While a search keeps classes, it is the one of the last
+   * call with equal arguments, and its classes are uninitialised again.
+   */
+  public static ProgramClasses of(
+      String name, List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
+    ProgramClasses classes = new Source(classPath, outside, shared).loader(name);
+    classes.begin(0);
+    return classes;
+  }
+
+  /**
+   * Gives the classes to a process. No thread of an earlier one may run any more.
+   *
+   * @param start tells apart the processes of a host
+   */
+  void begin(int start) {
+    hash = 31 * getName().hashCode() + start;
+    KeptClasses kept = Keeping.of(this);
+    if (kept != null) {
+      kept.reset();
+    }
   }
 
   /** Finds a class without the detours of {@link URLClassLoader}, since programs load thousands. */
@@ -88,7 +136,7 @@ public final class ProgramClasses extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (name.startsWith("org.objectweb.asm.")) {
+    if (name.startsWith(ASM)) {
       // The parent would find the agent's version.
       synchronized (getClassLoadingLock(name)) {
         Class<?> loaded = findLoadedClass(name);

@@ -52,7 +52,7 @@ class ProgramClassesTests {
     }
     Path first = jar("first.jar", "missing.jar second%20part.jar", NOTE, text("first"));
 
-    try (ProgramClasses classes = new ProgramClasses("n1", 1, List.of(first))) {
+    try (ProgramClasses classes = ProgramClasses.of("n1", List.of(first))) {
       assertThat(classes.loadClass(Echo.class.getName()).getClassLoader()).isSameAs(classes);
       assertThatThrownBy(() -> classes.loadClass("org.example.Missing"))
           .isInstanceOf(ClassNotFoundException.class);
@@ -65,7 +65,7 @@ class ProgramClassesTests {
     Files.writeString(folder.resolve(NOTE), "in the folder");
     Path jar = jar("notes.jar", null, NOTE, text("in the jar"));
 
-    try (ProgramClasses classes = new ProgramClasses("n1", 1, List.of(jar, folder))) {
+    try (ProgramClasses classes = ProgramClasses.of("n1", List.of(jar, folder))) {
       assertThat(Collections.list(classes.getResources(NOTE)))
           .extracting(ProgramClassesTests::read)
           .containsExactly("in the jar", "in the folder");

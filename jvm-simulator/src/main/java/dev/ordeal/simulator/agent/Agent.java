@@ -3,6 +3,9 @@ package dev.ordeal.simulator.agent;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.hook.ClassHooks;
+import dev.ordeal.simulator.kept.ClassShapes;
+import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.simulator.kept.KeptClasses;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -10,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 
 /** Prepares a JVM for simulations; the JVM calls it before {@code main}. */
 public final class Agent {
@@ -30,6 +35,8 @@ public final class Agent {
     try {
       openJdk(instrumentation);
       JdkRewriter jdk = new JdkRewriter();
+      // The JDK will ask it in the middle of loading and linking.
+      Class.forName(Keeping.class.getName());
       instrumentation.addTransformer(new Transformer(jdk), true);
       rewriteLoaded(instrumentation, jdk);
       if (!jdk.missing().isEmpty()) {
@@ -103,6 +110,8 @@ public final class Agent {
     private final JdkRewriter jdk;
     private final ProgramRewriter programs = new ProgramRewriter();
     private final RewrittenClasses known = new RewrittenClasses();
+    private final Map<ClassShapes, RewrittenClasses> knownToKeep =
+        Collections.synchronizedMap(new WeakHashMap<>());
 
     Transformer(JdkRewriter jdk) {
       this.jdk = jdk;
@@ -123,7 +132,20 @@ public final class Agent {
         if (module.isNamed()) {
           return jdk.concerns(name) ? jdk.rewrite(name, original) : null;
         }
-        return isOfProgram(loader) ? known.get(name, original, programs::rewrite) : null;
+        ClassLoader program = programOf(loader);
+        if (program == null) {
+          return null;
+        }
+        byte[] rewritten = known.get(name, original, programs::rewrite);
+        KeptClasses kept = Keeping.of(program);
+        if (kept == null || name.startsWith("$Proxy", name.lastIndexOf('/') + 1)) {
+          return rewritten;
+        }
+        if (loader != program || !kept.shapes().has(name, original)) {
+          Keeping.giveUp(kept, "the program defines classes while it runs, such as " + name);
+          return rewritten;
+        }
+        return toKeep(kept, name, rewritten);
       } catch (Throwable e) {
         // The JVM would ignore it, and the class would run in real time.
         System.err.println(
@@ -133,13 +155,26 @@ public final class Agent {
       }
     }
 
-    private static boolean isOfProgram(ClassLoader loader) {
+    private byte[] toKeep(KeptClasses kept, String name, byte[] file) {
+      try {
+        return knownToKeep
+            .computeIfAbsent(kept.shapes(), shapes -> new RewrittenClasses())
+            .get(name, file, bytes -> StaticsRewriter.rewrite(kept.shapes(), bytes));
+      } catch (RuntimeException e) {
+        // Such as a method that becomes too large.
+        Keeping.giveUp(kept, "class " + name + " cannot be rewritten: " + e.getMessage());
+        return file;
+      }
+    }
+
+    /** Returns the loader of the program that a loader belongs to; null if there is none. */
+    private static ClassLoader programOf(ClassLoader loader) {
       for (ClassLoader each = loader; each != null; each = each.getParent()) {
         if (each instanceof ProgramClasses) {
-          return true;
+          return each;
         }
       }
-      return false;
+      return null;
     }
   }
 }

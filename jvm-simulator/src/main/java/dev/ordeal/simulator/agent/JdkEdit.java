@@ -48,6 +48,9 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
 
   private static final String THREAD = "java/lang/Thread";
   private static final String VIRTUAL = "java/lang/VirtualThread";
+  private static final String CLASS = "java/lang/Class";
+  private static final String FOR_NAME = "forName(Ljava/lang/String;";
+  private static final String LOOKUP = "java/lang/invoke/MethodHandles$Lookup";
   private static final String CHANNELS = "sun/nio/ch/SelectorProviderImpl";
   private static final String CONCURRENT = "java/util/concurrent/";
   private static final String ASYNCHRONOUS_FILE = "sun/nio/ch/SimpleAsynchronousFileChannelImpl";
@@ -349,6 +352,46 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "getDeclaredConstructors0",
               PASS_RESULT,
               "ClassHooks.sortedConstructors"),
+
+          // Kept classes are initialised in each process, and look like new ones.
+          first(
+              CLASS,
+              FOR_NAME + "Ljava/lang/Class;)Ljava/lang/Class;",
+              PASS_RETURN,
+              "KeptHooks.found"),
+          first(
+              CLASS,
+              FOR_NAME + "ZLjava/lang/ClassLoader;)Ljava/lang/Class;",
+              PASS_RETURN,
+              "KeptHooks.foundIn"),
+          first(
+              "jdk/internal/reflect/MethodHandleAccessorFactory",
+              "ensureClassInitialized",
+              CALL_FIRST,
+              "KeptHooks.initialise"),
+          first(
+              "jdk/internal/misc/Unsafe",
+              "ensureClassInitialized",
+              CALL_FIRST,
+              "KeptHooks.initialiseFor"),
+          first("sun/misc/Unsafe", "allocateInstance", CALL_FIRST, "KeptHooks.initialiseFor"),
+          first(LOOKUP, "findStaticGetter", CALL_FIRST, "KeptHooks.initialiseFor"),
+          first(LOOKUP, "findStaticSetter", CALL_FIRST, "KeptHooks.initialiseFor"),
+          first(LOOKUP, "findStaticVarHandle", CALL_FIRST, "KeptHooks.initialiseFor"),
+          first(LOOKUP, "unreflectField", CALL_FIRST, "KeptHooks.initialiseOwner"),
+          first(LOOKUP, "unreflectVarHandle", CALL_FIRST, "KeptHooks.initialiseOwner"),
+          at(
+              CLASS,
+              "privateGetDeclaredFields",
+              "getDeclaredFields0",
+              PASS_RESULT,
+              "KeptHooks.ownFields"),
+          at(
+              "java/lang/invoke/MethodType",
+              "hashCode",
+              "hashCode",
+              REPLACE,
+              "KeptHooks.lastingHash"),
 
           // The garbage collector comes at any time, so programs never hear from it.
           first(

@@ -1,9 +1,9 @@
 package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.ProgramClasses;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import dev.ordeal.simulator.kept.ClassHeaders;
+import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.simulator.kept.KeptClasses;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -14,79 +14,31 @@ import java.lang.reflect.Method;
  * hash tables that become very slow then.
  */
 public final class ClassHooks {
-  /** Writes hash codes into the headers of objects, where the JVM keeps them. */
-  private static final class Headers {
-    /** The identity hash code that the JVM gives to all objects. */
-    private static final int COMMON_HASH = 1;
-
-    private static final MethodHandle GET;
-    private static final MethodHandle COMPARE_AND_SET;
-
-    /** By how many bits the hash code is shifted in a header; negative if that is unknown. */
-    private static final int SHIFT;
-
-    static {
-      try {
-        Class<?> unsafe = Class.forName("jdk.internal.misc.Unsafe");
-        Object instance = unsafe.getMethod("getUnsafe").invoke(null);
-        MethodHandles.Lookup in = MethodHandles.privateLookupIn(unsafe, MethodHandles.lookup());
-        GET =
-            in.findVirtual(
-                    unsafe, "getLong", MethodType.methodType(long.class, Object.class, long.class))
-                .bindTo(instance);
-        COMPARE_AND_SET =
-            in.findVirtual(
-                    unsafe,
-                    "compareAndSetLong",
-                    MethodType.methodType(
-                        boolean.class, Object.class, long.class, long.class, long.class))
-                .bindTo(instance);
-        Object sample = new Object();
-        long before = (long) GET.invokeExact(sample, 0L);
-        boolean isCommon = System.identityHashCode(sample) == COMMON_HASH;
-        long changed = before ^ (long) GET.invokeExact(sample, 0L);
-        SHIFT = isCommon && Long.bitCount(changed) == 1 ? Long.numberOfTrailingZeros(changed) : -1;
-      } catch (Throwable e) {
-        throw new ExceptionInInitializerError(e);
-      }
-    }
-
-    /** Sets a hash code; returns false if the object has one, or keeps the common one. */
-    private static boolean setHash(Object object, int hash) throws Throwable {
-      long header = (long) GET.invokeExact(object, 0L);
-      if (SHIFT < 0 || header >>> SHIFT != 0) {
-        return false;
-      }
-      return (boolean)
-          COMPARE_AND_SET.invokeExact(object, 0L, header, header | ((long) hash << SHIFT));
-    }
-  }
-
-  /** Whether {@link Headers} can be used; its own initialiser defines classes too. */
+  /** Whether {@link ClassHeaders} can be used; its own initialiser defines classes too. */
   private static volatile boolean prepared;
 
   private ClassHooks() {}
 
   /** Called by the agent before the first simulation. */
-  public static void prepare() throws Throwable {
-    Headers.setHash(new Object(), 1);
-    prepared = true;
+  public static void prepare() {
+    prepared = ClassHeaders.areKnown();
   }
 
   /** Called with each class that was just defined, before anybody can ask for its hash code. */
-  public static Class<?> defined(Class<?> type) throws Throwable {
+  public static Class<?> defined(Class<?> type) {
     if (prepared) {
-      String name = type.getName();
-      // The rest of a hidden class's name is an address.
-      int slash = name.indexOf('/');
-      int hash = (slash < 0 ? name : name.substring(0, slash)).hashCode() + process(type);
-      Headers.setHash(type, hash >>> 1 | 1);
+      ClassHeaders.setHash(type, process(type));
+      KeptClasses kept = Keeping.of(type.getClassLoader());
+      if (kept != null) {
+        kept.defined(type);
+      }
     }
     return type;
   }
 
   /** Sorts what the JVM lists in the order of addresses, which differs between runs. */
-  public static Method[] sortedMethods(Method[] methods) {
+  public static Method[] sortedMethods(Method[] all) {
+    Method[] methods = KeptHooks.own(all);
     sort(methods);
     return methods;
   }

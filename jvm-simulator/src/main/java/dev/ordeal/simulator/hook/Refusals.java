@@ -2,6 +2,7 @@ package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.ThreadLoop;
+import java.io.File;
 import java.util.List;
 import java.util.Locale;
 
@@ -75,6 +76,7 @@ public final class Refusals {
     if (isNetwork && Running.loop() != null) {
       throw new UnsatisfiedLinkError(name + " would leave the simulated network");
     }
+    KeptHooks.giveUp(caller, "the program loads the native library " + new File(name).getName());
     SimulatedProcess process = Running.process();
     if (process != null && STORAGE.stream().anyMatch(lower::contains)) {
       process.disk().setNativeStorage(name);

@@ -11,6 +11,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.simulator.kept.Keeping;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
@@ -51,7 +52,7 @@ final class WorkerMain implements TrialListener {
   private Message answer(Message request) {
     try {
       if (request instanceof WorkerChannel.Search search) {
-        return search(read(search.trial()), Path.of(search.history()));
+        return searched(record(search), Path.of(search.history()));
       }
       if (request instanceof WorkerChannel.Run run) {
         TrialSimulator.Scripted trial = read(run.trial());
@@ -68,7 +69,7 @@ final class WorkerMain implements TrialListener {
     } catch (OutOfMemoryError e) {
       String advice = "give the JVM more, as in ORDEAL_JAVA_OPTIONS=-Xmx8g";
       return new Failed(TrialException.Kind.FAILED, "out of memory, no verdict: " + advice, true);
-    } catch (IOException | ReflectiveOperationException | RuntimeException | Error e) {
+    } catch (Exception | Error e) {
       return new Failed(TrialException.Kind.FAILED, "the harness failed, no verdict: " + e, true);
     }
   }
@@ -98,9 +99,22 @@ final class WorkerMain implements TrialListener {
     return reader.newInstance().read(trial.text(), registry);
   }
 
-  private static Message search(TrialSimulator.Scripted trial, Path history)
-      throws TrialException, IOException {
-    Recording recording = Recording.of(trial.plan(), trial.script());
+  private static Recording record(WorkerChannel.Search search) throws Exception {
+    Keeping.Simulating<Recording, Exception> simulation =
+        () -> {
+          TrialSimulator.Scripted trial = read(search.trial());
+          return Recording.of(trial.plan(), trial.script());
+        };
+    return search.keepsClasses()
+        ? Keeping.run(simulation, WorkerMain::sayWhyNotKept)
+        : simulation.run();
+  }
+
+  private static void sayWhyNotKept(String reason) {
+    System.err.println("each process loads its classes anew, which is slower: " + reason);
+  }
+
+  private static Message searched(Recording recording, Path history) throws IOException {
     try (HistoryWriter file = JsonlHistory.writer(history)) {
       for (Event event : recording.history().events()) {
         file.append(event);

@@ -8,6 +8,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,20 +21,23 @@ final class FreshTarget {
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
 
+  /** The classes that are not loaded again for a target whose names begin with {@code own}. */
+  private record Shared(String own) implements Predicate<String> {
+    @Override
+    public boolean test(String name) {
+      return (name.startsWith(ORDEAL) && !name.startsWith(own))
+          || LOGGING.stream().anyMatch(name::startsWith);
+    }
+  }
+
   private FreshTarget() {}
 
   /** Returns the same target, with classes of its own. */
   static Target of(Target target) throws EnvironmentException {
     Class<?> type = target.getClass();
-    String own = type.getPackageName() + ".";
     ProgramClasses classes =
-        new ProgramClasses(
-            "clients",
-            classPath(),
-            type.getClassLoader(),
-            name ->
-                (name.startsWith(ORDEAL) && !name.startsWith(own))
-                    || LOGGING.stream().anyMatch(name::startsWith));
+        ProgramClasses.of(
+            "clients", classPath(), type.getClassLoader(), new Shared(type.getPackageName() + "."));
     try {
       Class<?> again = classes.loadClass(type.getName());
       return type.isRecord() && !hasNoParameters(type)

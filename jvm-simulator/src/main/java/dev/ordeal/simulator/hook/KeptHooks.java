@@ -1,0 +1,89 @@
+package dev.ordeal.simulator.hook;
+
+import dev.ordeal.simulator.kept.ClassState;
+import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.simulator.kept.KeptClasses;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+
+/**
+ * Lets the JDK treat kept classes like new ones. All others pass unchanged. The JDK calls these
+ * while it links lambdas, so they have none.
+ */
+public final class KeptHooks {
+  private KeptHooks() {}
+
+  /** Initialises a class where the JDK has the JVM do so. */
+  public static void initialise(Class<?> type) {
+    KeptClasses kept = type == null || type.isArray() ? null : Keeping.of(type.getClassLoader());
+    if (kept != null) {
+      kept.initialise(type);
+    }
+  }
+
+  /** The same in an instance method. */
+  public static void initialiseFor(Object caller, Class<?> type) {
+    initialise(type);
+  }
+
+  /** The same for the class of a static field. */
+  public static void initialiseOwner(Object caller, Field field) {
+    if (Modifier.isStatic(field.getModifiers())) {
+      initialise(field.getDeclaringClass());
+    }
+  }
+
+  /** The end of {@link Class#forName(String)}. */
+  public static Class<?> found(Class<?> type) {
+    initialise(type);
+    return type;
+  }
+
+  /** The end of {@link Class#forName(String, boolean, ClassLoader)}. */
+  public static Class<?> foundIn(Class<?> type, String name, boolean initialise) {
+    return initialise ? found(type) : type;
+  }
+
+  /** Hides the field that rewriting has added. */
+  public static Field[] ownFields(Field[] fields) {
+    return own(fields);
+  }
+
+  static <M extends Member> M[] own(M[] members) {
+    int count = 0;
+    for (M member : members) {
+      if (!member.getName().startsWith(ClassState.ADDED)) {
+        members[count++] = member;
+      }
+    }
+    return count == members.length ? members : Arrays.copyOf(members, count);
+  }
+
+  /**
+   * Returns a hash code that stays when a kept class gets that of its next process. The JDK must
+   * find each method type again, since it compares them by identity.
+   */
+  public static int lastingHash(Object type) {
+    Class<?> known = (Class<?>) type;
+    ClassLoader loader = known.getClassLoader();
+    return Keeping.of(loader) == null
+        ? known.hashCode()
+        : 31 * known.getName().hashCode() + loader.getName().hashCode();
+  }
+
+  /** Called before an instruction whose result the JVM would keep for the next process. */
+  public static void linksForGood(MethodHandles.Lookup caller) {
+    Class<?> type = caller.lookupClass();
+    giveUp(type, type.getName() + " has dynamic constants or call sites");
+  }
+
+  static void giveUp(Class<?> type, String why) {
+    KeptClasses kept = type == null ? null : Keeping.of(type.getClassLoader());
+    if (kept != null) {
+      Keeping.giveUp(kept, why);
+    }
+  }
+}

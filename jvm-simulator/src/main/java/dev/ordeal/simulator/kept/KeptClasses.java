@@ -1,0 +1,127 @@
+package dev.ordeal.simulator.kept;
+
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.stream.Stream;
+
+/** The classes of one class loader, which serves one process of a host after the other. */
+public final class KeptClasses {
+  /**
+   * Where the JDK remembers things about a class. They lead to the enum constants of an earlier
+   * process, and the JDK initialises a class only when it fills them.
+   */
+  private static final long[] CACHES =
+      Stream.of(
+              "reflectionData",
+              "cachedConstructor",
+              "enumConstants",
+              "enumConstantDirectory",
+              "annotationData",
+              "annotationType",
+              "classValueMap")
+          .mapToLong(field -> Memory.offset(Class.class, field))
+          .toArray();
+
+  private static final long ANNOTATIONS = Memory.offset(Executable.class, "declaredAnnotations");
+  private static final long ROOT = Memory.offset(Method.class, "root");
+
+  private final ClassLoader loader;
+  private final Object source;
+  private final ClassShapes shapes;
+  private final List<Class<?>> classes = new ArrayList<>();
+  private final Map<String, ClassState> states = new HashMap<>();
+
+  KeptClasses(ClassLoader loader, Object source, ClassShapes shapes) {
+    this.loader = loader;
+    this.source = source;
+    this.shapes = shapes;
+  }
+
+  ClassLoader loader() {
+    return loader;
+  }
+
+  Object source() {
+    return source;
+  }
+
+  /** Returns what is known of its class path. */
+  public ClassShapes shapes() {
+    return shapes;
+  }
+
+  /** Takes in a class that its loader has just defined. */
+  public synchronized void defined(Class<?> type) {
+    if (!type.isHidden()) {
+      classes.add(type);
+    } else if (!type.getName().contains("$$")) {
+      // The JDK's own, such as lambdas, have no state and use no static fields.
+      Keeping.giveUp(this, "the program defines classes while it runs");
+    }
+  }
+
+  /** Initialises one of its classes for the present process. */
+  public void initialise(Class<?> type) {
+    if (!type.isHidden() && shapes.find(nameInFiles(type)).isPresent()) {
+      state(type).ensure();
+    }
+  }
+
+  private static String nameInFiles(Class<?> type) {
+    return type.getName().replace('.', '/');
+  }
+
+  synchronized ClassState state(Class<?> type) {
+    ClassState state = states.get(type.getName());
+    if (state == null) {
+      ClassShape shape = shapes.find(nameInFiles(type)).orElseThrow();
+      List<ClassState> before = new ArrayList<>();
+      for (ClassShape each : shapes.before(shape)) {
+        before.add(state(loaded(each)));
+      }
+      state = new ClassState(type, shape, before);
+      states.put(type.getName(), state);
+    }
+    return state;
+  }
+
+  private Class<?> loaded(ClassShape ancestor) {
+    try {
+      return loader.loadClass(ancestor.name().replace('/', '.'));
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException("a class was loaded without " + ancestor.name(), e);
+    }
+  }
+
+  /** Makes all classes as if they were loaded just now. No thread of a process may use them. */
+  public synchronized void reset() {
+    states.values().forEach(ClassState::reset);
+    for (Class<?> type : classes) {
+      if (type.getSuperclass() == Proxy.class) {
+        forgetAnnotations(type);
+      }
+      ClassHeaders.renew(type, loader.hashCode());
+      for (long cache : CACHES) {
+        Memory.clear(type, cache);
+      }
+    }
+    ResourceBundle.clearCache(loader);
+  }
+
+  /** A proxy class holds the methods of its interfaces for good. */
+  private static void forgetAnnotations(Class<?> proxy) {
+    for (Field field : proxy.getDeclaredFields()) {
+      Object method = Memory.get(proxy, Memory.offset(proxy, field.getName()));
+      for (; method instanceof Method; method = Memory.get(method, ROOT)) {
+        Memory.clear(method, ANNOTATIONS);
+      }
+    }
+  }
+}
