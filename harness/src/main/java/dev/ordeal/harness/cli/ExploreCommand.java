@@ -59,7 +59,7 @@ import picocli.CommandLine.Option;
     })
 final class ExploreCommand implements Callable<Integer> {
   private static final int SHRINK_ATTEMPTS = 50_000;
-  private static final int GLANCE_EVENTS = 10;
+  private static final int GLANCE_EVENTS = 20;
   private static final Duration SHRINK = Duration.ofMinutes(1);
   private static final Duration SHRINK_PROGRAM = Duration.ofMinutes(5);
 
@@ -202,6 +202,14 @@ final class ExploreCommand implements Callable<Integer> {
       } else {
         found(out, bug, space.workload().name(), progress, kept, failures);
       }
+      progress
+          .newClassesSince()
+          .ifPresent(
+              path ->
+                  out.printf(
+                      "seed %s took another course with kept classes, so all later trials loaded new ones%n",
+                      path));
+      ExploreLine.covered(progress).ifPresent(out::println);
     }
     out.flush();
     return progress.findings().isEmpty() ? ExitCode.VALID : ExitCode.INVALID;

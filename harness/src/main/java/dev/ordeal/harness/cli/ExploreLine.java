@@ -1,8 +1,14 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Shows the progress of an exploration: on a terminal in one line that is updated every second,
@@ -35,6 +41,32 @@ final class ExploreLine {
   void clear() {
     line.clear();
     printedAt = 0;
+  }
+
+  /** Says in one line what was covered; only walks have faults at events. */
+  static Optional<String> covered(ExplorationProgress progress) {
+    Coverage coverage = progress.coverage();
+    if (coverage.walks() + coverage.undecided() == 0) {
+      return Optional.empty();
+    }
+    String trials =
+        "covered: %s trials, %s of them walks, %s without a verdict"
+            .formatted(progress.seeds(), coverage.walks(), coverage.undecided());
+    return Optional.of(
+        coverage.struck().isEmpty() && coverage.spared().isEmpty()
+            ? trials
+            : "%s; kinds of events with a fault: %s; without: %s (--json names them)"
+                .formatted(trials, byAction(coverage.struck()), byAction(coverage.spared())));
+  }
+
+  private static String byAction(Set<String> kinds) {
+    Map<String, Integer> counts = new TreeMap<>();
+    kinds.forEach(kind -> counts.merge(kind.split(" ", 3)[1], 1, Integer::sum));
+    return counts.isEmpty()
+        ? "none"
+        : counts.entrySet().stream()
+            .map(each -> each.getValue() + " " + each.getKey())
+            .collect(Collectors.joining(", "));
   }
 
   static String words(ExplorationProgress progress) {

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The result tables of {@code explore}, in Markdown so that they can be pasted into documents. */
 final class ExploreTable {
@@ -80,9 +81,11 @@ final class ExploreTable {
 
   private static String faults(Scenario scenario) {
     String families =
-        scenario.injections().stream()
-            .filter(TimedSchedule.Begin.class::isInstance)
-            .map(each -> ((TimedSchedule.Begin) each).injection().family())
+        Stream.concat(
+                scenario.injections().stream()
+                    .filter(TimedSchedule.Begin.class::isInstance)
+                    .map(each -> ((TimedSchedule.Begin) each).injection().family()),
+                scenario.steps().stream().flatMap(step -> step.fault().stream()))
             .distinct()
             .collect(Collectors.joining(", "));
     if (!families.isEmpty()) {
@@ -123,6 +126,11 @@ final class ExploreTable {
     json.put("events", progress.events());
     json.put("states", progress.states());
     json.put("failed", progress.failed());
+    json.put("walks", progress.coverage().walks());
+    json.put("undecided", progress.coverage().undecided());
+    json.put("eventsWithFault", progress.coverage().struck());
+    json.put("eventsWithoutFault", progress.coverage().spared());
+    progress.newClassesSince().ifPresent(path -> json.put("newClassesSince", path.toString()));
     json.put(
         "findings",
         progress.findings().stream()

@@ -13,6 +13,7 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TraceJson;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -21,6 +22,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.history.text.Limits;
@@ -195,10 +197,13 @@ final class ReplayCommand implements Callable<Integer> {
     if (!isElsewhere(plan)) {
       return drawn(plan, Optional.empty(), Optional.empty());
     }
-    History recorded = simulator.run(plan).history();
+    SimulatedTrial run = simulator.run(plan);
     simulator.close(); // Real nodes need no worker.
     TrialPlan there = plan.with(elsewhere());
-    TrialScript script = withFaults(there, recorded, registry).script();
+    TrialScript script =
+        path.walks()
+            ? Scenario.ofWalk(there, run.course(), Optional.empty()).script()
+            : withFaults(there, run.history(), registry).script();
     return recorded(there, listener -> Trial.run(there, script, listener));
   }
 
@@ -229,6 +234,9 @@ final class ReplayCommand implements Callable<Integer> {
     }
     Path history = folder.resolve("history.jsonl");
     TrialPlan there = isElsewhere(plan) ? plan.with(elsewhere()) : plan;
+    if (WalkText.parse(plan.nemesis().text()).isPresent()) {
+      return drawn(there, Optional.empty(), Optional.of("the walk is drawn from its seed again"));
+    }
     if (Files.exists(history)) {
       TrialSimulator.Scripted trial = withFaults(there, JsonlHistory.read(history), registry);
       return recorded(

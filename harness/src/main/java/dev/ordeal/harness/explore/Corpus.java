@@ -29,6 +29,7 @@ public final class Corpus {
   private final Deque<SeedPath> earlier;
   private final Set<SeedPath> fruitful = new LinkedHashSet<>();
   private long nextSeed;
+  private long nextWalk;
   private long handedOut;
 
   Corpus(long firstSeed) {
@@ -43,6 +44,7 @@ public final class Corpus {
    */
   public Corpus(long firstSeed, long step, Collection<SeedPath> earlier) {
     this.nextSeed = firstSeed;
+    this.nextWalk = firstSeed;
     this.step = step;
     this.earlier = new ArrayDeque<>(earlier);
   }
@@ -56,6 +58,16 @@ public final class Corpus {
     return promising.isEmpty() || handedOut % 2 == 0
         ? SeedPath.of(freshSeed())
         : promising.removeLast();
+  }
+
+  /** Returns the next walk, once all trials of an earlier exploration have run. */
+  synchronized SeedPath nextWalk() {
+    if (!earlier.isEmpty()) {
+      return earlier.removeFirst();
+    }
+    SeedPath walk = SeedPath.ofWalk(nextWalk);
+    nextWalk += step;
+    return walk;
   }
 
   private long freshSeed() {
@@ -82,6 +94,9 @@ public final class Corpus {
       return;
     }
     seen.or(fresh);
+    if (path.walks()) {
+      return;
+    }
     fruitful.add(path);
     if (path.changes().size() >= DEPTH_MAX) {
       return;

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.explore;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The progress of an exploration.
@@ -11,7 +12,9 @@ import java.util.List;
  * @param nanos the time since the exploration began, in real time
  * @param states the number of different protocol states reached, coarsely classified
  * @param failed the number of failed trials
- * @param findings the first failure of each kind
+ * @param findings the first of each distinct failure
+ * @param coverage what the trials have covered
+ * @param newClassesSince the trial that differed with kept classes, if there was one
  */
 public record ExplorationProgress(
     long seeds,
@@ -20,7 +23,9 @@ public record ExplorationProgress(
     long nanos,
     int states,
     long failed,
-    List<Finding> findings) {
+    List<Finding> findings,
+    Coverage coverage,
+    Optional<SeedPath> newClassesSince) {
 
   /**
    * Fewer trials without a failure mean little: the planted bug that is hardest to find took 2,253
@@ -31,6 +36,27 @@ public record ExplorationProgress(
   /** Copies the findings. */
   public ExplorationProgress {
     findings = List.copyOf(findings);
+  }
+
+  /** Creates the progress of an exploration without walks. */
+  public ExplorationProgress(
+      long seeds,
+      long simulatedNanos,
+      long events,
+      long nanos,
+      int states,
+      long failed,
+      List<Finding> findings) {
+    this(
+        seeds,
+        simulatedNanos,
+        events,
+        nanos,
+        states,
+        failed,
+        findings,
+        Coverage.NONE,
+        Optional.empty());
   }
 
   /** Returns whether there were too few trials to conclude anything from finding nothing. */

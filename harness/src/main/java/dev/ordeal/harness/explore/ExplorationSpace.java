@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.workload.RegisterWorkload;
@@ -42,6 +43,8 @@ public record ExplorationSpace(
   /** Faults that programs for Maelstrom must tolerate, even if they keep everything in memory. */
   private static final List<String> OF_MESSAGE_PROGRAMS = List.of("partition", "pause", "delay");
 
+  private static final int SCHEDULE_EVERY = 30;
+
   private static final String PLANT = "plant";
 
   /** Copies the list. */
@@ -58,6 +61,13 @@ public record ExplorationSpace(
    */
   public static ExplorationSpace of(
       Target target, WorkloadPlan workload, Faults known, String nemesis) {
+    Optional<WalkText> walk = WalkText.parse(nemesis);
+    if (walk.isPresent()) {
+      boolean alone = !nemesis.contains(",");
+      String faults = alone ? ALL : String.join(",", walk.get().faults());
+      return new ExplorationSpace(
+          target, workload, known, nemesis, of(target, workload, known, faults).faults());
+    }
     boolean isAll = nemesis.strip().equals(ALL);
     if (isAll && target.messageProgram().isPresent()) {
       return new ExplorationSpace(target, workload, known, nemesis, OF_MESSAGE_PROGRAMS);
@@ -149,6 +159,27 @@ public record ExplorationSpace(
     return target.messageProgram().isPresent();
   }
 
+  /** Returns the faults that walks draw from; none if none of them takes a node out. */
+  List<String> walkFaults() {
+    List<String> usable =
+        WalkText.FAULTS.stream()
+            .filter(each -> faults.contains(each) || faults.contains(each.split(":", -1)[0]))
+            .toList();
+    return usable.stream().anyMatch(WalkText.WAYS::contains) ? usable : List.of();
+  }
+
+  /**
+   * Returns whether the trial with this number is a walk. Java programs get mostly walks, which
+   * cost a tenth of a random schedule. Other targets are seen from inside, or may keep nothing.
+   */
+  boolean walksAt(long number) {
+    return WalkText.parse(nemesis).isPresent()
+        || (isOfPrograms()
+            && !isOfMessagePrograms()
+            && !walkFaults().isEmpty()
+            && number % SCHEDULE_EVERY != 0);
+  }
+
   /** Returns how fast things happen in its trials. */
   Pace pace() {
     if (isOfMessagePrograms()) {
@@ -230,7 +261,12 @@ public record ExplorationSpace(
 
   /** Returns the workload with this load; one without such settings stays unchanged. */
   WorkloadPlan workload(int keys, String values) {
-    return workload.with(changed(workload.settings(), Map.of("keys", keys, "values", values)));
+    return workload(Map.of("keys", keys, "values", values));
+  }
+
+  /** Returns the workload with those of these settings that it has. */
+  WorkloadPlan workload(Map<String, Object> values) {
+    return workload.with(changed(workload.settings(), values));
   }
 
   /** Applies drawn values to the settings that exist and that the user did not choose. */

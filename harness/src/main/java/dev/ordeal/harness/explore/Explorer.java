@@ -1,18 +1,17 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -49,9 +48,11 @@ public final class Explorer {
   private final ExplorationSpace space;
   private final Bounds bounds;
   private final Corpus corpus;
-  private final TrialSimulator simulator;
+  private final ShortCut simulator;
   private final long startNanos = System.nanoTime();
-  private final Map<String, Finding> findings = new LinkedHashMap<>();
+  private final List<Finding> findings = new ArrayList<>();
+  private Coverage coverage = Coverage.NONE;
+  private final AtomicLong chosen = new AtomicLong();
   private long started;
   private long finished;
   private long failed;
@@ -63,7 +64,7 @@ public final class Explorer {
   Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
     this.space = space;
     this.bounds = bounds;
-    this.simulator = simulator;
+    this.simulator = new ShortCut(space, simulator);
     this.corpus = corpus;
   }
 
@@ -142,7 +143,7 @@ public final class Explorer {
     SeedPath path = null;
     try {
       while (more()) {
-        path = corpus.next();
+        path = space.walksAt(chosen.incrementAndGet()) ? corpus.nextWalk() : corpus.next();
         explore(path);
       }
     } catch (RuntimeException | Error e) {
@@ -153,8 +154,7 @@ public final class Explorer {
 
   private void explore(SeedPath path) {
     try {
-      TrialPlan plan = path.parameters(space).plan(space);
-      SimulatedTrial run = simulator.run(plan);
+      SimulatedTrial run = simulator.run(path, path.plan(space), this::isNew);
       corpus.add(path, run.footprint());
       done(path, run);
     } catch (TrialException e) {
@@ -177,6 +177,10 @@ public final class Explorer {
     finished++;
     events += run.trace().events();
     simulatedNanos += run.endedAtNanos();
+    coverage = path.walks() ? coverage.with(run.course()) : coverage;
+    if (run.verdict().status() == Verdict.Status.UNKNOWN) {
+      coverage = coverage.withUndecided();
+    }
     Failure.of(run).ifPresent(failure -> found(path, failure, Finding.Catcher.of(run)));
   }
 
@@ -197,9 +201,15 @@ public final class Explorer {
 
   private void found(SeedPath path, Failure failure, Finding.Catcher catcher) {
     failed++;
-    findings.computeIfAbsent(
-        failure.kind(),
-        kind -> new Finding(path, failure, catcher, finished, System.nanoTime() - startNanos));
+    if (isNew(failure)) {
+      long nanos = System.nanoTime() - startNanos;
+      findings.add(
+          new Finding(path, failure, catcher, finished, nanos, simulator.givenUpAt().isEmpty()));
+    }
+  }
+
+  private synchronized boolean isNew(Failure failure) {
+    return findings.stream().map(Finding::failure).noneMatch(failure::isLike);
   }
 
   private synchronized ExplorationProgress progress() {
@@ -210,6 +220,8 @@ public final class Explorer {
         System.nanoTime() - startNanos,
         corpus.states(),
         failed,
-        List.copyOf(findings.values()));
+        findings,
+        coverage,
+        simulator.givenUpAt());
   }
 }

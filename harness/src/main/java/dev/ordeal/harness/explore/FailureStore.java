@@ -11,6 +11,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinking;
+import dev.ordeal.harness.scenario.StepShrinking;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,8 +54,7 @@ public final class FailureStore {
 
   /** Returns the plan that repeats a trial with a run directory. */
   public TrialPlan plan(SeedPath path) {
-    return path.parameters(space)
-        .plan(space)
+    return path.plan(space)
         .change()
         .name(ExplorationSpace.runs(space.bug()))
         .store(store)
@@ -117,8 +117,11 @@ public final class FailureStore {
       BooleanSupplier enough,
       TrialSimulator simulator)
       throws TrialException {
+    if (finding.path().walks()) {
+      return shrinkWalk(plan, finding, enough, simulator);
+    }
     Scenario whole = Scenario.of(plan, result.history(), Optional.of(finding.failure().kind()));
-    Scenario shrunk = Shrinking.of(whole, attempts, enough, simulator);
+    Scenario shrunk = Shrinking.of(whole, attempts, enough, quick(finding, simulator));
     // Make sure that the stored scenario fails as stated.
     SimulatedTrial last = ScenarioTrial.run(shrunk, simulator);
     if (Failure.of(last).map(Failure::kind).equals(shrunk.expected())) {
@@ -131,6 +134,32 @@ public final class FailureStore {
               .formatted(finding.path(), finding.failure().kind()));
     }
     return Optional.empty();
+  }
+
+  private static TrialSimulator quick(Finding finding, TrialSimulator simulator) {
+    return finding.repeatsWithKeptClasses() ? simulator.keepingClasses() : simulator;
+  }
+
+  /** Returns the shortest scenario that fails with new classes too. */
+  private static Optional<Scenario> shrinkWalk(
+      TrialPlan plan, Finding finding, BooleanSupplier enough, TrialSimulator simulator)
+      throws TrialException {
+    TrialSimulator quick = quick(finding, simulator);
+    SimulatedTrial failed = quick.run(plan);
+    if (!shows(failed, finding)) {
+      return Optional.empty();
+    }
+    List<Scenario> failing = StepShrinking.of(plan, failed, enough, quick);
+    for (int i = failing.size() - 1; i >= 0; i--) {
+      if (shows(ScenarioTrial.run(failing.get(i), simulator), finding)) {
+        return Optional.of(failing.get(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean shows(SimulatedTrial run, Finding finding) {
+    return Failure.of(run).filter(finding.failure()::isLike).isPresent();
   }
 
   private String text(Scenario scenario, Finding finding) {

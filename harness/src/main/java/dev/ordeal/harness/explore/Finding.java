@@ -12,9 +12,20 @@ import dev.ordeal.harness.scenario.Failure;
  * @param catcher which check detected the failure
  * @param afterSeeds the number of trials until then, including this one
  * @param afterNanos the duration of the exploration until then, in real time
+ * @param repeatsWithKeptClasses whether shrinking may keep the classes of Java programs
  */
 public record Finding(
-    SeedPath path, Failure failure, Catcher catcher, long afterSeeds, long afterNanos) {
+    SeedPath path,
+    Failure failure,
+    Catcher catcher,
+    long afterSeeds,
+    long afterNanos,
+    boolean repeatsWithKeptClasses) {
+  /** Creates a finding that is shrunk with new classes. */
+  public Finding(
+      SeedPath path, Failure failure, Catcher catcher, long afterSeeds, long afterNanos) {
+    this(path, failure, catcher, afterSeeds, afterNanos, false);
+  }
 
   /** The check that detected a failure. */
   public enum Catcher {

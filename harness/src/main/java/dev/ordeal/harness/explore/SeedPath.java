@@ -1,5 +1,7 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.walk.WalkText;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,17 +14,28 @@ import java.util.stream.Collectors;
 /**
  * Identifies a trial of an exploration by the seed that its parameters are drawn from and the
  * mutations applied to them since. Written {@code 4711} or {@code 4711.3.1}. The same sources
- * always derive the same trial from it.
+ * always derive the same trial from it. A walk has no mutations, and is written {@code w4711}.
  *
  * @param seed the seed of the original parameters
  * @param changes the number of each mutation, in order
+ * @param walks whether it is a walk
  */
-public record SeedPath(long seed, List<Integer> changes) {
-  private static final Pattern FORM = Pattern.compile("(-?\\d{1,19})(\\.\\d{1,9})*");
+public record SeedPath(long seed, List<Integer> changes, boolean walks) {
+  private static final Pattern FORM = Pattern.compile("(?:w(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
 
   /** Copies the list. */
   public SeedPath {
     changes = List.copyOf(changes);
+  }
+
+  /** Creates the path of a trial with a random schedule. */
+  public SeedPath(long seed, List<Integer> changes) {
+    this(seed, changes, false);
+  }
+
+  /** Returns the path of a walk. */
+  public static SeedPath ofWalk(long seed) {
+    return new SeedPath(seed, List.of(), true);
   }
 
   /** Returns the path of a seed without mutations. */
@@ -48,7 +61,11 @@ public record SeedPath(long seed, List<Integer> changes) {
   public static SeedPath parse(String text) {
     if (!isOne(text)) {
       throw new IllegalArgumentException(
-          "'%s' is not a seed of an exploration: expected e.g. 4711 or 4711.3.1".formatted(text));
+          "'%s' is not a seed of an exploration: expected e.g. 4711, 4711.3.1 or w4711"
+              .formatted(text));
+    }
+    if (text.startsWith("w")) {
+      return ofWalk(Long.parseLong(text.substring(1)));
     }
     List<String> parts = Arrays.asList(text.split("\\.", -1));
     return new SeedPath(
@@ -61,6 +78,15 @@ public record SeedPath(long seed, List<Integer> changes) {
     List<Integer> more = new ArrayList<>(changes);
     more.add(number);
     return new SeedPath(seed, more);
+  }
+
+  /** Derives the plan of the trial. */
+  TrialPlan plan(ExplorationSpace space) {
+    if (walks && space.walkFaults().isEmpty()) {
+      throw new IllegalArgumentException(
+          "a walk needs one of the faults " + String.join(", ", WalkText.WAYS));
+    }
+    return walks ? WalkParameters.plan(space, seed) : parameters(space).plan(space);
   }
 
   /** Derives the parameters of the trial. */
@@ -78,6 +104,6 @@ public record SeedPath(long seed, List<Integer> changes) {
   public String toString() {
     return changes.stream()
         .map(each -> "." + each)
-        .collect(Collectors.joining("", Long.toString(seed), ""));
+        .collect(Collectors.joining("", (walks ? "w" : "") + seed, ""));
   }
 }

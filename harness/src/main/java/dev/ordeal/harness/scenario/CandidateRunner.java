@@ -33,6 +33,10 @@ final class CandidateRunner implements AutoCloseable {
   private static final long SPARE_NANOS = 100_000_000L;
 
   private final String kind;
+
+  /** Whether trials run in this JVM, where they can end at their first violation. */
+  private final boolean ofModels;
+
   private final int runsMax;
   private final BooleanSupplier enough;
   private final TrialSimulator simulator;
@@ -48,7 +52,13 @@ final class CandidateRunner implements AutoCloseable {
   private final AtomicInteger runs = new AtomicInteger();
   private boolean stopsAtTimeLimit;
 
-  CandidateRunner(String kind, int runsMax, BooleanSupplier enough, TrialSimulator simulator) {
+  CandidateRunner(
+      String kind,
+      boolean ofModels,
+      int runsMax,
+      BooleanSupplier enough,
+      TrialSimulator simulator) {
+    this.ofModels = ofModels;
     this.kind = kind;
     this.runsMax = runsMax;
     this.enough = enough;
@@ -135,14 +145,15 @@ final class CandidateRunner implements AutoCloseable {
     }
   }
 
-  private static long failedAt(SimulatedTrial run) {
+  /** Returns when a client saw the failure of a run; else its end. */
+  static long failedAt(SimulatedTrial run) {
     return run.verdict() instanceof Verdict.Invalid invalid && invalid.counterexample() != null
         ? invalid.counterexample().unplaced().returnTime()
         : run.endedAtNanos();
   }
 
   private boolean isInvariant() {
-    return !Failure.isOfClients(kind);
+    return ofModels && !Failure.isOfClients(kind);
   }
 
   private boolean matches(ObservedViolation observed) {

@@ -5,21 +5,38 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.target.Violation;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The failure of a trial. Two failures are considered the same if they are of the same kind.
+ * The failure of a trial.
  *
  * @param kind the invariant that was violated first, or {@code nonlinearizable-} and the function
  *     of the operation without a valid linearization point, or {@code wrong-history}
  * @param words a description in one line
+ * @param cause tells failures of one kind apart, such as by the words of an exception; may be empty
  */
-public record Failure(String kind, String words) {
+public record Failure(String kind, String words, String cause) {
   private static final String CLIENTS = "nonlinearizable-";
 
   /** The kind for workloads that are not about linearizability. */
   private static final String HISTORY = "wrong-history";
+
+  /** The kinds whose sentence quotes the program. */
+  private static final List<String> QUOTING =
+      List.of(Standstill.CANNOT_START, "assert", "deadlock", "spin");
+
+  /** Creates a failure that only its kind tells from others. */
+  public Failure(String kind, String words) {
+    this(kind, words, "");
+  }
+
+  /** Returns whether both are the same failure, as far as that can be seen from outside. */
+  public boolean isLike(Failure other) {
+    return kind.equals(other.kind) && cause.equals(other.cause);
+  }
 
   /**
    * Returns the failure of a trial without a verdict; empty if the target did not cause it. A
@@ -44,7 +61,18 @@ public record Failure(String kind, String words) {
   /** Returns the failure of a trial with these invariant violations and this verdict. */
   public static Optional<Failure> of(List<ObservedViolation> violations, Verdict verdict) {
     if (!violations.isEmpty()) {
-      return Optional.of(new Failure(violations.get(0).violation().invariant(), verdict.reason()));
+      Violation first = violations.get(0).violation();
+      List<Verdict> parts = verdict.findings().parts();
+      Verdict clients = parts.isEmpty() ? verdict : parts.get(parts.size() - 1);
+      // A wrong answer is worse than a later standstill, and often has the same cause.
+      if (Standstill.isOne(first.invariant()) && clients.status() == Verdict.Status.INVALID) {
+        return of(List.of(), clients);
+      }
+      String cause =
+          QUOTING.contains(first.invariant())
+              ? first.observed().replaceAll("\\S*[\\d/]\\S*", "").replaceAll("\\s+", " ")
+              : "";
+      return Optional.of(new Failure(first.invariant(), verdict.reason(), cause));
     }
     if (verdict instanceof Verdict.Invalid invalid) {
       Counterexample example = invalid.counterexample();

@@ -2,11 +2,16 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;
 import java.util.ArrayList;
@@ -14,28 +19,61 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A trial with a fixed script: it lists every operation of the clients and every fault with its
- * time.
+ * time, or the steps of a walk.
  *
  * @param plan all other options; the seed still determines random choices of the simulation, such
  *     as link delays
  * @param operations the operations in order of time
  * @param injections the beginnings and ends of faults in order of time; a fault without an end
  *     lasts until the time limit
+ * @param steps the steps of a walk, which take the place of the injections
  * @param expected the kind of the expected failure; empty if none is expected
  */
 public record Scenario(
     TrialPlan plan,
     List<TimedOperation> operations,
     List<TimedSchedule.Entry> injections,
+    List<WalkStep> steps,
     Optional<String> expected) {
 
   /** Copies the lists. */
   public Scenario {
     operations = List.copyOf(operations);
     injections = List.copyOf(injections);
+    steps = List.copyOf(steps);
+  }
+
+  /** Creates a scenario without steps. */
+  public Scenario(
+      TrialPlan plan,
+      List<TimedOperation> operations,
+      List<TimedSchedule.Entry> injections,
+      Optional<String> expected) {
+    this(plan, operations, injections, List.of(), expected);
+  }
+
+  /** Returns the scenario that repeats a simulated walk event by event. */
+  public static Scenario ofWalk(TrialPlan plan, Course course, Optional<String> expected) {
+    List<WalkStep> steps =
+        course.steps().stream().map(each -> StepText.read(each.line(), plan.nodeNames())).toList();
+    return new Scenario(plan, List.of(), List.of(), expected)
+        .withSteps(steps.isEmpty() ? List.of(new WalkStep.Wait(0)) : steps);
+  }
+
+  /** Returns the same with other steps, and with their faults as the plan's nemesis. */
+  Scenario withSteps(List<WalkStep> newSteps) {
+    List<String> faults =
+        newSteps.stream().flatMap(step -> step.fault().stream()).distinct().toList();
+    NemesisPlan walk =
+        NemesisPlan.random(
+            String.join(",", Stream.concat(Stream.of(WalkText.WALK), faults.stream()).toList()),
+            faults.stream().flatMap(each -> Faults.BUILT_IN.parse(each).stream()).toList());
+    return new Scenario(
+        plan.change().nemesis(walk).plan(), operations, injections, newSteps, expected);
   }
 
   /**
@@ -117,23 +155,25 @@ public record Scenario(
 
   /** Returns the script for the runner. */
   public TrialScript script() {
-    return TrialScript.scripted(plan, operations, TimedSchedule.of(injections));
+    return steps.isEmpty()
+        ? TrialScript.scripted(plan, operations, TimedSchedule.of(injections))
+        : TrialScript.walked(plan, operations, steps);
   }
 
   /** Returns the number of events. */
   public int length() {
-    return operations.size() + injections.size();
+    return operations.size() + injections.size() + steps.size();
   }
 
   /** Returns the same events with another plan. */
   public Scenario with(TrialPlan newPlan) {
-    return new Scenario(newPlan, operations, injections, expected);
+    return new Scenario(newPlan, operations, injections, steps, expected);
   }
 
   /** Returns the same plan with other events. */
   public Scenario with(
       List<TimedOperation> newOperations, List<TimedSchedule.Entry> newInjections) {
-    return new Scenario(plan, newOperations, newInjections, expected);
+    return new Scenario(plan, newOperations, newInjections, steps, expected);
   }
 
   /**

@@ -5,6 +5,8 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.TimeText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,7 @@ final class ScenarioOptions {
     all().forEach(option -> words.add(word(option)));
     words.add("expect");
     words.add("at");
+    words.addAll(StepText.WORDS);
     return words;
   }
 

@@ -9,6 +9,9 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.TimeText;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.version.LaterVersionException;
@@ -33,7 +36,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the text of a scenario, as {@link ScenarioText} writes it. Lines may be in any order. */
+/** Reads the text of a scenario, as {@link ScenarioText} writes it. Only steps have an order. */
 public final class ScenarioReader {
   private static final JsonMapper JSON = JsonMapper.builder(Limits.json()).build();
   private static final String NODES = "nodes";
@@ -45,6 +48,7 @@ public final class ScenarioReader {
 
   private final Map<String, Option> options = new LinkedHashMap<>();
   private final List<EventLine> events = new ArrayList<>();
+  private final List<Option> steps = new ArrayList<>();
   private final Registry registry;
   private final Function<String, Target> targets;
 
@@ -104,11 +108,13 @@ public final class ScenarioReader {
       }
       checkEnds(injections);
       number = 0;
-      return new Scenario(
-          withFaults(plan, injections),
-          operations,
-          injections,
-          Optional.ofNullable(options.get("expect")).map(Option::value));
+      Scenario timed =
+          new Scenario(
+              withFaults(plan, injections),
+              operations,
+              injections,
+              Optional.ofNullable(options.get("expect")).map(Option::value));
+      return steps.isEmpty() ? timed : timed.withSteps(steps(timed));
     } catch (LaterVersionException e) {
       throw new ScenarioException(e.getMessage());
     } catch (IllegalArgumentException e) {
@@ -118,11 +124,32 @@ public final class ScenarioReader {
     }
   }
 
+  private List<WalkStep> steps(Scenario timed) {
+    List<WalkStep> read = new ArrayList<>();
+    for (Option line : steps) {
+      number = line.line();
+      WalkStep step = StepText.read(line.value(), timed.plan().nodeNames());
+      boolean ofClients = step instanceof WalkStep.Read || step instanceof WalkStep.Write;
+      if (!timed.injections().isEmpty() || (ofClients && !timed.operations().isEmpty())) {
+        throw new IllegalArgumentException(
+            "this step cannot stand beside %s with 'at': write them as steps too"
+                .formatted(timed.injections().isEmpty() ? "operations" : "faults"));
+      }
+      read.add(step);
+    }
+    number = 0;
+    return read;
+  }
+
   private void readLine(String line) {
     if (line.isEmpty() || line.startsWith("#") || StoredFormat.isVersionLine(line)) {
       return;
     }
     String[] words = line.split(" +", 2);
+    if (StepText.WORDS.contains(words[0])) {
+      steps.add(new Option(number, line));
+      return;
+    }
     if (words.length < 2) {
       throw new IllegalArgumentException("expected a name and a value, found '" + line + "'");
     }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.TrialOption;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.RegisterWorkload;
@@ -51,7 +53,9 @@ public final class ScenarioText {
     StringBuilder text = new StringBuilder();
     title.forEach(line -> text.append("# ").append(line).append('\n'));
     line(text, "target", plan.target().name() + settings(plan.target().settings().changes()));
-    if (!plan.workload().name().equals(RegisterWorkload.NAME)) {
+    boolean stepsOnly = !scenario.steps().isEmpty() && scenario.operations().isEmpty();
+    if (!plan.workload().name().equals(RegisterWorkload.NAME)
+        || (stepsOnly && !plan.workload().settings().changes().isEmpty())) {
       line(
           text,
           "workload",
@@ -62,11 +66,13 @@ public final class ScenarioText {
     }
     for (TrialOption<?> option : ScenarioOptions.all()) {
       String value = ScenarioOptions.text(option, plan);
-      if (!value.equals(ScenarioOptions.standard(option, plan))) {
+      boolean unused = stepsOnly && option.name().equals("time-limit");
+      if (!unused && !value.equals(ScenarioOptions.standard(option, plan))) {
         line(text, ScenarioOptions.word(option), value);
       }
     }
     scenario.expected().ifPresent(kind -> line(text, "expect", kind));
+    scenario.steps().forEach(step -> text.append(StepText.of(step)).append('\n'));
     lines(scenario)
         .forEach(
             each ->

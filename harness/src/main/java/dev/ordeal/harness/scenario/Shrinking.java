@@ -79,7 +79,9 @@ public final class Shrinking {
         failing
             .expected()
             .orElseThrow(() -> new IllegalArgumentException("the scenario expects no failure"));
-    try (CandidateRunner runner = new CandidateRunner(kind, runsMax, enough, simulator)) {
+    Target target = failing.plan().target();
+    boolean ofModels = target.simulated().isPresent() || target.messageProgram().isPresent();
+    try (CandidateRunner runner = new CandidateRunner(kind, ofModels, runsMax, enough, simulator)) {
       return new Shrinking(failing, runner).run();
     }
   }

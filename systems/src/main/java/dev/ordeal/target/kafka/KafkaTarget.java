@@ -80,6 +80,12 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
     return List.of();
   }
 
+  /** A partition needs one of the replicas that were in sync, which a majority may lack. */
+  @Override
+  public boolean servesWithMajority() {
+    return false;
+  }
+
   @Override
   public Optional<String> unpromised(Fault fault) {
     return fault.family().equals("power")

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.plan;
 
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,6 +32,10 @@ public final class NemesisText {
    * @throws IllegalArgumentException with one line that names the wrong word and what is right
    */
   public static NemesisPlan parse(String text, Faults faults) {
+    Optional<WalkText> walk = WalkText.parse(text);
+    if (walk.isPresent()) {
+      return NemesisPlan.random(text, faults(String.join(",", walk.get().faults()), faults));
+    }
     if (!text.contains("@")) {
       return NemesisPlan.random(text, faults(text, faults));
     }

@@ -15,6 +15,9 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -39,6 +42,7 @@ final class ClientThreads {
     private Operation current;
     private long invocation;
     private Scheduler.Timer timer;
+    private Consumer<EventType> afterwards = outcome -> {};
 
     private Slot(int thread, String node) {
       this.thread = thread;
@@ -131,6 +135,32 @@ final class ClientThreads {
     generator = finalGenerator;
     finishing = true;
     begin(done);
+  }
+
+  /** Returns a thread of this node that has no operation pending. */
+  OptionalInt freeThread(String node) {
+    return free.stream().filter(thread -> slots.get(thread).node.equals(node)).findFirst();
+  }
+
+  /** Takes the generator's next operation for a free thread of a node, if it has one now. */
+  Optional<Step.Emit> draw(String node) {
+    BitSet own = new BitSet();
+    free.stream().filter(thread -> slots.get(thread).node.equals(node)).forEach(own::set);
+    Step step = generator.next(new Context(recorder.now(), processes, own));
+    if (step instanceof Step.Emit emit) {
+      generator = emit.rest();
+      return Optional.of(emit);
+    }
+    if (step instanceof Step.Later later) {
+      generator = later.rest();
+    }
+    return Optional.empty();
+  }
+
+  /** Invokes one operation in a free thread, while the generator is not running. */
+  void invoke(int thread, Operation operation, Consumer<EventType> afterwards) {
+    slots.get(thread).afterwards = afterwards;
+    invoke(slots.get(thread), operation);
   }
 
   /** Returns the operations of the final phase that never succeeded, in words. */
@@ -235,6 +265,9 @@ final class ClientThreads {
     if (completion.type() == EventType.INFO) {
       renew(slot);
     }
+    Consumer<EventType> afterwards = slot.afterwards;
+    slot.afterwards = outcome -> {};
+    afterwards.accept(completion.type());
     pump();
   }
 

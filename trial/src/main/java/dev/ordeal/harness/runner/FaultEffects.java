@@ -1,9 +1,9 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.Event;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.NemesisStep;
-import dev.ordeal.nemesis.Schedule;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,8 +15,12 @@ final class FaultEffects {
   /** The first fault that had no effect, and what was seen of it. */
   private Optional<String> firstInVain = Optional.empty();
 
-  FaultEffects(Schedule schedule) {
-    this.wanted = !(schedule.next(0) instanceof NemesisStep.Done);
+  FaultEffects(TrialScript script) {
+    this.wanted =
+        script
+            .walk()
+            .map(Walk::hasFaults)
+            .orElseGet(() -> !(script.schedule().next(0) instanceof NemesisStep.Done));
   }
 
   /** Looks at the next event. */

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Carries out a schedule of faults. Like a client it is a process of the history: it begins and
@@ -153,6 +154,21 @@ final class NemesisProcess {
         injection,
         on -> injection.inject(on).thenApply(seen -> observed(on, seen)),
         () -> {});
+  }
+
+  /** Records a fault that a walk injects; such faults may overlap. */
+  void begin(
+      int number,
+      FaultInjection injection,
+      Supplier<CompletionStage<Evidence>> effect,
+      Runnable afterwards) {
+    inForce.put(number, injection);
+    perform("start-", number, injection, on -> effect.get(), afterwards);
+  }
+
+  /** Records the end of a fault that a walk has injected. */
+  void end(int number, Supplier<CompletionStage<Evidence>> effect, Runnable afterwards) {
+    perform("stop-", number, inForce.remove(number), on -> effect.get(), afterwards);
   }
 
   /** An injection without evidence for any node was not observed. */

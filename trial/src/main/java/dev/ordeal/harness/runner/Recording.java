@@ -6,7 +6,6 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
@@ -20,7 +19,7 @@ import java.util.List;
  */
 record Recording(
     History history,
-    List<ObservedViolation> violations,
+    Course course,
     Trace trace,
     BitSet footprint,
     long begunAtNanos,
@@ -55,7 +54,7 @@ record Recording(
                           "only the simulation can run this, not " + plan.environment().name()));
       return new Recording(
           new History(memory.events),
-          deployment.violations().stream().map(each -> each.since(run.begunAtNanos())).toList(),
+          run.course(),
           trace,
           deployment.footprint(),
           run.begunAtNanos(),
@@ -69,11 +68,12 @@ record Recording(
   SimulatedTrial judged(TrialPlan plan, TrialScript script) {
     return new SimulatedTrial(
         history,
-        violations,
+        course.violations(),
         trace,
         footprint,
         begunAtNanos,
         endedAtNanos,
-        TrialVerdicts.of(script, history, violations, new Budget(plan.checkTimeout())));
+        TrialVerdicts.of(script, history, course, new Budget(plan.checkTimeout())),
+        course);
   }
 }

@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param begunAtNanos when clients and nemesis began, in simulated time
  * @param endedAtNanos when the trial ended, in simulated time
  * @param verdict the verdict
+ * @param course what else was seen, such as the steps of a walk
  */
 public record SimulatedTrial(
     History history,
@@ -34,8 +35,29 @@ public record SimulatedTrial(
     BitSet footprint,
     long begunAtNanos,
     long endedAtNanos,
-    Verdict verdict) {
+    Verdict verdict,
+    Course course) {
   private static final long GLANCE_NANOS = 10_000_000L;
+
+  /** Creates a trial that was no walk. */
+  public SimulatedTrial(
+      History history,
+      List<ObservedViolation> violations,
+      Trace trace,
+      BitSet footprint,
+      long begunAtNanos,
+      long endedAtNanos,
+      Verdict verdict) {
+    this(
+        history,
+        violations,
+        trace,
+        footprint,
+        begunAtNanos,
+        endedAtNanos,
+        verdict,
+        Course.of(violations));
+  }
 
   /** Returns the verdict on the history alone, without violated invariants. */
   public Verdict.Status clientsSaw() {

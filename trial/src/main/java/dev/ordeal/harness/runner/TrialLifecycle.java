@@ -245,6 +245,12 @@ public final class TrialLifecycle {
               .formatted(
                   plan.heal().words(), Capability.HEAL_CORE.word(), plan.environment().name()));
     }
+    if (script.walk().isPresent()) {
+      Optional<String> refused = Walker.refusal(plan, script.walk().get());
+      if (refused.isPresent()) {
+        return refused;
+      }
+    }
     return WorkloadClients.refusal(plan.target(), script.workload());
   }
 
@@ -289,7 +295,7 @@ public final class TrialLifecycle {
   record Seen(
       Optional<Trace> trace,
       Repetition again,
-      List<ObservedViolation> violations,
+      Course course,
       List<String> remarks,
       Optional<Verdict> clients) {}
 
@@ -308,7 +314,7 @@ public final class TrialLifecycle {
     WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
     Repetition again = operations -> SecondRun.by(worker);
-    return new Seen(Optional.of(ran.trace()), again, List.of(), ran.remarks(), Optional.empty());
+    return new Seen(Optional.of(ran.trace()), again, ran.course(), ran.remarks(), Optional.empty());
   }
 
   private Seen runCluster(RunDirectory run) throws TrialException, IOException {
@@ -338,14 +344,10 @@ public final class TrialLifecycle {
         LOG.info("trace {} over {} events", all.hash(), all.events());
         run.write(TraceJson.file(run.path()), TraceJson.of(all));
       }
-      List<ObservedViolation> violations =
-          cluster.deployment().violations().stream()
-              .map(each -> each.since(driven.begunAtNanos()))
-              .toList();
       List<String> steps = cluster.deployment().steps();
       Repetition again =
           operations -> SecondRun.of(plan, script, trace.orElseThrow(), steps, operations);
-      return new Seen(trace, again, violations, remarks, clients);
+      return new Seen(trace, again, driven.course(), remarks, clients);
     } catch (EnvironmentException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     } catch (UncheckedIOException e) {
@@ -411,13 +413,14 @@ public final class TrialLifecycle {
 
   private TrialResult judge(RunDirectory run, Seen seen) throws TrialException, IOException {
     tornDown.countDown();
-    List<ObservedViolation> violations = new ArrayList<>(seen.violations());
+    List<ObservedViolation> violations = new ArrayList<>(seen.course().violations());
     violations.addAll(examine(run));
     if (seen.clients().isEmpty()) {
       listener.said("checking");
     }
     Verdict clients = seen.clients().isPresent() ? seen.clients().get() : checkClients(run);
-    Verdict verdict = TrialVerdicts.of(script.workload(), clients, violations);
+    Verdict verdict =
+        TrialVerdicts.of(script.workload(), clients, violations, seen.course().doubts());
     run.write(run.verdict(), VerdictJson.of(verdict));
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();

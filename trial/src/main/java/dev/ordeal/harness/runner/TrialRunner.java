@@ -5,17 +5,26 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Violation;
+import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs a trial on a launched cluster, in the scheduler's thread: await readiness, run clients and
@@ -67,8 +76,12 @@ final class TrialRunner {
   private Recorder recorder;
   private ClientThreads clients;
   private NemesisProcess nemesis;
+  private Optional<Walker> walker = Optional.empty();
+  private final Traps traps;
   private final Readiness readiness;
   private final List<String> remarks = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private final List<ObservedViolation> standstills = new ArrayList<>();
   private boolean over;
 
   /**
@@ -94,10 +107,14 @@ final class TrialRunner {
     this.listener = listener;
     this.whenOver = whenOver;
     this.readiness = new Readiness(scheduler, deployment, () -> over);
+    this.traps = new Traps(deployment.cluster().nodes());
   }
 
   /** Begins; call in the scheduler's thread. */
   void begin() {
+    if (script.walk().isPresent() && deployment instanceof SimulatedPrograms programs) {
+      programs.watch(traps);
+    }
     tick();
     healed = deployment.cluster().nodes();
     long deadline = scheduler.now() + limits.readyNanos();
@@ -160,9 +177,65 @@ final class TrialRunner {
             script.workload().generator(),
             script.workload().finalGenerator());
     nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
+    if (script.walk().isPresent()) {
+      walk(script.walk().get());
+      return;
+    }
     clients.begin(() -> {});
     nemesis.begin();
     scheduler.schedule(scheduler.now() + limits.timeLimitNanos(), this::heal);
+  }
+
+  private void walk(Walk walk) {
+    Cluster cluster =
+        deployment.trace().isPresent() && deployment.cluster() instanceof MachineCluster<?> machines
+            ? machines.prompt()
+            : deployment.cluster();
+    Walker.Parts parts =
+        new Walker.Parts(
+            scheduler,
+            recorder,
+            target,
+            deployment,
+            new WalkFaults(nemesis, cluster),
+            new WalkClients(clients, script.workload()),
+            traps);
+    walker =
+        Optional.of(
+            new Walker(
+                parts,
+                walk,
+                standstill -> {
+                  stopped(standstill);
+                  finish(null);
+                }));
+    if (!walk.drivesClients()) {
+      clients.begin(() -> {});
+    }
+    walker.get().begin(limits.timeLimitNanos(), this::heal);
+  }
+
+  /** In real time, a cluster that has stopped for good cannot be told from a slow machine. */
+  private void stopped(Violation standstill) {
+    Optional<Trace> trace = deployment.trace();
+    if (trace.isPresent()) {
+      standstills.add(new ObservedViolation(standstill, scheduler.now(), trace.get().events()));
+    } else {
+      doubts.add("The cluster did not recover: " + standstill.observed() + ".");
+    }
+  }
+
+  /** Returns what was seen besides the history; call it when the trial is over. */
+  Course course() {
+    Course walked = walker.map(Walker::course).orElse(Course.of(List.of()));
+    return new Course(
+        Stream.concat(deployment.violations().stream(), standstills.stream())
+            .map(each -> each.since(begunAtNanos()))
+            .toList(),
+        Stream.concat(walked.doubts().stream(), doubts.stream()).toList(),
+        walked.steps(),
+        walked.eventKinds(),
+        walked.struckKinds());
   }
 
   private long timeoutNanos(String function) {
@@ -180,6 +253,7 @@ final class TrialRunner {
   private void heal() {
     if (!over) {
       phase = "healing";
+      walker.ifPresent(Walker::close);
       nemesis.stop(script.heal(), () -> clients.stop(this::settle));
     }
   }
@@ -187,6 +261,16 @@ final class TrialRunner {
   private void settle() {
     phase = "settling";
     healed = script.heal().core(deployment.cluster().nodes());
+    boolean promised = script.heal().isOfAll() || Standstill.servesWithMajority(target);
+    if (deployment instanceof SimulatedPrograms && promised) {
+      new Recovery(scheduler, deployment, readiness, healed)
+          .await(
+              standstill -> {
+                standstill.ifPresent(this::stopped);
+                finalPhase();
+              });
+      return;
+    }
     // After the last heal no node is restarted, so do not wait for those that have exited.
     List<String> exited = deployment.exited().stream().filter(healed::contains).toList();
     if (!exited.isEmpty()) {
@@ -209,6 +293,7 @@ final class TrialRunner {
 
   private void notReady(String remark) {
     remarks.add(remark);
+    doubts.add("The cluster did not recover; " + remark + ".");
     listener.said(remark + "; the final phase continues with the others");
   }
 
@@ -220,12 +305,14 @@ final class TrialRunner {
               + " final reads had no answer, so lost writes there would go unnoticed: "
               + String.join(", ", unanswered.subList(0, Math.min(3, unanswered.size())))
               + (unanswered.size() > 3 ? ", …" : ""));
+      doubts.add("The cluster did not recover: " + remarks.get(remarks.size() - 1) + ".");
     }
   }
 
   /** Returns observations that weaken the verdict, in words. */
   List<String> remarks() {
-    return List.copyOf(remarks);
+    return Stream.concat(walker.stream().flatMap(each -> each.remarks().stream()), remarks.stream())
+        .toList();
   }
 
   private void finalPhase() {
@@ -246,6 +333,7 @@ final class TrialRunner {
     if (!over) {
       over = true;
       if (clients != null) {
+        walker.ifPresent(Walker::close);
         clients.close();
         nemesis.close();
       }
@@ -268,12 +356,16 @@ final class TrialRunner {
       return;
     }
     listener.progress(progress());
-    deployment
-        .cluster()
-        .leaders()
-        .whenComplete(
-            (answer, failure) ->
-                scheduler.execute(() -> leaders = answer == null ? Map.of() : Map.copyOf(answer)));
+    // Asking simulated programs would cost more than all operations of a walk.
+    if (script.walk().isEmpty() || !(deployment instanceof SimulatedPrograms)) {
+      deployment
+          .cluster()
+          .leaders()
+          .whenComplete(
+              (answer, failure) ->
+                  scheduler.execute(
+                      () -> leaders = answer == null ? Map.of() : Map.copyOf(answer)));
+    }
     scheduler.schedule(scheduler.now() + PROGRESS_NANOS, this::tick);
   }
 

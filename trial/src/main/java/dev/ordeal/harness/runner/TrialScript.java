@@ -1,6 +1,10 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.walk.RandomWalk;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.Schedule;
 import dev.ordeal.workload.Generators;
@@ -8,6 +12,7 @@ import dev.ordeal.workload.TimedOperation;
 import dev.ordeal.workload.Workload;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
@@ -16,18 +21,37 @@ import java.util.SplittableRandom;
  * @param workload the operations and their checker
  * @param schedule the faults and their times
  * @param heal which nodes recover at the end
+ * @param walk the steps that take the place of the schedule, if the nemesis walks
  */
-public record TrialScript(Workload workload, Schedule schedule, Heal heal) {
+public record TrialScript(Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk) {
   /** Separates the draw of the core from those of workload and nemesis, which share the seed. */
   private static final long CORE = 0x636f_7265L;
+
+  /** Creates a script without a walk. */
+  public TrialScript(Workload workload, Schedule schedule, Heal heal) {
+    this(workload, schedule, heal, Optional.empty());
+  }
 
   /** Draws the script from the plan's seed. */
   public static TrialScript of(TrialPlan plan) {
     SplittableRandom seeds = new SplittableRandom(plan.seed());
-    Workload workload = workload(plan, seeds.split());
+    SplittableRandom ofWorkload = seeds.split();
+    Workload drawn = plan.workload().draw(ofWorkload.nextLong());
     long seed = seeds.split().nextLong();
+    Optional<WalkText> text = WalkText.parse(plan.nemesis().text());
+    if (text.isPresent()) {
+      List<String> nodes = plan.nodeNames();
+      long until = plan.timeLimit().toNanos();
+      Walk walk = new RandomWalk(nodes, plan.target().groups(nodes), text.get(), until, seed);
+      // A walk has few operations, and each of them is there to prove something.
+      return new TrialScript(
+          drawn.withEvidence(Map.of()), Schedule.NONE, heal(plan), Optional.of(walk));
+    }
+    Workload staggered =
+        drawn.withGenerator(
+            Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));
     return new TrialScript(
-        workload, SingleNode.nemesis(plan).draw(seed, plan.interval()), heal(plan));
+        staggered, SingleNode.nemesis(plan).draw(seed, plan.interval()), heal(plan));
   }
 
   /** Returns which nodes recover at the end, drawn from the seed if the plan leaves it open. */
@@ -54,9 +78,16 @@ public record TrialScript(Workload workload, Schedule schedule, Heal heal) {
     return new TrialScript(scripted, schedule, heal(plan));
   }
 
-  private static Workload workload(TrialPlan plan, SplittableRandom seeds) {
-    Workload drawn = plan.workload().draw(seeds.nextLong());
-    return drawn.withGenerator(
-        Generators.stagger(plan.rate(), seeds.nextLong(), drawn.generator()));
+  /**
+   * Returns a script that takes these steps.
+   *
+   * @param plan has a walk as its nemesis
+   * @param operations at their times; if there are none, the steps drive the clients
+   */
+  public static TrialScript walked(
+      TrialPlan plan, List<TimedOperation> operations, List<WalkStep> steps) {
+    TrialScript base = operations.isEmpty() ? of(plan) : scripted(plan, operations, Schedule.NONE);
+    Walk walk = new Walk.Listed(steps, operations.isEmpty());
+    return new TrialScript(base.workload(), Schedule.NONE, base.heal(), Optional.of(walk));
   }
 }

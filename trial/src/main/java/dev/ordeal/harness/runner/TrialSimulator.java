@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.BitSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -96,10 +95,9 @@ public final class TrialSimulator implements AutoCloseable {
               new WorkerChannel.Search(trial, history.toString(), keepsClasses),
               WorkerChannel.Searched.class,
               TrialListener.NONE);
-      // Violated invariants are seen only in models of nodes, which need no other JVM.
       return new Recording(
           JsonlHistory.read(history),
-          List.of(),
+          answer.course(),
           answer.trace(),
           BitSet.valueOf(answer.footprint().stream().mapToLong(Long::longValue).toArray()),
           answer.begunAtNanos(),

@@ -28,15 +28,15 @@ final class TrialVerdicts {
   private TrialVerdicts() {}
 
   /** Decides a trial whose history is in memory. */
-  static Verdict of(
-      TrialScript script, History history, List<ObservedViolation> violations, Budget budget) {
+  static Verdict of(TrialScript script, History history, Course course, Budget budget) {
     Workload workload = script.workload();
     SucceededOperations succeeded = new SucceededOperations();
-    FaultEffects faults = new FaultEffects(script.schedule());
+    FaultEffects faults = new FaultEffects(script);
     history.events().forEach(succeeded::accept);
     history.events().forEach(faults::accept);
     Verdict seen = workload.checker().check(history, budget);
-    return of(workload, proven(seen, succeeded, faults, workload), violations);
+    return of(
+        workload, proven(seen, succeeded, faults, workload), course.violations(), course.doubts());
   }
 
   /**
@@ -48,10 +48,10 @@ final class TrialVerdicts {
   static Verdict ofClients(TrialScript script, Path history, Budget budget) throws IOException {
     Workload workload = script.workload();
     if (!(workload.checker() instanceof KeyedChecker checker)) {
-      return of(script, JsonlHistory.read(history), List.of(), budget);
+      return of(script, JsonlHistory.read(history), Course.of(List.of()), budget);
     }
     SucceededOperations succeeded = new SucceededOperations();
-    FaultEffects faults = new FaultEffects(script.schedule());
+    FaultEffects faults = new FaultEffects(script);
     try {
       KeyGroups groups = KeyGroups.of(history, eventsMax(), succeeded::accept, faults::accept);
       return proven(checker.checkGroups(groups, budget), succeeded, faults, workload);
@@ -64,9 +64,17 @@ final class TrialVerdicts {
     return (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / BYTES_PER_EVENT);
   }
 
-  /** Adds the violations seen inside to the verdict on what clients saw. */
-  static Verdict of(Workload workload, Verdict seen, List<ObservedViolation> violations) {
-    return violations.isEmpty() ? seen : with(violations.get(0), seen, workload);
+  /**
+   * Adds the violations seen inside, and the runner's doubts, to the verdict on what clients saw.
+   */
+  static Verdict of(
+      Workload workload, Verdict seen, List<ObservedViolation> violations, List<String> doubts) {
+    if (!violations.isEmpty()) {
+      return with(violations.get(0), seen, workload);
+    }
+    return seen.status() == Verdict.Status.VALID && !doubts.isEmpty()
+        ? new Verdict.Unknown(doubts.get(0) + " Clients saw nothing wrong: " + seen.reason())
+        : seen;
   }
 
   private static Verdict proven(

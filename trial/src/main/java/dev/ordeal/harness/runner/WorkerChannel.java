@@ -30,13 +30,14 @@ final class WorkerChannel {
   /** Asks to run a trial of a search, and to write only its history, to a new file. */
   record Search(TrialText trial, String history, boolean keepsClasses) implements Message {}
 
-  record Searched(Trace trace, List<Long> footprint, long begunAtNanos, long endedAtNanos)
+  record Searched(
+      Course course, Trace trace, List<Long> footprint, long begunAtNanos, long endedAtNanos)
       implements Message {}
 
   /** Asks to run a trial, and to write its history and logs to the directory of its run. */
   record Run(TrialText trial, String directory) implements Message {}
 
-  record Ran(Trace trace, List<String> remarks) implements Message {}
+  record Ran(Course course, Trace trace, List<String> remarks) implements Message {}
 
   /** Asks for the {@link SecondRun} of the last {@link Run}. */
   record RunAgain() implements Message {}

@@ -59,7 +59,7 @@ final class WorkerMain implements TrialListener {
         last =
             TrialLifecycle.scripted(trial.plan(), trial.script(), this)
                 .runUnjudged(RunDirectory.open(Path.of(run.directory())));
-        return new WorkerChannel.Ran(last.trace().orElseThrow(), last.remarks());
+        return new WorkerChannel.Ran(last.course(), last.trace().orElseThrow(), last.remarks());
       }
       return new WorkerChannel.RanAgain(last.again().run(List.of()).difference().stream().toList());
     } catch (TrialException e) {
@@ -121,6 +121,7 @@ final class WorkerMain implements TrialListener {
       }
     }
     return new WorkerChannel.Searched(
+        recording.course(),
         recording.trace(),
         LongStream.of(recording.footprint().toLongArray()).boxed().toList(),
         recording.begunAtNanos(),

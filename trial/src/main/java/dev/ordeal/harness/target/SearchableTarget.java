@@ -26,6 +26,14 @@ public interface SearchableTarget extends Target {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether any majority of each of its {@link #groups} serves clients; by default yes. If
+   * not, the cluster is blamed for not answering only when all nodes run.
+   */
+  default boolean servesWithMajority() {
+    return true;
+  }
+
   /** Returns this target with one drawn setting back at its default, for each of them. */
   @Override
   default List<Target> simpler() {

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
@@ -15,6 +16,7 @@ import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,9 +31,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 
 /** A simulated cluster of Java programs, from its launch until it is closed. */
-public final class JvmDeployment implements Deployment {
+public final class JvmDeployment implements Deployment, SimulatedPrograms {
   /** A JVM runs one simulation at a time, so other trials wait. */
   private static final Semaphore TURN = new Semaphore(1);
 
@@ -183,6 +186,16 @@ public final class JvmDeployment implements Deployment {
   @Override
   public Optional<String> failure() {
     return simulation.problems().stream().findFirst();
+  }
+
+  @Override
+  public void watch(Predicate<ProgramEvent> listener) {
+    simulation.watch(listener);
+  }
+
+  @Override
+  public Optional<String> lastException(String node) {
+    return machines.get(node).lastException();
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
 final class JvmMachine implements Machine {
@@ -104,6 +105,11 @@ final class JvmMachine implements Machine {
   @Override
   public String lastWords() {
     return lastWords;
+  }
+
+  /** Returns the last exception of the present or last process, in one line. */
+  Optional<String> lastException() {
+    return Optional.empty();
   }
 
   /** Returns how its processes ended by themselves, in words. */

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 public abstract class MachineCluster<M extends Machine> implements Cluster {
   private final Map<String, M> machines;
   private final MachineObserver<M> observer;
+  private final MachineNetwork network;
   private final LinkFaults links;
   private final ProcessFaults<M> processes;
   private final ClockFaults clocks;
@@ -31,10 +32,16 @@ public abstract class MachineCluster<M extends Machine> implements Cluster {
   protected MachineCluster(MachineWorld world, MachineNetwork network, Map<String, M> machines) {
     this.machines = machines;
     this.observer = new MachineObserver<>(world, machines);
+    this.network = network;
     this.links = new LinkFaults(world, network, List.copyOf(machines.keySet()));
     this.processes = new ProcessFaults<>(observer, network);
     this.clocks = new ClockFaults(world, observer);
     this.disks = new DiskFaults<>(observer, processes);
+  }
+
+  /** Returns the same cluster with faults that take no time; only for virtual time. */
+  public final Cluster prompt() {
+    return new PromptCluster(this, observer, network);
   }
 
   /** Returns what observes the machines after a fault. */

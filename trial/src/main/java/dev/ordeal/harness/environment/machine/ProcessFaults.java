@@ -40,7 +40,7 @@ public final class ProcessFaults<M extends Machine> {
     return end(nodes, ProcessFaults::kill);
   }
 
-  private static String kill(Machine machine) {
+  static String kill(Machine machine) {
     return machine.lives()
         ? "process " + machine.starts() + " is gone; " + machine.kill("it is killed")
         : "no process was running";

@@ -1,21 +1,23 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.harness.walk;
 
 import dev.ordeal.history.text.Limits;
 import java.math.BigDecimal;
 import java.time.Duration;
 
 /** The text form of times in scenarios: exact seconds without trailing zeros, {@code 0.512s}. */
-final class TimeText {
+public final class TimeText {
   private static final int NANO_DIGITS = 9;
 
   private TimeText() {}
 
-  static String of(long nanos) {
+  /** Returns the text of a time in nanoseconds. */
+  public static String of(long nanos) {
     BigDecimal seconds = BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros();
     return (seconds.scale() < 0 ? seconds.setScale(0) : seconds).toPlainString() + "s";
   }
 
-  static String of(Duration duration) {
+  /** Returns the text of a duration. */
+  public static String of(Duration duration) {
     return of(duration.toNanos());
   }
 
@@ -24,7 +26,7 @@ final class TimeText {
    *
    * @throws IllegalArgumentException if the text is not a time
    */
-  static long nanos(String text) {
+  public static long nanos(String text) {
     try {
       // A long number or a great exponent would take minutes to expand.
       if (text.length() <= Limits.DIGITS && text.matches("[-+\\d.]+([eE][-+]?\\d{1,2})?s")) {

@@ -1,0 +1,65 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.InterleavingKind;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.walk.WalkText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/** Draws the plan of a walk of an exploration. */
+final class WalkParameters {
+  private static final int ROUNDS = 12;
+
+  private WalkParameters() {}
+
+  static TrialPlan plan(ExplorationSpace space, long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    int nodes = !space.target().replicates() ? 1 : random.nextInt(4) == 0 ? 5 : 3;
+    List<String> faults = faults(space.walkFaults(), random);
+    String nemesis = WalkText.WALK + ":" + ROUNDS + "," + String.join(",", faults);
+    // On a new key, no later write can hide that this one was lost.
+    int perKey = random.nextInt(4) == 0 ? 8 : 1;
+    return Trial.named("explore")
+        .target(space.drawn(space.target(1, nodes), random.split()))
+        .on(world(space, random.split()))
+        .nodes(nodes)
+        .workload(space.workload(Map.of("keys", 1, "ops-per-key", perKey)))
+        .nemesis(NemesisText.parse(nemesis, space.known()))
+        .timeLimit(Duration.ofHours(1))
+        .clients(2 * nodes)
+        .clientTimeout(
+            Duration.ofSeconds(faults.stream().allMatch(WalkText.WAYS::contains) ? 2 : 6))
+        .checkTimeout(Duration.ofSeconds(10))
+        .seed(random.nextLong(1, Integer.MAX_VALUE))
+        .plan();
+  }
+
+  /** With few kinds of fault, a trial gets far with each. */
+  private static List<String> faults(List<String> from, SplittableRandom random) {
+    List<String> faults = new ArrayList<>();
+    while (faults.stream().noneMatch(WalkText.WAYS::contains)) {
+      faults.clear();
+      for (String fault : from) {
+        boolean rare = fault.equals("pause") || fault.equals("delay");
+        if (random.nextInt(rare ? 4 : 2) == 0) {
+          faults.add(fault);
+        }
+      }
+    }
+    return faults;
+  }
+
+  private static SimEnvironment world(ExplorationSpace space, SplittableRandom random) {
+    if (!space.isOfPrograms() || space.isOfMessagePrograms()) {
+      return new SimEnvironment();
+    }
+    return new SimEnvironment(
+        random.nextBoolean() ? InterleavingKind.PRIORITIES : InterleavingKind.RANDOM);
+  }
+}

@@ -1,0 +1,210 @@
+package dev.ordeal.harness.scenario;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Shrinks a scenario of steps. Steps wait for the cluster, so most can be removed without a change
+ * to the others. What does shift is who wins an election; other seeds make up for that.
+ */
+public final class StepShrinking {
+  /** A scenario up to this length can be understood at a glance. */
+  private static final int GLANCE_LENGTH = 12;
+
+  private static final int SEEDS_MAX = 16;
+
+  private final Failure failure;
+  private final BooleanSupplier enough;
+  private final TrialSimulator simulator;
+  private final Set<String> tried = new HashSet<>();
+  private final List<Scenario> failing = new ArrayList<>();
+  private Scenario best;
+  private int seeds = 1;
+
+  private StepShrinking(Failure failure, BooleanSupplier enough, TrialSimulator simulator) {
+    this.failure = failure;
+    this.enough = enough;
+    this.simulator = simulator;
+  }
+
+  /**
+   * Shrinks a walk that has failed.
+   *
+   * @param enough whether to stop with the shortest scenario so far
+   * @return the scenarios that fail in the same way, each simpler than the one before
+   */
+  public static List<Scenario> of(
+      TrialPlan plan, SimulatedTrial failed, BooleanSupplier enough, TrialSimulator simulator) {
+    Failure failure = Failure.of(failed).orElseThrow();
+    StepShrinking shrinking = new StepShrinking(failure, enough, simulator);
+    Scenario whole = Scenario.ofWalk(plan, failed.course(), Optional.of(failure.kind()));
+    shrinking.keep(whole, failed);
+    shrinking.run();
+    return shrinking.failing;
+  }
+
+  private void run() {
+    while (!enough.getAsBoolean()) {
+      Scenario before = best;
+      startLater();
+      dropKinds();
+      DeltaDebugging.fewest(
+          IntStream.range(0, best.steps().size()).boxed().toList(), new Subsets()::fail);
+      dropPairs();
+      dropNodes();
+      simplifyPlan();
+      if (best.equals(before)) {
+        if (best.length() <= GLANCE_LENGTH || seeds == SEEDS_MAX) {
+          break;
+        }
+        seeds *= 2;
+      }
+    }
+    simplifySteps();
+  }
+
+  /** Tries subsets of the steps as they were when it was created. */
+  private final class Subsets {
+    private final List<WalkStep> all = best.steps();
+
+    boolean fail(List<Integer> left) {
+      return left.size() < best.length() && fails(left.stream().map(all::get).toList());
+    }
+  }
+
+  /** Drops the first steps, but for the faults that are still in force after them. */
+  private void startLater() {
+    for (int kept = 6; kept < best.length() - 4; kept += kept / 2) {
+      List<WalkStep> steps = best.steps();
+      int from = steps.size() - kept;
+      List<WalkStep> later = new ArrayList<>(FewerSteps.inForce(steps.subList(0, from)));
+      later.addAll(steps.subList(from, steps.size()));
+      if (later.size() < steps.size() && fails(later)) {
+        return;
+      }
+    }
+  }
+
+  /** Drops all steps of a kind at once. */
+  private void dropKinds() {
+    List<List<Class<? extends WalkStep>>> kinds =
+        List.of(
+            List.of(WalkStep.Slow.class, WalkStep.Fast.class),
+            List.of(WalkStep.Read.class),
+            List.of(WalkStep.Wait.class));
+    for (List<Class<? extends WalkStep>> kind : kinds) {
+      fails(best.steps().stream().filter(step -> !kind.contains(step.getClass())).toList());
+    }
+  }
+
+  /** Drops a fault together with its end. */
+  private void dropPairs() {
+    for (int i = best.length() - 1; i >= 0; i--) {
+      for (String node : i < best.length() ? best.steps().get(i).nodes() : List.<String>of()) {
+        if (i < best.length() && fails(FewerSteps.withoutVictim(best.steps(), i, node))) {
+          break;
+        }
+      }
+    }
+  }
+
+  /** Drops two nodes, so that a majority is as large a share as before. */
+  private void dropNodes() {
+    List<String> nodes = best.plan().nodeNames();
+    if (nodes.size() < 5) {
+      return;
+    }
+    for (int one = nodes.size() - 1; one > 0; one--) {
+      for (int other = one - 1; other >= 0; other--) {
+        List<String> left = new ArrayList<>(nodes);
+        left.removeAll(List.of(nodes.get(one), nodes.get(other)));
+        TrialPlan plan = best.plan().change().nodes(left.size()).clients(2 * left.size()).plan();
+        if (fails(best.with(plan).withSteps(FewerSteps.on(best.steps(), left, plan.nodeNames())))) {
+          return;
+        }
+      }
+    }
+  }
+
+  private void simplifyPlan() {
+    while (simplerPlans().stream().anyMatch(plan -> fails(best.with(plan)))) {}
+  }
+
+  private List<TrialPlan> simplerPlans() {
+    TrialPlan plan = best.plan();
+    List<TrialPlan> plans = new ArrayList<>();
+    for (Target target : plan.target().simpler()) {
+      plans.add(plan.with(target));
+    }
+    if (plan.environment() instanceof SimEnvironment world) {
+      world.quieter(plan.target()).forEach(each -> plans.add(plan.with(each)));
+    }
+    return plans;
+  }
+
+  /** Prefers a kill to a power failure, and a fault at any time to one at an event. */
+  private void simplifySteps() {
+    seeds = 1;
+    for (int i = 0; i < best.length(); i++) {
+      for (WalkStep simpler : FewerSteps.simpler(best.steps().get(i))) {
+        List<WalkStep> steps = new ArrayList<>(best.steps());
+        steps.set(i, simpler);
+        if (fails(steps)) {
+          break;
+        }
+      }
+    }
+  }
+
+  private boolean fails(List<WalkStep> steps) {
+    return fails(best.withSteps(steps));
+  }
+
+  private boolean fails(Scenario candidate) {
+    if (candidate.equals(best) || candidate.steps().isEmpty()) {
+      return false;
+    }
+    for (int i = 0; i < seeds && !enough.getAsBoolean(); i++) {
+      Scenario seeded =
+          i == 0 ? candidate : candidate.with(candidate.plan().change().seed(i).plan());
+      try {
+        if (tried.add(ScenarioText.of(seeded, List.of()))) {
+          SimulatedTrial run = ScenarioTrial.run(seeded, simulator);
+          if (Failure.of(run).filter(failure::isLike).isPresent()) {
+            keep(seeded, run);
+            return true;
+          }
+        }
+      } catch (TrialException e) {
+        // For example because the cluster never became ready, which is another failure.
+        return false;
+      }
+    }
+    return false;
+  }
+
+  /** Keeps the steps that the run took, and tries without those that came after its failure. */
+  private void keep(Scenario scenario, SimulatedTrial run) {
+    best = Scenario.ofWalk(scenario.plan(), run.course(), scenario.expected());
+    failing.add(best);
+    long failedAt = CandidateRunner.failedAt(run);
+    fails(
+        run.course().steps().stream()
+            .filter(step -> step.atNanos() <= failedAt)
+            .map(step -> StepText.read(step.line(), scenario.plan().nodeNames()))
+            .toList());
+  }
+}

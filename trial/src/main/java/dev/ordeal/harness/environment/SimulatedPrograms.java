@@ -1,0 +1,17 @@
+package dev.ordeal.harness.environment;
+
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A deployment of simulated Java programs, which shows more of its nodes than others can. */
+public interface SimulatedPrograms {
+  /**
+   * Tells a listener of each event of a node, while its thread stands still. If the listener
+   * returns true, it has given the loop a task, which runs before any thread goes on.
+   */
+  void watch(Predicate<ProgramEvent> listener);
+
+  /** Returns the last exception of a node's last process, in one line. */
+  Optional<String> lastException(String node);
+}

@@ -1,0 +1,143 @@
+package dev.ordeal.harness.environment.machine;
+
+import java.util.Collections;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.Evidence.Effect;
+import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.nemesis.Grudge;
+import dev.ordeal.nemesis.Impairment;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The faults of a walk on simulated machines. They take no time, so that one can follow another
+ * within a microsecond: their evidence is the state of the simulation, not a measurement.
+ */
+record PromptCluster(
+    MachineCluster<?> cluster, MachineObserver<? extends Machine> observer, MachineNetwork network)
+    implements Cluster {
+  @Override
+  public List<String> nodes() {
+    return cluster.nodes();
+  }
+
+  @Override
+  public Set<Capability> capabilities() {
+    return cluster.capabilities();
+  }
+
+  @Override
+  public CompletionStage<Map<String, String>> leaders() {
+    return cluster.leaders();
+  }
+
+  @Override
+  public CompletionStage<Evidence> cut(Grudge grudge) {
+    network.cut(grudge);
+    return links(grudge);
+  }
+
+  @Override
+  public CompletionStage<Evidence> mend() {
+    network.mend();
+    return links(new Grudge(Collections.emptyMap()));
+  }
+
+  private CompletionStage<Evidence> links(Grudge intended) {
+    return act(
+        nodes(),
+        machine -> "it hears " + heard(machine.name(), network::reaches),
+        machine ->
+            heard(machine.name(), network::reaches)
+                .equals(heard(machine.name(), intended::reaches)));
+  }
+
+  private String heard(String node, LinkProbe.LinkFilter reaches) {
+    List<String> senders =
+        nodes().stream()
+            .filter(from -> !from.equals(node) && reaches.includes(from, node))
+            .toList();
+    return senders.isEmpty() ? "nobody" : String.join(" ", senders);
+  }
+
+  @Override
+  public CompletionStage<Evidence> kill(Set<String> nodes) {
+    return act(nodes, ProcessFaults::kill, machine -> !machine.lives());
+  }
+
+  @Override
+  public CompletionStage<Evidence> powerOff(Set<String> nodes) {
+    return act(nodes, machine -> "the power is off; " + machine.powerOff(), each -> !each.lives());
+  }
+
+  @Override
+  public CompletionStage<Evidence> start(Set<String> nodes) {
+    observer.chosen(nodes).forEach(Machine::start);
+    return act(nodes, machine -> "process " + machine.starts() + " has begun", Machine::lives);
+  }
+
+  @Override
+  public CompletionStage<Evidence> pause(Set<String> nodes) {
+    observer.chosen(nodes).stream().filter(Machine::lives).forEach(Machine::pause);
+    return act(nodes, machine -> "nothing runs", machine -> !machine.runs());
+  }
+
+  @Override
+  public CompletionStage<Evidence> resume(Set<String> nodes) {
+    observer.chosen(nodes).stream().filter(Machine::lives).forEach(Machine::resume);
+    return act(nodes, machine -> "it is not paused", machine -> machine.runs() == machine.lives());
+  }
+
+  @Override
+  public CompletionStage<Evidence> impair(Impairment impairment) {
+    network.impair(impairment);
+    return act(impairment.nodes(), machine -> "its links are slow", each -> !network.isWhole());
+  }
+
+  @Override
+  public CompletionStage<Evidence> unimpair(Impairment impairment) {
+    network.unimpair(impairment.kind());
+    return act(
+        impairment.nodes(), machine -> "its links are fast", each -> network.addedNanosMax() == 0);
+  }
+
+  @Override
+  public CompletionStage<Evidence> slowDisks(Duration fsync, Set<String> nodes) {
+    return setSlow(nodes, fsync.toNanos(), "each fsync takes " + fsync.toMillis() + " ms");
+  }
+
+  @Override
+  public CompletionStage<Evidence> restore(DiskFault.Kind kind, Set<String> nodes) {
+    return kind == DiskFault.Kind.SLOW
+        ? setSlow(nodes, 0, "as fast as before")
+        : cluster.restore(kind, nodes);
+  }
+
+  private CompletionStage<Evidence> setSlow(Set<String> nodes, long nanos, String words) {
+    observer.chosen(nodes).forEach(machine -> machine.faultyDisk().setSlow(nanos, nanos));
+    return CompletableFuture.completedFuture(Evidence.same(nodes, Status.INSTALLED, words));
+  }
+
+  private CompletionStage<Evidence> act(
+      Collection<String> nodes, Function<Machine, String> action, Predicate<Machine> worked) {
+    return CompletableFuture.completedFuture(
+        observer.evidence(
+            nodes,
+            machine -> {
+              String words = action.apply(machine);
+              return worked.test(machine)
+                  ? new Effect(Status.INSTALLED, words)
+                  : new Effect(Status.REFUSED, "no effect");
+            }));
+  }
+}

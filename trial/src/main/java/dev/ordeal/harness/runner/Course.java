@@ -1,0 +1,29 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.environment.ObservedViolation;
+import java.util.List;
+
+/**
+ * What the runner saw of a trial besides its history. It holds only text and numbers, since it
+ * comes from another JVM.
+ *
+ * @param violations the first violation of each invariant, in the trial's time
+ * @param doubts why a history without a wrong answer proves nothing, each in a sentence
+ * @param steps the steps of a walk; traps only if they have sprung
+ * @param eventKinds the kinds of events that the nodes of a walk had, in words
+ * @param struckKinds those at which a fault landed
+ */
+public record Course(
+    List<ObservedViolation> violations,
+    List<String> doubts,
+    List<Taken> steps,
+    List<String> eventKinds,
+    List<String> struckKinds) {
+  /** A line of a scenario, and when its step began. */
+  public record Taken(String line, long atNanos) {}
+
+  /** Returns the course of a trial that was no walk and leaves no doubt. */
+  static Course of(List<ObservedViolation> violations) {
+    return new Course(violations, List.of(), List.of(), List.of(), List.of());
+  }
+}

@@ -1,0 +1,68 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Violation;
+import java.util.List;
+
+/** The ways in which a cluster stops for good, each with its sentence. */
+public final class Standstill {
+  /** A majority runs and is connected, but does not answer. */
+  public static final String NO_ANSWER = "no-answer";
+
+  /** A node exits at every start. */
+  public static final String CANNOT_START = "cannot-start";
+
+  /** A node runs, but never serves again although others do. */
+  public static final String LEFT_BEHIND = "left-behind";
+
+  /** How long a simulated cluster may take to recover. Idle virtual time is cheap. */
+  static final long PATIENCE_NANOS = 180_000_000_000L;
+
+  /** A node that has exited is started again so often, as a supervisor would. */
+  static final int RESTARTS = 3;
+
+  private static final long SECONDS = PATIENCE_NANOS / 1_000_000_000L;
+
+  private Standstill() {}
+
+  /** Returns whether a failure of this kind is one of them. */
+  public static boolean isOne(String kind) {
+    return List.of(NO_ANSWER, CANNOT_START, LEFT_BEHIND).contains(kind);
+  }
+
+  /** Returns whether a target promises to serve while a majority of each group is in. */
+  static boolean servesWithMajority(Target target) {
+    return target.messageProgram().isEmpty()
+        && (!(target instanceof SearchableTarget searchable) || searchable.servesWithMajority());
+  }
+
+  static Violation noAnswer(List<String> in, String what) {
+    return new Violation(
+        NO_ANSWER,
+        "a majority that runs and is connected serves its clients",
+        "%s ran without a fault between them, but served no %s for %s s"
+            .formatted(String.join(" ", in), what, SECONDS));
+  }
+
+  static Violation leftBehind(List<String> nodes) {
+    return new Violation(
+        LEFT_BEHIND,
+        "a node that runs and is connected to a majority catches up",
+        "%s ran and was connected, but did not serve for %s s, while other nodes did"
+            .formatted(String.join(" ", nodes), SECONDS));
+  }
+
+  static Violation cannotStart(String node, Deployment deployment) {
+    String why =
+        deployment instanceof SimulatedPrograms programs
+            ? programs.lastException(node).map(line -> ": " + line).orElse("")
+            : "";
+    return new Violation(
+        CANNOT_START,
+        "a node starts from its own files",
+        "%s exited again at each of %s starts%s".formatted(node, RESTARTS, why));
+  }
+}

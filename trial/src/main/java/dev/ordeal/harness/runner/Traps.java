@@ -1,0 +1,91 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Watches the events of simulated programs for those at which a fault is to land. */
+final class Traps implements Predicate<ProgramEvent> {
+  /** A trap that is set. */
+  static final class Trap {
+    private final WalkStep.AtEvent step;
+    private int seen;
+    private boolean sprung;
+
+    private Trap(WalkStep.AtEvent step) {
+      this.step = step;
+    }
+
+    WalkStep.AtEvent step() {
+      return step;
+    }
+
+    /** Says in a sentence that its event did not come. */
+    String neverSprung() {
+      return "The fault of '%s' never landed: %s had %s such events."
+          .formatted(StepText.of(step), step.node(), seen);
+    }
+
+    boolean hasSprung() {
+      return sprung;
+    }
+  }
+
+  private final List<String> nodes;
+  private final List<Trap> set = new ArrayList<>();
+  private final Set<EventKind> kinds = new LinkedHashSet<>();
+  private Consumer<Trap> spring = trap -> {};
+
+  Traps(List<String> nodes) {
+    this.nodes = nodes;
+  }
+
+  /** Sets what gives the loop the task of a trap that springs. */
+  void onSpring(Consumer<Trap> listener) {
+    spring = listener;
+  }
+
+  Trap set(WalkStep.AtEvent step) {
+    Trap trap = new Trap(step);
+    set.add(trap);
+    return trap;
+  }
+
+  /** Removes all traps that have not sprung. */
+  void remove() {
+    set.clear();
+  }
+
+  /** Returns the kinds of events so far, in the order of their first time. */
+  List<EventKind> kinds() {
+    return List.copyOf(kinds);
+  }
+
+  @Override
+  public boolean test(ProgramEvent event) {
+    if (!nodes.contains(event.host())) {
+      return false;
+    }
+    EventKind.of(event).ifPresent(kinds::add);
+    boolean any = false;
+    for (Trap trap : List.copyOf(set)) {
+      WalkStep.AtEvent step = trap.step;
+      if (step.node().equals(event.host())
+          && step.kind().matches(event)
+          && ++trap.seen == step.count()) {
+        trap.sprung = true;
+        set.remove(trap);
+        spring.accept(trap);
+        any = true;
+      }
+    }
+    return any;
+  }
+}

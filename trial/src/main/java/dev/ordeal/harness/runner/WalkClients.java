@@ -1,0 +1,116 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Step;
+import dev.ordeal.workload.Workload;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The operations of a walk, for any workload: its next change, and reads of the last changes. */
+final class WalkClients {
+  /** Reads concern the last changes that may have happened, and the last that did. */
+  private static final int UNCERTAIN = 2;
+
+  private static final int CERTAIN = 4;
+
+  /** A workload that draws no change in so many operations has none to make. */
+  private static final int DRAWS_MAX = 20;
+
+  /** One try at a node. */
+  interface Request {
+    /** Sends it and tells whether it succeeded; returns false if the node has no free client. */
+    boolean send(String node, Consumer<Boolean> succeeded);
+  }
+
+  private final ClientThreads clients;
+  private final Optional<String> reading;
+  private final List<Operation> uncertain = new ArrayList<>();
+  private final List<Operation> certain = new ArrayList<>();
+
+  WalkClients(ClientThreads clients, Workload workload) {
+    this.clients = clients;
+    this.reading = Stream.of("read", "get").filter(workload.functions()::contains).findFirst();
+  }
+
+  /** Returns whether the workload has plain reads, which a working system never refuses. */
+  boolean canRead() {
+    return reading.isPresent();
+  }
+
+  /** Returns the request for the workload's next change; each try draws another. */
+  Request change() {
+    return (node, succeeded) -> {
+      Optional<Step.Emit> drawn = clients.draw(node);
+      for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isRead(drawn.get()); i++) {
+        drawn = clients.draw(node);
+      }
+      drawn.ifPresent(emit -> change(emit, succeeded));
+      return drawn.isPresent();
+    };
+  }
+
+  private boolean isRead(Step.Emit emit) {
+    return reading.equals(Optional.of(emit.operation().f()));
+  }
+
+  private void change(Step.Emit emit, Consumer<Boolean> succeeded) {
+    Optional<Operation> read = reading.map(f -> new Operation(f, emit.operation().key(), null));
+    read.ifPresent(uncertain::add);
+    clients.invoke(
+        emit.thread(),
+        emit.operation(),
+        outcome -> {
+          if (outcome != EventType.INFO) {
+            read.ifPresent(uncertain::remove);
+          }
+          if (outcome == EventType.OK) {
+            read.ifPresent(certain::add);
+          }
+          if (outcome == EventType.FAIL && emit.operation().f().equals("cas") && canRead()) {
+            // The generator must learn the value, or every later cas would expect the wrong one.
+            clients.invoke(emit.thread(), read.orElseThrow(), seen -> succeeded.accept(false));
+          } else {
+            succeeded.accept(outcome == EventType.OK);
+          }
+        });
+  }
+
+  /** Returns reads of the last changes, the newest certain one first. */
+  List<Request> lastReads() {
+    return reads(CERTAIN, UNCERTAIN);
+  }
+
+  /** Returns reads of all that is certain, and of the last uncertain changes. */
+  List<Request> allReads() {
+    return reads(certain.size(), UNCERTAIN);
+  }
+
+  private List<Request> reads(int ofCertain, int ofUncertain) {
+    if (reading.isEmpty()) {
+      // Such operations show what is stored while they change it.
+      return List.of(change(), change());
+    }
+    Set<Operation> reads = new LinkedHashSet<>();
+    for (int i = certain.size() - 1; i >= Math.max(0, certain.size() - ofCertain); i--) {
+      reads.add(certain.get(i));
+    }
+    reads.addAll(uncertain.subList(Math.max(0, uncertain.size() - ofUncertain), uncertain.size()));
+    return reads.stream().map(this::read).toList();
+  }
+
+  private Request read(Operation read) {
+    return (node, succeeded) -> {
+      OptionalInt thread = clients.freeThread(node);
+      thread.ifPresent(
+          free -> clients.invoke(free, read, outcome -> succeeded.accept(outcome == EventType.OK)));
+      return thread.isPresent();
+    };
+  }
+}

@@ -1,0 +1,185 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.nemesis.Grudge;
+import dev.ordeal.nemesis.Impairment;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Takes nodes out and brings them back. The history gets ordinary faults: one for each process and
+ * disk, and at most one partition and one delay at a time.
+ */
+final class WalkFaults {
+  private static final long MILLI = 1_000_000;
+  private static final String PARTITION = Way.CUT.fault();
+  private static final String DELAY = "delay";
+  private static final String DISK_OF = "disk of ";
+
+  private record InForce(int number, FaultInjection injection) {}
+
+  private final NemesisProcess nemesis;
+  private final Cluster cluster;
+  private final Set<String> cut = new TreeSet<>();
+
+  /** By what they act on: a node, its disk, or the links. */
+  private final Map<String, InForce> inForce = new TreeMap<>();
+
+  private int numbers;
+
+  WalkFaults(NemesisProcess nemesis, Cluster cluster) {
+    this.nemesis = nemesis;
+    this.cluster = cluster;
+  }
+
+  /** Returns the nodes that are not taken out. */
+  List<String> in() {
+    return cluster.nodes().stream().filter(node -> runs(node) && !cut.contains(node)).toList();
+  }
+
+  /** Returns whether clients may get an answer from a node, now or when it goes on. */
+  boolean lives(String node) {
+    return runs(node) || inForce.get(node).injection().family().equals(Way.PAUSE.fault());
+  }
+
+  private boolean runs(String node) {
+    return !inForce.containsKey(node);
+  }
+
+  void out(WalkStep.Out step, Runnable then) {
+    Join all = new Join(then);
+    if (step.way() != Way.CUT) {
+      for (String node : step.nodes().stream().filter(this::runs).toList()) {
+        begin(node, injection(step.way().fault(), node, Map.of("nodes", List.of(node))), all);
+      }
+    } else if (cluster.nodes().size() > 1 && cut.addAll(step.nodes())) {
+      cutAnew(all);
+    }
+    all.run();
+  }
+
+  void back(List<String> nodes, Runnable then) {
+    Join all = new Join(then);
+    if (cut.removeAll(nodes)) {
+      cutAnew(all);
+    }
+    nodes.forEach(node -> end(node, all));
+    all.run();
+  }
+
+  /** Starts nodes that have exited by themselves; that is no fault, and ends none. */
+  void restart(Set<String> nodes) {
+    cluster.start(nodes);
+  }
+
+  private void cutAnew(Join all) {
+    if (cut.isEmpty()) {
+      end(PARTITION, all);
+      return;
+    }
+    List<List<String>> sides = new ArrayList<>();
+    cut.forEach(node -> sides.add(List.of(node)));
+    sides.add(cluster.nodes().stream().filter(node -> !cut.contains(node)).toList());
+    Grudge grudge = Grudge.between(sides);
+    Map<String, Object> details = Map.of("nodes", List.copyOf(cut), "deaf", grudge.toJson());
+    begin(PARTITION, injection(PARTITION, "alone: " + String.join(" ", cut), details), all);
+  }
+
+  void slow(WalkStep.Slow step, Runnable then) {
+    Join all = new Join(then);
+    long millis = Math.max(1, step.nanos() / MILLI);
+    if (step.part() == WalkStep.Part.LINKS) {
+      Impairment delay =
+          new Impairment(
+              Impairment.Kind.DELAY, step.nodes(), Impairment.Way.BOTH, 1_000_000, step.nanos(), 0);
+      Map<String, Object> details = new LinkedHashMap<>(delay.toJson());
+      details.put("perMillion", (long) delay.perMillion());
+      String what = millis + " ms from and to " + String.join(" ", step.nodes());
+      begin(DELAY, injection(DELAY, what, details), all);
+    } else {
+      for (String node : step.nodes()) {
+        Map<String, Object> details =
+            new LinkedHashMap<>(Map.of("kind", "slow", "nodes", List.of(node)));
+        if (cluster.capabilities().contains(Capability.CLOCK)) {
+          details.put("millis", millis); // Only a simulated disk can be as slow as one likes.
+        }
+        begin(DISK_OF + node, injection(DiskFault.FAMILY, "slow: " + node, details), all);
+      }
+    }
+    all.run();
+  }
+
+  /** Ends all that is slow. */
+  void fast(Runnable then) {
+    Join all = new Join(then);
+    end(DELAY, all);
+    cluster.nodes().forEach(node -> end(DISK_OF + node, all));
+    all.run();
+  }
+
+  private static FaultInjection injection(String family, String what, Map<String, Object> details) {
+    return Faults.BUILT_IN.repeat(family, what, details);
+  }
+
+  /** Begins a fault. One that is in force in its place ends without a moment between them. */
+  private void begin(String place, FaultInjection injection, Join all) {
+    InForce old = inForce.put(place, new InForce(++numbers, injection));
+    CompletableFuture<Evidence> effect = new CompletableFuture<>();
+    if (old != null) {
+      nemesis.end(old.number(), () -> effect, all.one());
+    }
+    nemesis.begin(numbers, injection, () -> effect, all.one());
+    injection
+        .inject(cluster)
+        .whenComplete(
+            (seen, failure) -> {
+              if (failure == null) {
+                effect.complete(seen);
+              } else {
+                effect.completeExceptionally(failure);
+              }
+            });
+  }
+
+  private void end(String place, Join all) {
+    InForce fault = inForce.remove(place);
+    if (fault != null) {
+      nemesis.end(fault.number(), () -> fault.injection().heal(cluster), all.one());
+    }
+  }
+
+  /** Goes on when all parts have ended; running it says that no part follows. */
+  private static final class Join implements Runnable {
+    private final Runnable then;
+    private int open = 1;
+
+    Join(Runnable then) {
+      this.then = then;
+    }
+
+    Runnable one() {
+      open++;
+      return this;
+    }
+
+    @Override
+    public void run() {
+      if (--open == 0) {
+        then.run();
+      }
+    }
+  }
+}

@@ -1,0 +1,358 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.runner.WalkClients.Request;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Violation;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.RandomWalk;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.Scheduler;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Takes the steps of a walk, one after the other. Before the first, it finds out whether every node
+ * serves clients. After the last, it brings all nodes back and reads everything at each of them.
+ *
+ * <p>It draws nothing, so the steps that it took repeat a simulated trial exactly.
+ */
+final class Walker implements Walk.Position {
+  /** The parts of the running trial that a walk uses. */
+  record Parts(
+      Scheduler scheduler,
+      Recorder recorder,
+      Target target,
+      Deployment deployment,
+      WalkFaults faults,
+      WalkClients clients,
+      Traps traps) {}
+
+  private record Taken(WalkStep step, long atNanos, Optional<Traps.Trap> trap) {
+    boolean happened() {
+      return trap.map(Traps.Trap::hasSprung).orElse(true);
+    }
+  }
+
+  private final Parts trial;
+  private final WalkFaults faults;
+  private final WalkClients clients;
+  private final Walk walk;
+  private final Walk.Steps steps;
+  private final Serving serving;
+  private final List<String> nodes;
+  private final List<List<String>> groups;
+  private final List<Taken> taken = new ArrayList<>();
+  private final List<String> remarks = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private Runnable done = () -> {};
+  private long untilNanos;
+  private boolean everyNodeServes = true;
+  private boolean sprung;
+  private boolean ending;
+
+  /** The number of the step whose end lets the walk go on. */
+  private int turn;
+
+  /**
+   * Prepares a walk.
+   *
+   * @param stopped told how the cluster has stopped for good; the walk does not end then
+   */
+  Walker(Parts trial, Walk walk, Consumer<Violation> stopped) {
+    this.trial = trial;
+    this.faults = trial.faults();
+    this.clients = trial.clients();
+    this.walk = walk;
+    this.steps = walk.begin();
+    this.nodes = trial.deployment().cluster().nodes();
+    this.groups = trial.target().groups(nodes);
+    this.serving =
+        new Serving(trial.scheduler(), trial.deployment(), faults, clients.canRead(), stopped);
+  }
+
+  /** Returns why a plan cannot take this walk. */
+  static Optional<String> refusal(TrialPlan plan, Walk walk) {
+    if (!plan.heal().isOfAll()) {
+      return Optional.of("a walk ends with all nodes back: use --heal all");
+    }
+    if (walk.drivesClients() && plan.clients() < plan.nodes()) {
+      return Optional.of("a walk needs a client at each node: use --clients " + plan.nodes());
+    }
+    boolean hasEvents =
+        plan.environment() instanceof SimEnvironment
+            && plan.target().simulated().isEmpty()
+            && plan.target().messageProgram().isEmpty();
+    if (!hasEvents && walk instanceof Walk.Listed listed) {
+      return listed.steps().stream()
+          .filter(WalkStep.AtEvent.class::isInstance)
+          .findFirst()
+          .map(step -> "'%s' needs a Java program in the simulation".formatted(StepText.of(step)));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Begins.
+   *
+   * @param limitNanos how long faults last if the workload's generator drives the clients
+   */
+  void begin(long limitNanos, Runnable whenDone) {
+    done = whenDone;
+    trial.traps().onSpring(trap -> trial.scheduler().execute(() -> spring(trap)));
+    if (!walk.drivesClients()) {
+      untilNanos = limitNanos;
+      next();
+      return;
+    }
+    Runnable goOn = goOn();
+    serving.attempt(
+        nodes,
+        clients.change(),
+        served -> {
+          if (served) {
+            each(nodes, this::tryOut, goOn);
+          } else {
+            doubts.add("The cluster took no write even before the first fault.");
+            done.run();
+          }
+        });
+  }
+
+  /** Some systems serve at their leader only, which is no reason to blame the others. */
+  private void tryOut(String node, Runnable then) {
+    if (!everyNodeServes) {
+      then.run();
+      return;
+    }
+    Request write = clients.change();
+    serving.attempt(
+        List.of(node),
+        clients.lastReads().stream().findFirst().orElse(write),
+        read ->
+            serving.attempt(
+                List.of(node),
+                write,
+                written -> {
+                  everyNodeServes = read && written;
+                  then.run();
+                }));
+  }
+
+  /** Stops the walk where it is. */
+  void close() {
+    turn++;
+    serving.cancel();
+    trial.traps().onSpring(trap -> {});
+  }
+
+  /** Returns what goes on with the next step, unless a trap has done so meanwhile. */
+  private Runnable goOn() {
+    int own = ++turn;
+    return () ->
+        trial
+            .scheduler()
+            .execute(
+                () -> {
+                  if (own == turn) {
+                    next();
+                  }
+                });
+  }
+
+  private void next() {
+    Optional<WalkStep> step = steps.next(this);
+    sprung = false;
+    if (step.isPresent()) {
+      take(step.get(), goOn());
+    } else if (nowNanos() < untilNanos) {
+      trial.scheduler().schedule(trial.recorder().schedulerTime(untilNanos), goOn());
+    } else {
+      end();
+    }
+  }
+
+  private void take(WalkStep step, Runnable then) {
+    Optional<Traps.Trap> trap =
+        step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
+    taken.add(new Taken(step, nowNanos(), trap));
+    if (step instanceof WalkStep.Out out) {
+      faults.out(out, then);
+    } else if (step instanceof WalkStep.Back) {
+      faults.back(step.nodes(), then);
+    } else if (step instanceof WalkStep.Slow slow) {
+      faults.slow(slow, then);
+    } else if (step instanceof WalkStep.Fast) {
+      faults.fast(then);
+    } else if (step instanceof WalkStep.Wait wait) {
+      trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
+    } else if (step instanceof WalkStep.Write) {
+      ask(step.nodes(), clients.change(), "write", then);
+    } else if (step instanceof WalkStep.Read) {
+      each(step.nodes(), (node, rest) -> read(node, clients.lastReads(), rest), then);
+    } else {
+      then.run();
+    }
+  }
+
+  private long later(long nanos) {
+    return nanos > Long.MAX_VALUE - nowNanos() ? Long.MAX_VALUE : nowNanos() + nanos;
+  }
+
+  private void spring(Traps.Trap trap) {
+    sprung = true;
+    serving.cancel();
+    if (walk.guesses()) {
+      removeTraps();
+    }
+    faults.out(trap.step().then(), goOn());
+  }
+
+  private void read(String node, List<Request> reads, Runnable then) {
+    boolean waits = isServed(List.of(node));
+    each(
+        waits ? reads : reads.stream().limit(1).toList(),
+        (read, rest) -> ask(List.of(node), read, "read", rest),
+        then);
+  }
+
+  private boolean isServed(List<String> some) {
+    return RandomWalk.isMajority(in(), groups) && some.stream().anyMatch(in()::contains);
+  }
+
+  private void ask(List<String> some, Request request, String what, Runnable then) {
+    if (!isServed(some)) {
+      some.stream().filter(faults::lives).forEach(node -> request.send(node, succeeded -> {}));
+      then.run();
+      return;
+    }
+    List<String> asked = new ArrayList<>(some.stream().filter(in()::contains).toList());
+    if (!everyNodeServes) {
+      in().stream().filter(node -> !some.contains(node)).forEach(asked::add);
+    }
+    if (isPromised()) {
+      serving.demand(asked, request, what, then);
+      return;
+    }
+    serving.attempt(
+        asked,
+        request,
+        served -> {
+          if (served) {
+            then.run();
+          } else {
+            giveUpStep(asked, what);
+          }
+        });
+  }
+
+  /** Only a simulation can tell a cluster that has stopped from a machine that is slow. */
+  private boolean isPromised() {
+    return trial.deployment().trace().isPresent()
+        && (Standstill.servesWithMajority(trial.target()) || in().equals(nodes));
+  }
+
+  private void giveUpStep(List<String> silent, String what) {
+    String remark = "the walk went on without a " + what + " at " + String.join(" ", silent);
+    if (!remarks.contains(remark)) {
+      remarks.add(remark);
+    }
+    if (ending) {
+      doubts.add(
+          "After the last fault, %s served no %s.".formatted(String.join(" ", silent), what));
+      done.run();
+    } else {
+      goOn().run();
+    }
+  }
+
+  /** A listed trap may still spring here; then the walk ends once more. */
+  private void end() {
+    ending = true;
+    if (walk.guesses()) {
+      removeTraps();
+    }
+    Runnable readAll =
+        () ->
+            each(
+                everyNodeServes ? nodes : nodes.subList(0, 1),
+                (node, rest) -> read(node, clients.allReads(), rest),
+                done);
+    Runnable check =
+        walk.drivesClients() ? () -> ask(nodes, clients.change(), "write", readAll) : done;
+    faults.fast(() -> faults.back(nodes, check));
+  }
+
+  private static <T> void each(List<T> all, BiConsumer<T, Runnable> action, Runnable then) {
+    each(all.iterator(), action, then);
+  }
+
+  private static <T> void each(Iterator<T> rest, BiConsumer<T, Runnable> action, Runnable then) {
+    if (rest.hasNext()) {
+      action.accept(rest.next(), () -> each(rest, action, then));
+    } else {
+      then.run();
+    }
+  }
+
+  @Override
+  public long nowNanos() {
+    return trial.recorder().now();
+  }
+
+  @Override
+  public List<String> in() {
+    return faults.in();
+  }
+
+  @Override
+  public List<EventKind> eventKinds() {
+    return trial.traps().kinds();
+  }
+
+  @Override
+  public boolean sprung() {
+    return sprung;
+  }
+
+  @Override
+  public void removeTraps() {
+    trial.traps().remove();
+  }
+
+  /** Returns where the cluster did not serve although nobody can be blamed, in words. */
+  List<String> remarks() {
+    return List.copyOf(remarks);
+  }
+
+  /** Returns what the walk did, without violations. */
+  Course course() {
+    List<String> doubts = new ArrayList<>(this.doubts);
+    if (!walk.guesses()) {
+      taken.stream()
+          .flatMap(each -> each.trap().stream())
+          .filter(trap -> !trap.hasSprung())
+          .forEach(trap -> doubts.add(trap.neverSprung()));
+    }
+    List<Taken> happened = taken.stream().filter(Taken::happened).toList();
+    return new Course(
+        List.of(),
+        doubts,
+        happened.stream()
+            .map(each -> new Course.Taken(StepText.of(each.step()), each.atNanos()))
+            .toList(),
+        eventKinds().stream().map(EventKind::words).toList(),
+        happened.stream()
+            .flatMap(each -> each.trap().stream())
+            .map(each -> each.step().kind().words())
+            .toList());
+  }
+}

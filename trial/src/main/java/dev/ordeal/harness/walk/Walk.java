@@ -1,0 +1,63 @@
+package dev.ordeal.harness.walk;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** Says which steps a trial takes: drawn from a seed while it runs, or listed beforehand. */
+public interface Walk {
+  /** What a walk knows when it chooses a step. */
+  interface Position {
+    /** Returns the time since the trial began. */
+    long nowNanos();
+
+    /** Returns the nodes that are not taken out. */
+    List<String> in();
+
+    /** Returns the kinds of events that the nodes have had, in the order of their first time. */
+    List<EventKind> eventKinds();
+
+    /** Returns whether a trap has sprung since the last step began. */
+    boolean sprung();
+
+    /** Removes all traps. */
+    void removeTraps();
+  }
+
+  /** The steps of one run. */
+  interface Steps {
+    /** Returns the next step; empty at the end. */
+    Optional<WalkStep> next(Position position);
+  }
+
+  /** Begins a run; each run in the same world gets the same steps. */
+  Steps begin();
+
+  /** Returns whether its traps are guesses: once one has sprung, the others are removed. */
+  boolean guesses();
+
+  /** Returns whether it is to inject any fault. */
+  boolean hasFaults();
+
+  /** Returns whether it makes the clients' operations. If not, the workload's generator does. */
+  boolean drivesClients();
+
+  /** A walk with these steps. */
+  record Listed(List<WalkStep> steps, boolean drivesClients) implements Walk {
+    @Override
+    public Steps begin() {
+      Iterator<WalkStep> rest = steps.iterator();
+      return position -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty();
+    }
+
+    @Override
+    public boolean hasFaults() {
+      return steps.stream().anyMatch(step -> step.fault().isPresent());
+    }
+
+    @Override
+    public boolean guesses() {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package dev.ordeal.harness.walk;
+
+import java.util.List;
+import java.util.Optional;
+
+/** One step of a walk. It begins when the step before it has ended. */
+public sealed interface WalkStep {
+  /** Returns the nodes that the step acts on. */
+  List<String> nodes();
+
+  /** Returns the same step for other nodes. */
+  WalkStep with(List<String> others);
+
+  /** Returns the fault that it needs, as on the command line. */
+  default Optional<String> fault() {
+    return Optional.empty();
+  }
+
+  /** A way to take a node out. */
+  enum Way {
+    KILL("kill", "kill"),
+    POWER("power", "power"),
+    CUT("cut", "partition"),
+    PAUSE("pause", "pause");
+
+    final String word;
+    final String fault;
+
+    Way(String word, String fault) {
+      this.word = word;
+      this.fault = fault;
+    }
+
+    /** Returns the family of its fault. */
+    public String fault() {
+      return fault;
+    }
+  }
+
+  /** A part of a node that can be slow. */
+  enum Part {
+    DISK("slow-disk", "disk:slow"),
+    LINKS("delay", "delay");
+
+    final String word;
+    final String fault;
+
+    Part(String word, String fault) {
+      this.word = word;
+      this.fault = fault;
+    }
+  }
+
+  /** Takes nodes out; one that is cut off reaches no other node, but its clients reach it. */
+  record Out(Way way, List<String> nodes) implements WalkStep {
+    @Override
+    public Out with(List<String> others) {
+      return new Out(way, others);
+    }
+
+    @Override
+    public Optional<String> fault() {
+      return Optional.of(way.fault);
+    }
+  }
+
+  /** Brings nodes back, however they were taken out. It does not wait for them. */
+  record Back(List<String> nodes) implements WalkStep {
+    @Override
+    public Back with(List<String> others) {
+      return new Back(others);
+    }
+  }
+
+  /**
+   * Tries the workload's next changes at these nodes in turn, until one succeeds. If they are out,
+   * or no majority is in, it sends one and does not wait.
+   */
+  record Write(List<String> nodes) implements WalkStep {
+    @Override
+    public Write with(List<String> others) {
+      return new Write(others);
+    }
+  }
+
+  /** Reads the last writes at each of these nodes, and waits as {@link Write} does. */
+  record Read(List<String> nodes) implements WalkStep {
+    @Override
+    public Read with(List<String> others) {
+      return new Read(others);
+    }
+  }
+
+  /** Makes each fsync of these nodes, or each of their messages, take this long. */
+  record Slow(Part part, List<String> nodes, long nanos) implements WalkStep {
+    @Override
+    public Slow with(List<String> others) {
+      return new Slow(part, others, nanos);
+    }
+
+    @Override
+    public Optional<String> fault() {
+      return Optional.of(part.fault);
+    }
+  }
+
+  /** Ends all that is slow. */
+  record Fast() implements WalkStep {
+    @Override
+    public List<String> nodes() {
+      return List.of();
+    }
+
+    @Override
+    public Fast with(List<String> others) {
+      return this;
+    }
+  }
+
+  /** Lets time pass. */
+  record Wait(long nanos) implements WalkStep {
+    @Override
+    public List<String> nodes() {
+      return List.of();
+    }
+
+    @Override
+    public Wait with(List<String> others) {
+      return this;
+    }
+  }
+
+  /**
+   * Sets a trap, and the walk goes on. The fault lands when the node has had so many such events
+   * from here on; the step that waits at that moment ends.
+   */
+  record AtEvent(String node, EventKind kind, int count, Out then) implements WalkStep {
+    @Override
+    public List<String> nodes() {
+      return then.nodes();
+    }
+
+    @Override
+    public AtEvent with(List<String> others) {
+      return new AtEvent(node, kind, count, then.with(others));
+    }
+
+    @Override
+    public Optional<String> fault() {
+      return then.fault();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.ordeal.harness.walk;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A walk as the nemesis of the command line: {@code walk}, or {@code walk:12,power,delay} for at
+ * most twelve rounds with these faults.
+ *
+ * @param roundsMax it ends after so many rounds, if the time limit does not come first
+ * @param faults the faults that it may use
+ */
+public record WalkText(int roundsMax, List<String> faults) {
+  /** The word on the command line. */
+  public static final String WALK = "walk";
+
+  /** The faults that take a node out. */
+  public static final List<String> WAYS = List.of("kill", "power", "partition", "pause");
+
+  /** All faults that a walk can use. */
+  public static final List<String> FAULTS =
+      List.of("kill", "power", "partition", "pause", "disk:slow", "delay");
+
+  private static final List<String> USUAL = List.of("kill", "partition");
+
+  /**
+   * Reads a nemesis; empty if it is no walk.
+   *
+   * @throws IllegalArgumentException with one line, if it names what a walk cannot do
+   */
+  public static Optional<WalkText> parse(String text) {
+    List<String> faults = new ArrayList<>();
+    Optional<String> walk = Optional.empty();
+    for (String each : text.split(",", -1)) {
+      String word = each.strip();
+      if (word.equals(WALK) || word.startsWith(WALK + ":") || word.startsWith(WALK + "@")) {
+        walk = Optional.of(word);
+      } else {
+        faults.add(word);
+      }
+    }
+    if (walk.isEmpty()) {
+      return Optional.empty();
+    }
+    for (String fault : faults) {
+      if (!FAULTS.contains(fault)) {
+        throw new IllegalArgumentException(
+            "a walk cannot use '%s'; it can use %s".formatted(fault, String.join(", ", FAULTS)));
+      }
+    }
+    if (faults.stream().noneMatch(WAYS::contains)) {
+      faults.addAll(0, USUAL);
+    }
+    return Optional.of(new WalkText(rounds(walk.get()), faults));
+  }
+
+  private static int rounds(String word) {
+    if (word.equals(WALK)) {
+      return Integer.MAX_VALUE;
+    }
+    if (!word.matches(WALK + ":[1-9]\\d{0,8}")) {
+      throw new IllegalArgumentException(
+          "expected 'walk', or a number of rounds as in 'walk:12', found '" + word + "'");
+    }
+    return Integer.parseInt(word.substring(WALK.length() + 1));
+  }
+}
