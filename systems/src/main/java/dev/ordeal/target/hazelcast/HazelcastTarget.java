@@ -66,9 +66,23 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
           5,
           "After how many seconds a missing member is removed, so that it can come back as new");
 
+  private static final Setting<Integer> SNAPSHOT_AFTER =
+      new Setting<>(
+          "snapshot-after",
+          ValueType.whole(2, 10_000),
+          10_000,
+          "After how many commits a member takes a snapshot and shortens its log");
+
+  private static final Setting<Integer> BATCH =
+      new Setting<>(
+          "batch",
+          ValueType.whole(1, 100),
+          100,
+          "How many entries a leader sends in one request at most");
+
   /** The newest version that has the CP subsystem, with writes that are executed at most once. */
   public HazelcastTarget() {
-    this(Settings.of(VERSION, WRITES, HEARTBEAT, REMOVAL));
+    this(Settings.of(VERSION, WRITES, HEARTBEAT, REMOVAL, SNAPSHOT_AFTER, BATCH));
   }
 
   @Override
@@ -78,7 +92,10 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public List<Variation<?>> variations() {
-    return List.of(new Variation<>(HEARTBEAT, List.of(200, 2_000)));
+    return List.of(
+        new Variation<>(SNAPSHOT_AFTER, List.of(10, 50)),
+        new Variation<>(BATCH, List.of(1, 3)),
+        new Variation<>(HEARTBEAT, List.of(200, 2_000)));
   }
 
   @Override
@@ -162,7 +179,8 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
             .property("hazelcast.config.schema.validation.enabled", "false")
             .property("hazelcast.config", view.configDirectory() + "/" + CONFIG);
     String config =
-        MemberConfig.of(view, settings.get(WRITES), settings.get(HEARTBEAT), settings.get(REMOVAL));
+        MemberConfig.of(view, settings.get(WRITES), settings.get(HEARTBEAT), settings.get(REMOVAL))
+            + MemberConfig.log(settings.get(SNAPSHOT_AFTER), settings.get(BATCH));
     if (view.isAddressShared()) {
       return Launch.of(member.command(view)).file(CONFIG, config);
     }

@@ -93,6 +93,16 @@ final class MemberConfig {
         heartbeatMillis);
   }
 
+  /** Returns further lines of {@code raft-algorithm}, with which the configuration ends. */
+  static String log(int commitsPerSnapshot, int entriesPerRequest) {
+    return """
+        commit-index-advance-count-to-snapshot: %d
+        append-request-max-entry-count: %d
+        """
+        .formatted(commitsPerSnapshot, entriesPerRequest)
+        .indent(6);
+  }
+
   /**
    * Returns the address by which all members know one of them. On this machine every link has an
    * address of its own, so that it can be cut, and only a name means the right one to each member.

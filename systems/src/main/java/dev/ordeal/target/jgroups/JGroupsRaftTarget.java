@@ -23,7 +23,7 @@ import java.util.Optional;
 /**
  * A cluster of small servers that replicate a map with jgroups-raft, as published on Maven Central.
  *
- * @param settings the version on trial, how clients read, and when a silent member is given up
+ * @param settings the version on trial, how clients read, and how its protocols are configured
  */
 public record JGroupsRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
   static final String CLIENT = "client";
@@ -41,18 +41,65 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
           "reads",
           ValueType.oneOf(Reads.class),
           Reads.LOG,
-          "Read by a command in the replicated log, or from the local node (may be stale)");
+          "Read by a command in the log, by a read-only command, or from the local node (may be stale)");
 
-  private static final Setting<Integer> TIMEOUT =
+  static final Setting<Integer> TIMEOUT =
       new Setting<>(
           "timeout",
           ValueType.whole(200, 60_000),
           2_000,
           "How long in ms a member may be silent before the others elect a leader without it");
 
+  private static final Setting<String> MACHINE =
+      new Setting<>(
+          "machine",
+          ValueType.oneOf("own", "library"),
+          "own",
+          "Replicate a map of ours, or the library's ReplicatedStateMachine");
+
+  static final Setting<Integer> LOG_SIZE =
+      new Setting<>(
+          "log-size",
+          ValueType.whole(1, 1_000_000),
+          1_000_000,
+          "After how many bytes of commands a node takes a snapshot (max_log_size)");
+
+  static final Setting<Boolean> FSYNC =
+      new Setting<>(
+          "fsync",
+          ValueType.flag(),
+          false,
+          "Whether a node forces its log to disk (log_use_fsync)");
+
+  static final Setting<Integer> RESEND =
+      new Setting<>(
+          "resend",
+          ValueType.whole(10, 60_000),
+          1_000,
+          "After how many idle ms a leader sends missing entries (resend_interval)");
+
+  static final Setting<Boolean> PRE_VOTE =
+      new Setting<>(
+          "pre-vote",
+          ValueType.flag(),
+          false,
+          "Whether elections use ELECTION2, which asks before it starts one");
+
+  /** Rejects a way to read that the version does not have. */
+  public JGroupsRaftTarget {
+    if (settings.get(READS) == Reads.GET && !hasGet(settings)) {
+      throw new IllegalArgumentException(
+          "reads=get needs jgroups-raft 1.1.2 or newer, found " + settings.get(VERSION));
+    }
+  }
+
+  private static boolean hasGet(Settings settings) {
+    return !settings.get(VERSION).matches("1\\.(0\\.\\d+|1\\.[01])(\\.\\w+)?");
+  }
+
   /** The newest version, with linearizable reads. */
   public JGroupsRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT));
+    this(Settings.of(VERSION, READS, TIMEOUT, MACHINE, LOG_SIZE, FSYNC, RESEND, PRE_VOTE));
   }
 
   @Override
@@ -62,13 +109,19 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
 
   @Override
   public List<Variation<?>> variations() {
-    return List.of(new Variation<>(TIMEOUT, List.of(1_000)));
+    return List.of(
+        new Variation<>(MACHINE, List.of("library")),
+        new Variation<>(READS, List.of(hasGet(settings) ? Reads.GET : Reads.LOG)),
+        new Variation<>(LOG_SIZE, List.of(50, 200, 1_000)),
+        new Variation<>(RESEND, List.of(100)),
+        new Variation<>(PRE_VOTE, List.of(true)),
+        new Variation<>(TIMEOUT, List.of(1_000)));
   }
 
   @Override
   public Optional<String> unpromised(Fault fault) {
-    return fault.family().equals("power")
-        ? Optional.of("by default, the library does not force its log to disk")
+    return fault.family().equals("power") && !settings.get(FSYNC)
+        ? Optional.of("without fsync=true, the library does not force its log to disk")
         : Optional.empty();
   }
 
@@ -103,7 +156,10 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
                 view.node(),
                 view.configDirectory() + "/" + PROTOCOLS,
                 view.bind(CLIENT).toString());
-    String protocols = ProtocolStack.of(view, settings.get(TIMEOUT));
+    if (settings.get(MACHINE).equals("library")) {
+      server = server.property("ordeal.machine", "library");
+    }
+    String protocols = ProtocolStack.of(view, settings);
     if (view.isAddressShared()) {
       return Launch.of(server.command(view)).file(PROTOCOLS, protocols);
     }
@@ -125,7 +181,12 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
 
   @Override
   public Client client(int process, ClientView view) {
-    String read = settings.get(READS) == Reads.LOCAL ? "peek" : "read";
+    String read =
+        switch (settings.get(READS)) {
+          case LOG -> "read";
+          case GET -> "get";
+          case LOCAL -> "peek";
+        };
     return new RaftClient(view, CLIENT, read);
   }
 }

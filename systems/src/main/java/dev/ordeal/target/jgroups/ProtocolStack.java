@@ -2,6 +2,8 @@ package dev.ordeal.target.jgroups;
 
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
 import java.util.stream.Collectors;
 
 /**
@@ -11,12 +13,8 @@ import java.util.stream.Collectors;
 final class ProtocolStack {
   private ProtocolStack() {}
 
-  /**
-   * Returns the configuration.
-   *
-   * @param timeoutMillis how long a member may be silent before the others go on without it
-   */
-  static String of(NodeView view, int timeoutMillis) {
+  static String of(NodeView view, Settings settings) {
+    int timeoutMillis = settings.get(JGroupsRaftTarget.TIMEOUT);
     HostPort own = view.bind(JGroupsRaftTarget.PEER);
     String external =
         view.isAddressShared()
@@ -42,8 +40,8 @@ final class ProtocolStack {
           <UFC max_credits="2M" min_threshold="0.4"/>
           <MFC max_credits="2M" min_threshold="0.4"/>
           <FRAG4 frag_size="60K"/>
-          <raft.ELECTION/>
-          <raft.RAFT members="%s" raft_id="%s" log_dir="%s"
+          <raft.%s/>
+          <raft.RAFT members="%s" raft_id="%s" log_dir="%s"%s
                      log_class="org.jgroups.protocols.raft.FileBasedLog"/>
           <raft.REDIRECT/>
         </config>
@@ -58,9 +56,18 @@ final class ProtocolStack {
             timeoutMillis,
             timeoutMillis / 4,
             timeoutMillis / 4,
+            settings.get(JGroupsRaftTarget.PRE_VOTE) ? "ELECTION2" : "ELECTION",
             String.join(",", view.nodes()),
             view.node(),
-            view.dataDirectory());
+            view.dataDirectory(),
+            ifChanged("max_log_size", settings, JGroupsRaftTarget.LOG_SIZE)
+                + ifChanged("log_use_fsync", settings, JGroupsRaftTarget.FSYNC)
+                + ifChanged("resend_interval", settings, JGroupsRaftTarget.RESEND));
+  }
+
+  private static String ifChanged(String attribute, Settings settings, Setting<?> setting) {
+    Object value = settings.get(setting);
+    return value.equals(setting.standard()) ? "" : " " + attribute + "=\"" + value + "\"";
   }
 
   /**

@@ -62,9 +62,30 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
           "file",
           "Where the log is: in a file of ours, or in RocksDB, the library's default");
 
+  private static final Setting<Integer> BATCH =
+      new Setting<>(
+          "batch",
+          ValueType.whole(1, 1_024),
+          1_024,
+          "How many entries a leader sends in one request at most");
+
+  private static final Setting<Integer> CHUNK =
+      new Setting<>(
+          "chunk",
+          ValueType.whole(1, 1 << 17),
+          1 << 17,
+          "How many bytes of a snapshot a follower fetches in one request at most");
+
+  private static final Setting<Boolean> PIPELINE =
+      new Setting<>(
+          "pipeline",
+          ValueType.flag(),
+          true,
+          "Whether a leader sends further entries before the last ones are confirmed");
+
   /** The newest version, with linearizable reads. */
   public JRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOTS, SYNC_META, LOG));
+    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOTS, SYNC_META, LOG, BATCH, CHUNK, PIPELINE));
   }
 
   @Override
@@ -77,6 +98,9 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
     return List.of(
         new Variation<>(READS, List.of("log", "lease")),
         new Variation<>(SNAPSHOTS, List.of(1, 3)),
+        new Variation<>(BATCH, List.of(1, 3)),
+        new Variation<>(CHUNK, List.of(32)),
+        new Variation<>(PIPELINE, List.of(false)),
         new Variation<>(TIMEOUT, List.of(500)));
   }
 

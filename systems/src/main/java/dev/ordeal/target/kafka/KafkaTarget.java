@@ -31,7 +31,8 @@ import java.util.concurrent.CompletionStage;
  * A cluster of Apache Kafka without ZooKeeper (KRaft), as published on Maven Central. Every node is
  * a broker and a controller.
  *
- * @param settings the version on trial, and when a message counts as acknowledged
+ * @param settings the version on trial, when a message counts as acknowledged, and how logs are
+ *     kept
  */
 public record KafkaTarget(Settings settings) implements SearchableTarget {
   static final String CLIENT = "client";
@@ -65,9 +66,27 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
           Acks.ALL,
           "Confirm a message when the leader has it, or all replicas that keep up");
 
+  static final Setting<Integer> ROLL =
+      new Setting<>(
+          "roll",
+          ValueType.whole(1, 604_800_000),
+          604_800_000,
+          "After how many ms a log of messages or metadata begins a new segment");
+
+  static final Setting<Integer> SNAPSHOT_BYTES =
+      new Setting<>(
+          "snapshot-bytes",
+          ValueType.whole(1, 20 << 20),
+          20 << 20,
+          "After how many bytes of metadata a node takes a snapshot of them");
+
+  static final Setting<Boolean> FSYNC =
+      new Setting<>(
+          "fsync", ValueType.flag(), false, "Whether a broker forces each message to disk");
+
   /** With messages that all replicas confirm. */
   public KafkaTarget() {
-    this(Settings.of(VERSION, ACKS));
+    this(Settings.of(VERSION, ACKS, ROLL, SNAPSHOT_BYTES, FSYNC));
   }
 
   @Override
@@ -77,7 +96,9 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public List<Variation<?>> variations() {
-    return List.of();
+    return List.of(
+        new Variation<>(ROLL, List.of(100, 2_000)),
+        new Variation<>(SNAPSHOT_BYTES, List.of(1_000)));
   }
 
   /** A partition needs one of the replicas that were in sync, which a majority may lack. */
@@ -88,8 +109,8 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public Optional<String> unpromised(Fault fault) {
-    return fault.family().equals("power")
-        ? Optional.of("Kafka leaves it to the operating system when messages reach the disk")
+    return fault.family().equals("power") && !settings.get(FSYNC)
+        ? Optional.of("without fsync=true, brokers confirm messages that are not on disk")
         : Optional.empty();
   }
 
@@ -173,7 +194,7 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
       server = server.property("jdk.net.hosts.file", view.configDirectory() + "/" + HOSTS);
     }
     return Launch.of(server.command(view))
-        .file(CONFIG, ServerConfig.of(view))
+        .file(CONFIG, ServerConfig.of(view) + ServerConfig.changes(settings))
         .file(HOSTS, view.hosts(BROKER))
         .file(LOGGING, ServerConfig.LOGGING)
         .dataFile("meta.properties", ServerConfig.identity(view));

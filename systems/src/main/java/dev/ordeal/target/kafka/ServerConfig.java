@@ -2,6 +2,8 @@ package dev.ordeal.target.kafka;
 
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
 import java.util.stream.Collectors;
 
 /** Writes the configuration of a node, {@code server.properties}. */
@@ -57,6 +59,20 @@ final class ServerConfig {
         view.advertise(KafkaTarget.CLIENT),
         peer(view, view.node(), KafkaTarget.BROKER),
         view.dataDirectory());
+  }
+
+  /** Returns the lines for the settings that differ from Kafka's defaults. */
+  static String changes(Settings settings) {
+    return ifChanged("log.roll.ms", settings, KafkaTarget.ROLL)
+        + ifChanged("metadata.log.segment.ms", settings, KafkaTarget.ROLL)
+        + ifChanged(
+            "metadata.log.max.record.bytes.between.snapshots", settings, KafkaTarget.SNAPSHOT_BYTES)
+        + (settings.get(KafkaTarget.FSYNC) ? "log.flush.interval.messages=1\n" : "");
+  }
+
+  private static String ifChanged(String name, Settings settings, Setting<?> setting) {
+    Object value = settings.get(setting);
+    return value.equals(setting.standard()) ? "" : name + "=" + value + "\n";
   }
 
   /** Returns what {@code kafka-storage format} writes into an empty data directory. */

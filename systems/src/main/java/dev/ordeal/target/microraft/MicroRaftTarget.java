@@ -19,11 +19,15 @@ import java.util.stream.Collectors;
 /**
  * A cluster of small servers that replicate a map with MicroRaft, as published on Maven Central.
  *
- * @param settings the version on trial, how clients read, and when a silent leader is given up
+ * @param settings the version on trial, how clients read, time-outs and snapshots
  */
 public record MicroRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
+
+  /** It exists before the first start, so that its name is on disk. */
+  private static final String JOURNAL = "journal";
+
   private static final int HEAP_MEGABYTES = 96;
 
   private static final Setting<String> VERSION =
@@ -43,9 +47,30 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
           10,
           "After how many seconds without a heartbeat the others elect a new leader");
 
+  private static final Setting<Integer> SNAPSHOT_AFTER =
+      new Setting<>(
+          "snapshot-after",
+          ValueType.whole(2, 50_000),
+          500,
+          "After how many commits a node takes a snapshot; 50000 is the library's default");
+
+  private static final Setting<Integer> CHUNKS =
+      new Setting<>(
+          "chunks",
+          ValueType.whole(1, 100),
+          1,
+          "Into how many chunks a snapshot is split, which a follower fetches from several nodes");
+
+  private static final Setting<Integer> BATCH =
+      new Setting<>(
+          "batch",
+          ValueType.whole(1, 1_000),
+          1_000,
+          "How many entries a leader sends in one request at most");
+
   /** The newest version, with linearizable reads and the library's default time-outs. */
   public MicroRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT));
+    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOT_AFTER, CHUNKS, BATCH));
   }
 
   @Override
@@ -55,7 +80,12 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
 
   @Override
   public List<Variation<?>> variations() {
-    return List.of(new Variation<>(READS, List.of("log")), new Variation<>(TIMEOUT, List.of(2, 5)));
+    return List.of(
+        new Variation<>(SNAPSHOT_AFTER, List.of(3, 10, 30)),
+        new Variation<>(CHUNKS, List.of(3)),
+        new Variation<>(BATCH, List.of(1, 3)),
+        new Variation<>(READS, List.of("log")),
+        new Variation<>(TIMEOUT, List.of(2, 5)));
   }
 
   @Override
@@ -87,15 +117,19 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
             .map(member -> member + "=" + view.address(member, PEER))
             .collect(Collectors.joining(","));
     return Launch.of(
-        server("dev.ordeal.target.microraft.node.MicroRaftServer", HEAP_MEGABYTES)
-            .arguments(
-                view.node(),
-                members,
-                view.bind(CLIENT).toString(),
-                view.dataDirectory() + "/journal",
-                settings.get(READS),
-                settings.get(TIMEOUT).toString())
-            .command(view));
+            server("dev.ordeal.target.microraft.node.MicroRaftServer", HEAP_MEGABYTES)
+                .arguments(
+                    view.node(),
+                    members,
+                    view.bind(CLIENT).toString(),
+                    view.dataDirectory() + "/" + JOURNAL,
+                    settings.get(READS),
+                    settings.get(TIMEOUT).toString(),
+                    settings.get(SNAPSHOT_AFTER).toString(),
+                    settings.get(CHUNKS).toString(),
+                    settings.get(BATCH).toString())
+                .command(view))
+        .dataFile(JOURNAL, "");
   }
 
   @Override

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -48,12 +47,11 @@ public final class ClientPort {
 
   private void serve(Socket socket) {
     try (socket;
-        BufferedReader in =
-            new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))) {
+        BufferedReader in = WholeLines.of(socket.getInputStream())) {
       socket.setTcpNoDelay(true);
       OutputStream out = socket.getOutputStream();
-      for (String request = in.readLine(); request != null; request = in.readLine()) {
-        node.apply(request).thenAccept(answer -> send(out, answer));
+      while (true) {
+        node.apply(in.readLine()).thenAccept(answer -> send(out, answer));
       }
     } catch (IOException e) {
       // The client is gone, and nobody waits for an answer.

@@ -36,6 +36,16 @@ public final class NodeConfig {
     return value;
   }
 
+  /** Returns the value of a setting that is a whole number. */
+  public int number(String name) {
+    return Integer.parseInt(setting(name));
+  }
+
+  /** Returns the value of a setting that is true or false. */
+  public boolean flag(String name) {
+    return Boolean.parseBoolean(setting(name));
+  }
+
   /** Returns the name of the node. */
   public String name() {
     return setting(NAME);

@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.target.HostPort;
 import java.io.BufferedReader;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 
@@ -23,7 +21,7 @@ public final class NodeConnection implements AutoCloseable {
     try {
       socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
       socket.setTcpNoDelay(true);
-      in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      in = WholeLines.of(socket.getInputStream());
     } catch (IOException e) {
       socket.close();
       throw e;
@@ -33,11 +31,7 @@ public final class NodeConnection implements AutoCloseable {
   /** Sends a request and waits for the answer, until the connection is closed. */
   public String ask(String request) throws IOException {
     socket.getOutputStream().write((request + "\n").getBytes(UTF_8));
-    String answer = in.readLine();
-    if (answer == null) {
-      throw new EOFException("the node closed the connection");
-    }
-    return answer;
+    return in.readLine();
   }
 
   /** Connects to the leader as well; closing this connection closes that one too. */

@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 
@@ -18,6 +19,11 @@ public final class RecordFile {
   /** The length and the checksum before each record. */
   private static final int HEADER_BYTES = Integer.BYTES + Long.BYTES;
 
+  /**
+   * Follows the last record while all are on disk. The next one overwrites it with another byte.
+   */
+  private static final int FORCED = 0x7f;
+
   private final RandomAccessFile file;
 
   /** Takes the records that are in the file. */
@@ -29,14 +35,27 @@ public final class RecordFile {
   /**
    * Opens the file, reads it and drops an incomplete record at its end; creates it if needed.
    *
-   * @param path the file, in a directory that exists
+   * @param path the file, in a directory that exists; a new one needs {@link #forceName}
    */
   public RecordFile(Path path, Reader reader) throws IOException {
     file = new RandomAccessFile(path.toFile(), "rw");
     for (byte[] record = next(); record != null; record = next()) {
       reader.read(new DataInputStream(new ByteArrayInputStream(record)));
     }
-    file.setLength(file.getFilePointer());
+    long end = file.getFilePointer();
+    boolean isForced = end == 0 || (file.length() == end + 1 && file.read() == FORCED);
+    file.setLength(end);
+    if (!isForced) {
+      // The library takes what was read to be on disk, but a killed process may not have forced it.
+      sync();
+    }
+  }
+
+  /** Waits until the name of a file that was created or renamed is on disk. */
+  public static void forceName(Path file) throws IOException {
+    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
+      folder.force(true);
+    }
   }
 
   /** Reads a record; returns null, at its beginning, if it is incomplete. */
@@ -67,11 +86,20 @@ public final class RecordFile {
   public void append(byte[] record) throws IOException {
     ByteBuffer framed = ByteBuffer.allocate(HEADER_BYTES + record.length);
     framed.putInt(record.length).putLong(sum(record)).put(record);
-    file.write(framed.array());
+    long start = file.getFilePointer();
+    try {
+      file.write(framed.array());
+    } catch (IOException e) {
+      // Records behind a broken one would not be read again.
+      file.seek(start);
+      throw e;
+    }
   }
 
   /** Waits until all records are on disk. */
   public void sync() throws IOException {
     file.getFD().sync();
+    file.write(FORCED);
+    file.seek(file.getFilePointer() - 1);
   }
 }

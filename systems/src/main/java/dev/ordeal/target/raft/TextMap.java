@@ -52,7 +52,7 @@ public final class TextMap {
     out.writeInt(present.size());
     for (Map.Entry<String, String> each : present.entrySet()) {
       out.writeUTF(each.getKey());
-      out.writeUTF(each.getValue());
+      LongText.write(each.getValue(), out);
     }
   }
 
@@ -60,7 +60,7 @@ public final class TextMap {
   public void readFrom(DataInput in) throws IOException {
     Map<String, String> others = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
-      others.put(in.readUTF(), in.readUTF());
+      others.put(in.readUTF(), LongText.read(in));
     }
     replace(others);
   }

@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * A cluster of small servers that replicate a map with Apache Ratis, as published on Maven Central.
  *
- * @param settings the version on trial, how clients read, and when a silent leader is given up
+ * @param settings the version on trial, how clients read and write, time-outs and snapshots
  */
 public record RatisTarget(Settings settings) implements RaftTarget, SearchableTarget {
   private static final int HEAP_MEGABYTES = 192;
@@ -41,9 +41,44 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
           150,
           "After how many ms without a leader a follower wants to be elected, at the earliest");
 
+  private static final Setting<String> CALLS =
+      new Setting<>(
+          "calls",
+          ValueType.oneOf("server", "client"),
+          "server",
+          "Hand requests to the node's server, or to the library's RaftClient, which repeats them");
+
+  private static final Setting<Integer> SNAPSHOT_AFTER =
+      new Setting<>(
+          "snapshot-after",
+          ValueType.whole(1, 400_000),
+          500,
+          "After how many log entries a node takes a snapshot");
+
+  private static final Setting<Integer> SEGMENT =
+      new Setting<>(
+          "segment",
+          ValueType.whole(128, 1 << 25),
+          1 << 25,
+          "How many bytes a segment of the log has at most");
+
+  private static final Setting<Boolean> PURGE =
+      new Setting<>(
+          "purge",
+          ValueType.flag(),
+          false,
+          "Whether a node deletes its log up to each snapshot, even if followers lack it");
+
+  private static final Setting<Boolean> PRE_VOTE =
+      new Setting<>(
+          "pre-vote",
+          ValueType.flag(),
+          true,
+          "Whether a node asks the others before it starts an election");
+
   /** The newest version, with linearizable reads. */
   public RatisTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT));
+    this(Settings.of(VERSION, READS, TIMEOUT, CALLS, SNAPSHOT_AFTER, SEGMENT, PURGE, PRE_VOTE));
   }
 
   @Override
@@ -54,7 +89,13 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
   @Override
   public List<Variation<?>> variations() {
     return List.of(
-        new Variation<>(READS, List.of("log", "lease")), new Variation<>(TIMEOUT, List.of(1_000)));
+        new Variation<>(CALLS, List.of("client")),
+        new Variation<>(READS, List.of("log", "lease")),
+        new Variation<>(SNAPSHOT_AFTER, List.of(5, 20)),
+        new Variation<>(SEGMENT, List.of(256, 1_024)),
+        new Variation<>(PURGE, List.of(true)),
+        new Variation<>(PRE_VOTE, List.of(false)),
+        new Variation<>(TIMEOUT, List.of(1_000)));
   }
 
   @Override

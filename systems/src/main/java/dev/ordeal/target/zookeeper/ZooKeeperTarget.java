@@ -86,7 +86,7 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   static final Setting<Double> LOG_SYNC =
       new Setting<>(
           "log-sync",
-          ValueType.number(-1, 1_000),
+          ValueType.number(-1, 1),
           0.33,
           "How large a log may be, relative to the snapshot, to be sent in its place"
               + " (snapshotSizeFactor)");
@@ -124,7 +124,7 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   public List<Variation<?>> variations() {
     return List.of(
         new Variation<>(SNAPSHOT_AFTER, List.of(4, 10, 50)),
-        new Variation<>(LOG_SYNC, List.of(-1.0, 1_000.0)),
+        new Variation<>(LOG_SYNC, List.of(-1.0, 1.0)),
         new Variation<>(PURGE, List.of(true)),
         new Variation<>(ASYNC_SENDING, List.of(true)),
         new Variation<>(TICK, List.of(200, 2_000)),

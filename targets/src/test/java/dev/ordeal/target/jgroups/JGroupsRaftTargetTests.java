@@ -45,6 +45,18 @@ class JGroupsRaftTargetTests {
   }
 
   @Test
+  void read_only_commands_are_refused_and_never_drawn_in_versions_without_them() {
+    JGroupsRaftTarget old =
+        (JGroupsRaftTarget) new JGroupsRaftTarget().with(Map.of("version", "1.1.1.Final"));
+
+    assertThatThrownBy(() -> old.with(Map.of("reads", "get")))
+        .hasMessage("reads=get needs jgroups-raft 1.1.2 or newer, found 1.1.1.Final");
+    assertThat(old.variations()).noneMatch(each -> each.values().contains(Reads.GET));
+    assertThat(new JGroupsRaftTarget().variations())
+        .anyMatch(each -> each.values().contains(Reads.GET));
+  }
+
+  @Test
   void the_command_line_finds_it_and_refuses_what_is_no_version() {
     assertThat(Registry.load().target("jgroups-raft")).isInstanceOf(JGroupsRaftTarget.class);
     assertThatThrownBy(() -> new JGroupsRaftTarget().with(Map.of("version", "newest")))

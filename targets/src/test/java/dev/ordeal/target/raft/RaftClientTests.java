@@ -79,6 +79,12 @@ class RaftClientTests {
   }
 
   @Test
+  void an_answer_that_was_cut_short_is_no_answer() throws Exception {
+    assertThat(answered("ok 12", READ).type()).isEqualTo(EventType.FAIL);
+    assertThat(answered("no 5", CAS).type()).isEqualTo(EventType.INFO);
+  }
+
+  @Test
   void a_refused_write_has_failed() throws Exception {
     assertThat(answered("fail no leader\n", WRITE)).isEqualTo(Completion.fail(7L, "no leader"));
     assertThat(answered("no 5\n", CAS)).isEqualTo(Completion.fail(CAS.value(), "cas-mismatch"));

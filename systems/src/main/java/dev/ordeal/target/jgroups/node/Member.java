@@ -2,6 +2,7 @@ package dev.ordeal.target.jgroups.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jgroups.Address;
@@ -17,6 +18,7 @@ final class Member {
   private static final String CLUSTER = "ordeal";
 
   private final KeyValueMachine machine = new KeyValueMachine();
+  private final Optional<LibraryMap> library;
   private final RaftHandle handle;
 
   /**
@@ -27,7 +29,12 @@ final class Member {
    */
   Member(JChannel channel, String name) throws Exception {
     channel.name(name).setReceiver(new ViewLog());
-    handle = new RaftHandle(channel, machine).raftId(name);
+    library =
+        "library".equals(System.getProperty("ordeal.machine"))
+            ? Optional.of(new LibraryMap(channel))
+            : Optional.empty();
+    handle = library.isPresent() ? library.get().handle() : new RaftHandle(channel, machine);
+    handle.raftId(name);
     handle.addRoleListener(role -> System.out.println("Role: " + role));
     try {
       channel.connect(CLUSTER);
@@ -39,20 +46,18 @@ final class Member {
 
   /**
    * Answers {@code leader} with the leader's name, {@code peek KEY} with the value on this node,
-   * and any other request with the result of the replicated command, all after {@code ok}. A
-   * request that was surely not executed gets {@code fail REASON}, one that may have been {@code
-   * info REASON}.
+   * {@code get KEY} with the result of a read-only command, and any other request with the result
+   * of the replicated command, all after {@code ok}. A request that was surely not executed gets
+   * {@code fail REASON}, one that may have been {@code info REASON}.
    */
   CompletionStage<String> answer(String request) {
     if (request.equals("leader")) {
       return CompletableFuture.completedFuture(leader());
     }
-    if (request.startsWith("peek ")) {
-      return CompletableFuture.completedFuture("ok " + machine.get(request.split(" ", -1)[1]));
-    }
-    byte[] command = request.getBytes(UTF_8);
     try {
-      return handle.setAsync(command, 0, command.length).handle(Member::result);
+      return library.isPresent()
+          ? CompletableFuture.completedFuture(library.get().execute(request))
+          : execute(request);
     } catch (RaftLeaderException e) {
       return CompletableFuture.completedFuture("fail " + oneLine(e));
     } catch (Exception e) {
@@ -60,12 +65,24 @@ final class Member {
     }
   }
 
+  private CompletionStage<String> execute(String request) throws Exception {
+    if (request.startsWith("peek ")) {
+      return CompletableFuture.completedFuture("ok " + machine.get(request.split(" ", -1)[1]));
+    }
+    if (request.startsWith("get ")) {
+      byte[] query = ("read " + request.split(" ", -1)[1]).getBytes(UTF_8);
+      return handle.getAsync(query, 0, query.length).handle(Member::result);
+    }
+    byte[] command = request.getBytes(UTF_8);
+    return handle.setAsync(command, 0, command.length).handle(Member::result);
+  }
+
   private String leader() {
     Address leader = handle.leader();
     return leader == null ? "fail no leader" : "ok " + NameCache.get(leader);
   }
 
-  private static String result(byte[] answer, Throwable problem) {
+  static String result(byte[] answer, Throwable problem) {
     if (problem != null) {
       return "info " + oneLine(problem);
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.target.jgroups.node;
 
 import dev.ordeal.target.raft.ClientPort;
+import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
 import java.io.IOException;
 import java.io.Reader;
@@ -26,6 +27,7 @@ public final class RaftServer {
    *     peer
    */
   public static void main(String[] args) throws Exception {
+    MainThread.exitOnFailure();
     Map<InetSocketAddress, InetSocketAddress> links =
         args.length > 3 ? links(Path.of(args[3])) : Map.of();
     new ClientPort(join(args[0], args[1], links)::answer).serve(NodeConfig.address(args[2]));

@@ -53,6 +53,7 @@ final class FileLogStorage implements LogStorage {
     decoder = options.getLogEntryCodecFactory().decoder();
     try {
       file = new RecordFile(path, this::apply);
+      RecordFile.forceName(path);
     } catch (IOException e) {
       return failed(e);
     }

@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.ordeal.target.raft.ClientPort;
+import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ public final class JRaftServer {
    * @param args the file of its {@link NodeConfig}, with the settings of the target
    */
   public static void main(String[] args) throws Exception {
+    MainThread.exitOnFailure();
     NodeConfig config = new NodeConfig(Path.of(args[0]));
     String reads = config.setting("reads");
     ReplicatedMap map = new ReplicatedMap();
@@ -36,14 +38,17 @@ public final class JRaftServer {
     options.setLogUri(config.data() + "/log");
     options.setRaftMetaUri(config.data() + "/meta");
     options.setSnapshotUri(config.data() + "/snapshot");
-    options.setElectionTimeoutMs(Integer.parseInt(config.setting("timeout")));
-    options.setSnapshotIntervalSecs(Integer.parseInt(config.setting("snapshots")));
+    options.setElectionTimeoutMs(config.number("timeout"));
+    options.setSnapshotIntervalSecs(config.number("snapshots"));
     // Timers that a node has for itself wake up every millisecond, which is slow to simulate.
     options.setSharedElectionTimer(true);
     options.setSharedVoteTimer(true);
     options.setSharedStepDownTimer(true);
     options.setSharedSnapshotTimer(true);
-    options.getRaftOptions().setSyncMeta(Boolean.parseBoolean(config.setting("sync-meta")));
+    options.getRaftOptions().setSyncMeta(config.flag("sync-meta"));
+    options.getRaftOptions().setMaxEntriesSize(config.number("batch"));
+    options.getRaftOptions().setMaxByteCountPerRpc(config.number("chunk"));
+    options.getRaftOptions().setReplicatorPipeline(config.flag("pipeline"));
     if (reads.equals("lease")) {
       options.getRaftOptions().setReadOnlyOptions(ReadOnlyOption.ReadOnlyLeaseBased);
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.target.microraft.node;
 
+import dev.ordeal.target.raft.LongText;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModel;
 import io.microraft.model.RaftModelFactory;
@@ -77,7 +78,7 @@ final class Encoding {
       out.writeByte('0');
     } else if (object instanceof String text) {
       out.writeByte('s');
-      out.writeUTF(text);
+      LongText.write(text, out);
     } else if (object instanceof Integer number) {
       out.writeByte('i');
       out.writeInt(number);
@@ -119,7 +120,7 @@ final class Encoding {
     char kind = (char) in.readByte();
     return switch (kind) {
       case '0' -> null;
-      case 's' -> in.readUTF();
+      case 's' -> LongText.read(in);
       case 'i' -> in.readInt();
       case 'l' -> in.readLong();
       case 'b' -> in.readBoolean();

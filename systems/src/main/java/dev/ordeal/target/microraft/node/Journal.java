@@ -1,6 +1,7 @@
 package dev.ordeal.target.microraft.node;
 
 import dev.ordeal.target.raft.RecordFile;
+import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.impl.log.DefaultSnapshotEntryOrBuilder;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.log.RaftGroupMembersView;
@@ -100,7 +101,7 @@ final class Journal implements RaftStore {
     private RaftTermPersistentState term;
     private SnapshotEntry snapshot;
     private final TreeMap<Long, LogEntry> entries = new TreeMap<>();
-    private final TreeMap<Integer, SnapshotChunk> chunks = new TreeMap<>();
+    private final TreeMap<Long, TreeMap<Integer, SnapshotChunk>> snapshots = new TreeMap<>();
 
     void apply(String change, Object value) {
       switch (change) {
@@ -119,13 +120,13 @@ final class Journal implements RaftStore {
       entries.put(entry.getIndex(), entry);
     }
 
-    /** A snapshot counts once all of its chunks are there. */
+    /** A snapshot counts once all of its chunks are there. Those of others may come in between. */
     private void add(SnapshotChunk chunk) {
-      if (!chunks.isEmpty() && chunks.firstEntry().getValue().getIndex() != chunk.getIndex()) {
-        chunks.clear();
-      }
+      TreeMap<Integer, SnapshotChunk> chunks =
+          snapshots.computeIfAbsent(chunk.getIndex(), index -> new TreeMap<>());
       chunks.put(chunk.getSnapshotChunkIndex(), chunk);
-      if (chunks.size() == chunk.getSnapshotChunkCount()) {
+      if (chunks.size() == chunk.getSnapshotChunkCount()
+          && (snapshot == null || snapshot.getIndex() < chunk.getIndex())) {
         snapshot =
             new DefaultSnapshotEntryOrBuilder()
                 .setIndex(chunk.getIndex())
@@ -142,7 +143,12 @@ final class Journal implements RaftStore {
       }
       long from = snapshot == null ? 0 : snapshot.getIndex();
       List<LogEntry> newer = List.copyOf(entries.tailMap(from, false).values());
-      return Optional.of(new RestoredRaftState(endpoint, members, term, snapshot, newer));
+      // The library stores no term before the first election, but demands one.
+      RaftTermPersistentState known =
+          term != null
+              ? term
+              : new DefaultRaftModelFactory().createRaftTermPersistentStateBuilder().build();
+      return Optional.of(new RestoredRaftState(endpoint, members, known, snapshot, newer));
     }
   }
 }

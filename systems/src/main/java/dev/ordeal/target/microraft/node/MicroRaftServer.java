@@ -1,6 +1,7 @@
 package dev.ordeal.target.microraft.node;
 
 import dev.ordeal.target.raft.ClientPort;
+import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
@@ -16,9 +17,6 @@ import java.util.Optional;
 
 /** The program of a node: restores it from its journal, joins the others, and serves clients. */
 public final class MicroRaftServer {
-  /** Few, so that a short trial has snapshots. */
-  private static final int COMMITS_PER_SNAPSHOT = 500;
-
   private static final int MOST_PENDING = 100;
 
   private MicroRaftServer() {}
@@ -27,9 +25,11 @@ public final class MicroRaftServer {
    * Runs the node.
    *
    * @param args the node's name, all members as {@code NAME=HOST:PORT,…}, the address for clients,
-   *     the file of its journal, how reads are executed, and the time-out of heartbeats in seconds
+   *     the file of its journal, how reads are executed, the time-out of heartbeats in seconds, the
+   *     commits between snapshots, the chunks of a snapshot, and the entries in a request
    */
   public static void main(String[] args) throws Exception {
+    MainThread.exitOnFailure();
     Map<RaftEndpoint, InetSocketAddress> members = new LinkedHashMap<>();
     for (String member : args[1].split(",", -1)) {
       String[] parts = member.split("=", 2);
@@ -41,11 +41,12 @@ public final class MicroRaftServer {
         RaftConfig.newBuilder()
             .setLeaderHeartbeatTimeoutSecs(timeout)
             .setLeaderHeartbeatPeriodSecs(Math.max(1, timeout / 5))
-            .setCommitCountToTakeSnapshot(COMMITS_PER_SNAPSHOT)
+            .setCommitCountToTakeSnapshot(Integer.parseInt(args[6]))
+            .setAppendEntriesRequestBatchSize(Integer.parseInt(args[8]))
             .setMaxPendingLogEntryCount(MOST_PENDING)
             .build();
     Peers peers = new Peers(self, members);
-    ReplicatedMap map = new ReplicatedMap();
+    ReplicatedMap map = new ReplicatedMap(Integer.parseInt(args[7]));
     Journal journal = new Journal(Path.of(args[3]));
     Optional<RestoredRaftState> restored = journal.restored();
     RaftNode.RaftNodeBuilder builder =

@@ -8,11 +8,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The replicated map as the library wants it. A snapshot is a list of keys and values in turn. */
+/**
+ * The replicated map as the library wants it. Each chunk of a snapshot is a list of keys and values
+ * in turn.
+ */
 final class ReplicatedMap implements StateMachine {
   private static final String NEW_TERM = "";
 
   private final TextMap map = new TextMap();
+  private final int chunkCount;
+
+  ReplicatedMap(int chunkCount) {
+    this.chunkCount = chunkCount;
+  }
 
   @Override
   public Object runOperation(long commitIndex, Object operation) {
@@ -28,12 +36,17 @@ final class ReplicatedMap implements StateMachine {
               texts.add(key);
               texts.add(value);
             });
-    chunks.accept(texts);
+    int pairs = texts.size() / 2;
+    for (int i = 0; i < chunkCount; i++) {
+      chunks.accept(
+          texts.subList(2 * (pairs * i / chunkCount), 2 * (pairs * (i + 1) / chunkCount)));
+    }
   }
 
   @Override
   public void installSnapshot(long commitIndex, List<Object> chunks) {
-    List<?> texts = (List<?>) chunks.get(0);
+    List<Object> texts = new ArrayList<>();
+    chunks.forEach(chunk -> texts.addAll((List<?>) chunk));
     Map<String, String> values = new TreeMap<>();
     for (int i = 0; i < texts.size(); i += 2) {
       values.put((String) texts.get(i), (String) texts.get(i + 1));

@@ -1,5 +1,6 @@
 package dev.ordeal.target.ratis.node;
 
+import dev.ordeal.target.raft.RecordFile;
 import dev.ordeal.target.raft.TextMap;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -7,6 +8,7 @@ import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -20,6 +22,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 
 /** The replicated map as the library wants it. A snapshot is one file with all values. */
@@ -39,9 +42,21 @@ final class ReplicatedMap extends BaseStateMachine {
     reinitialize();
   }
 
+  /** The library closes its server unless this is paused when another node has sent a snapshot. */
+  @Override
+  public synchronized void pause() {
+    if (getLifeCycle().compareAndTransition(LifeCycle.State.RUNNING, LifeCycle.State.PAUSING)) {
+      getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+  }
+
   /** Loads the newest snapshot, at the start and after another node has sent one. */
   @Override
   public synchronized void reinitialize() throws IOException {
+    getLifeCycle().startAndTransition(this::load, IOException.class);
+  }
+
+  private void load() throws IOException {
     SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
     if (snapshot == null) {
       return;
@@ -66,10 +81,14 @@ final class ReplicatedMap extends BaseStateMachine {
   public synchronized long takeSnapshot() throws IOException {
     TermIndex last = getLastAppliedTermIndex();
     File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
-    try (FileOutputStream out = new FileOutputStream(file)) {
+    // The library would take a file with the final name for a snapshot, even if it is incomplete.
+    File unfinished = new File(file + ".tmp");
+    try (FileOutputStream out = new FileOutputStream(unfinished)) {
       map.writeTo(new DataOutputStream(out));
       out.getFD().sync();
     }
+    Files.move(unfinished.toPath(), file.toPath(), StandardCopyOption.ATOMIC_MOVE);
+    RecordFile.forceName(file.toPath());
     MD5Hash sum = MD5FileUtil.computeAndSaveMd5ForFile(file);
     storage.updateLatestSnapshot(
         new SingleFileSnapshotInfo(new FileInfo(file.toPath(), sum), last));

@@ -1,9 +1,12 @@
 package dev.ordeal.target.ratis.node;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.client.api.BlockingApi;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -14,6 +17,7 @@ import org.apache.ratis.server.RaftServer;
 /** Executes the requests of clients on the library's server. */
 final class Requests {
   private final RaftServer.Division division;
+  private final Optional<RaftClient> library;
   private final ReplicatedMap map;
   private final String reads;
   private final ClientId client = ClientId.randomId();
@@ -22,9 +26,12 @@ final class Requests {
   /**
    * Creates it.
    *
+   * @param library the library's client, if requests go through it
    * @param reads {@code linearizable}, {@code lease}, {@code leader}, {@code local} or {@code log}
    */
-  Requests(RaftServer.Division division, ReplicatedMap map, String reads) {
+  Requests(
+      RaftServer.Division division, Optional<RaftClient> library, ReplicatedMap map, String reads) {
+    this.library = library;
     this.division = division;
     this.map = map;
     this.reads = reads;
@@ -45,6 +52,10 @@ final class Requests {
       return now("ok " + map.get(request.split(" ", -1)[1]));
     }
     boolean isQuery = isRead && !reads.equals("log");
+    String failure = isRead ? "fail " : "info ";
+    if (library.isPresent()) {
+      return now(send(library.get().io(), Message.valueOf(request), isQuery, failure));
+    }
     // The library's own refusal does not show that the command failed. A node also refuses if it
     // took the command and then stopped leading, and other nodes may still execute it.
     if ((!isQuery || reads.equals("leader")) && !division.getInfo().isLeaderReady()) {
@@ -62,7 +73,6 @@ final class Requests {
                     ? RaftClientRequest.readRequestType()
                     : RaftClientRequest.writeRequestType())
             .build();
-    String failure = isRead ? "fail " : "info ";
     try {
       return division
           .getRaftServer()
@@ -72,6 +82,14 @@ final class Requests {
                   problem == null ? answer(reply, failure) : failure + oneLine(problem));
     } catch (IOException e) {
       return now(failure + oneLine(e));
+    }
+  }
+
+  private static String send(BlockingApi io, Message request, boolean isQuery, String failure) {
+    try {
+      return answer(isQuery ? io.sendReadOnly(request) : io.send(request), failure);
+    } catch (IOException e) {
+      return failure + oneLine(e);
     }
   }
 
