@@ -1,5 +1,7 @@
 #!/usr/bin/env python3
-"""Passes everything on to the service lin-kv. Wrong: 'cache' answers reads from what it last saw."""
+"""Passes everything on to the service lin-kv; with 'as-client', n0 does, and the service answers the client.
+Wrong: 'cache' answers reads from what it last saw."""
+import json
 import sys
 
 from node import Node
@@ -11,6 +13,9 @@ cache = {}
 
 def forward(message):
     body = message["body"]
+    if "as-client" in wrong:
+        print(json.dumps(dict(message, dest="lin-kv" if node.id == "n0" else "n0")), flush=True)
+        return
     if "cache" in wrong and body["type"] == "read" and body["key"] in cache:
         node.reply(message, type="read_ok", value=cache[body["key"]])
         return

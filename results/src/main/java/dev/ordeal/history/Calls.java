@@ -189,6 +189,13 @@ public final class Calls extends AbstractList<Call> implements RandomAccess {
     return events.timed;
   }
 
+  /** Returns whether its file marks a call as final, as Jepsen's {@code :final? true} does. */
+  public boolean isFinal(int call) {
+    int completion = returned(call);
+    return events.finals.get(invoked(call))
+        || (completion != NEVER && events.finals.get(completion));
+  }
+
   /** Returns how the call ended. */
   public Call.Outcome outcome(int call) {
     int end = returned(call);

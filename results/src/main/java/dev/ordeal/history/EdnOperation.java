@@ -20,9 +20,10 @@ final class EdnOperation {
   private static final EdnKeyword VALUE = new EdnKeyword("value");
   private static final EdnKeyword NODE = new EdnKeyword("node");
   private static final EdnKeyword ERROR = new EdnKeyword("error");
+  private static final EdnKeyword FINAL = new EdnKeyword("final?");
   private static final EdnKeyword NEMESIS = new EdnKeyword("nemesis");
   private static final Set<EdnKeyword> READ =
-      Set.of(INDEX, TIME, PROCESS, TYPE, F, KEY, VALUE, NODE, ERROR);
+      Set.of(INDEX, TIME, PROCESS, TYPE, F, KEY, VALUE, NODE, ERROR, FINAL);
   private static final EventType[] TYPES = EventType.values();
 
   private final boolean keyRequired;
@@ -31,6 +32,9 @@ final class EdnOperation {
 
   /** The number of transactions so far that do not name their process. */
   private int anonymous;
+
+  private boolean anonymousOpen;
+  private boolean wasFinal;
 
   EdnOperation(boolean keyRequired, UnreadFields unread) {
     this.unread = unread;
@@ -51,15 +55,21 @@ final class EdnOperation {
               + " where an operation must be, such as {:process 0, :type :invoke, :f :read, :value"
               + " nil}");
     }
-    boolean named =
-        map.get(PROCESS) != null || map.get(F) != null || !(map.get(VALUE) instanceof List);
-    Object process = named ? process(required(map, PROCESS)) : null;
+    Object json = EdnValues.json(map.get(VALUE));
+    // Elle reads neither :process nor :f of a transaction.
+    boolean transaction =
+        (map.get(PROCESS) == null || map.get(F) == null)
+            && (JepsenForms.isTransaction(json) || List.of().equals(json));
+    Object process =
+        transaction && map.get(PROCESS) == null ? null : process(required(map, PROCESS));
     EventType type = type(required(map, TYPE));
-    String f = named ? f(required(map, F)) : "txn";
-    if (!named) {
-      anonymous += type == EventType.INVOKE ? 1 : 0;
+    String f = transaction && map.get(F) == null ? "txn" : f(required(map, F));
+    if (process == null) {
+      anonymous += type == EventType.INVOKE || !anonymousOpen ? 1 : 0;
+      anonymousOpen = type == EventType.INVOKE;
       process = anonymous;
     }
+    wasFinal = Boolean.TRUE.equals(map.get(FINAL));
     if (keyRequired && !process.equals(Event.NEMESIS)) {
       required(map, KEY);
     }
@@ -73,7 +83,7 @@ final class EdnOperation {
         type,
         f,
         map.get(KEY) == null ? null : keys.of(map.get(KEY)),
-        EdnValues.json(map.get(VALUE)),
+        json,
         text(map.get(NODE)),
         map.containsKey(ERROR),
         text(map.get(ERROR)));
@@ -95,6 +105,11 @@ final class EdnOperation {
             unread.see(EdnText.of(field), false);
           }
         });
+  }
+
+  /** Returns whether the last form had {@code :final? true}. */
+  boolean wasFinal() {
+    return wasFinal;
   }
 
   private static Object required(Map<?, ?> map, EdnKeyword field) {
@@ -144,6 +159,10 @@ final class EdnOperation {
     Object value = map.get(field);
     if (value == null || (value instanceof Long number && number >= 0)) {
       return (Long) value;
+    }
+    // Jepsen's records have -1 where an operation has no time.
+    if (field.equals(TIME) && value.equals(-1L)) {
+      return null;
     }
     throw wrong(field, value, "a whole number from 0");
   }

@@ -76,6 +76,11 @@ final class EdnParser implements EventParser {
   }
 
   @Override
+  public boolean isFinal() {
+    return operation.wasFinal();
+  }
+
+  @Override
   public long line() {
     return line;
   }

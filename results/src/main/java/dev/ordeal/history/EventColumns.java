@@ -1,6 +1,7 @@
 package dev.ordeal.history;
 
 import java.util.AbstractList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.RandomAccess;
 
@@ -50,6 +51,9 @@ final class EventColumns extends AbstractList<Event> implements RandomAccess {
 
   /** Whether the order of events is that of time, and not only of each process. */
   boolean timed = true;
+
+  /** The places of the events that their file marks as final. */
+  final BitSet finals = new BitSet();
 
   private volatile Calls calls;
 

@@ -22,6 +22,11 @@ interface EventParser {
     return true;
   }
 
+  /** Returns whether the file marks the last event as one of the final reads. */
+  default boolean isFinal() {
+    return false;
+  }
+
   /** Returns the line of the last event or error, from 1. */
   long line();
 }

@@ -45,7 +45,9 @@ final class EventRecords {
       throw new IllegalArgumentException(
           "\"type\" is \"" + typed + "\"; it must be \"invoke\", \"ok\", \"fail\" or \"info\"");
     }
-    Object f = required(fields, FUNCTION, "f");
+    boolean transaction =
+        fields.get(FUNCTION) == null && JepsenForms.isTransaction(fields.get(VALUE));
+    Object f = transaction ? "txn" : required(fields, FUNCTION, "f");
     if (!(f instanceof String name)) {
       throw new IllegalArgumentException("\"f\" is " + f + "; it must be a string");
     }

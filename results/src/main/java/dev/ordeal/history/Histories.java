@@ -66,7 +66,8 @@ public final class Histories {
           records
               ? records(source, bytes, format, options, notes)
               : parser(bytes, format, options, notes);
-      return new HistoryReader(file.toString(), bytes, parser, notes);
+      return new HistoryReader(
+          file.toString(), bytes, isOfOwnRun(file) ? parser : new JepsenForms(parser), notes);
     } catch (IOException | RuntimeException e) {
       bytes.close();
       throw e;

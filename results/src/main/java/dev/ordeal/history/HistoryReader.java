@@ -51,6 +51,9 @@ public final class HistoryReader implements AutoCloseable {
       for (Event event = parsed(); event != null; event = parsed()) {
         events.append(event);
         events.readFrom(parser.line());
+        if (parser.isFinal()) {
+          events.finals.set(events.size() - 1);
+        }
         pairing.accept(events.size() - 1);
       }
     } catch (TextException e) {

@@ -5,10 +5,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,7 +21,8 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>{@code w 1 5} writes 5 to the register 1, with {@code -----} between transactions and
  *       {@code =====} between sessions (AWDIT);
- *   <li>{@code w(1,5,2,7)} does so in transaction 7 of session 2 (PolySI).
+ *   <li>{@code w(1,5,2,7)} does so in transaction 7 of session 2 (PolySI, Plume). Here every
+ *       register begins with 0, and transaction -1 has the writes that were aborted.
  * </ul>
  */
 final class SessionsParser implements EventParser {
@@ -28,10 +31,13 @@ final class SessionsParser implements EventParser {
       Pattern.compile("([rw])[ \\t]+" + NUMBER + "[ \\t]+" + NUMBER);
 
   private static final Pattern NUMBERED_STEP =
-      Pattern.compile("([rw])\\(" + NUMBER + "," + NUMBER + ",(\\d{1,9}),(\\d{1,18})\\)");
+      Pattern.compile("([rw])\\(" + NUMBER + "," + NUMBER + ",(\\d{1,9}),(-1|\\d{1,18})\\)");
 
   private static final Pattern TRANSACTION_ENDS = Pattern.compile("-{3,}");
   private static final Pattern SESSION_ENDS = Pattern.compile("={3,}");
+
+  private static final long ABORTED = -1;
+  private static final Long INITIAL = 0L;
 
   private final ByteLines lines;
   private final boolean changed;
@@ -40,6 +46,10 @@ final class SessionsParser implements EventParser {
   /** The line on which the transaction of each event begins. */
   private final List<Long> begins = new ArrayList<>();
 
+  /** Each aborted write, and its line. */
+  private final Map<List<Object>, Long> aborted = new LinkedHashMap<>();
+
+  private boolean beginsWithZero;
   private Iterator<Event> rest;
   private long line;
 
@@ -67,7 +77,7 @@ final class SessionsParser implements EventParser {
   @Override
   public Event next() throws IOException {
     if (rest == null) {
-      transactions().forEach((place, steps) -> add(place.session(), steps));
+      addAll(transactions());
       rest = events.iterator();
     }
     if (!rest.hasNext()) {
@@ -100,7 +110,12 @@ final class SessionsParser implements EventParser {
       } else if (numbered.matches()) {
         Place named =
             new Place(Integer.parseInt(numbered.group(4)), Long.parseLong(numbered.group(5)));
-        add(step(numbered), named, all);
+        beginsWithZero = true;
+        if (named.transaction() != ABORTED) {
+          add(step(numbered), named, all);
+        } else if (numbered.group(1).equals("w") && !isOfZero(step(numbered))) {
+          aborted.putIfAbsent(step(numbered), line);
+        }
       } else if (!text.isEmpty()) {
         throw new IllegalArgumentException(
             "\""
@@ -119,13 +134,55 @@ final class SessionsParser implements EventParser {
     return List.of(step.group(1), Long.valueOf(step.group(2)), Long.valueOf(step.group(3)));
   }
 
+  private static boolean isOfZero(List<Object> step) {
+    return step.get(2).equals(INITIAL);
+  }
+
+  private void addAll(Map<Place, Steps> transactions) {
+    Set<Integer> begun = new HashSet<>();
+    transactions.forEach(
+        (place, steps) -> {
+          boolean first = begun.add(place.session());
+          // Some files write the initial state out, as a transaction before all others of a
+          // session.
+          boolean initial =
+              beginsWithZero
+                  && first
+                  && steps.all().stream()
+                      .allMatch(step -> step.get(0).equals("w") && isOfZero(step));
+          if (!initial) {
+            add(place.session(), steps);
+          }
+        });
+    // Nothing says which aborted writes belong together, and it makes no difference.
+    aborted.forEach(
+        (write, begin) -> {
+          add(0, EventType.INVOKE, List.of(write), begin);
+          add(0, EventType.FAIL, List.of(write), begin);
+        });
+  }
+
   private void add(int session, Steps steps) {
     List<Object> asked = new ArrayList<>();
+    List<Object> answered = new ArrayList<>();
     for (List<Object> step : steps.all()) {
-      asked.add(step.get(0).equals("r") ? Arrays.asList("r", step.get(1), null) : step);
+      boolean reads = step.get(0).equals("r");
+      boolean initial = beginsWithZero && isOfZero(step);
+      if (initial && !reads) {
+        line = steps.line();
+        throw new IllegalArgumentException(
+            "the transaction that begins here writes 0 to "
+                + step.get(1)
+                + ", which every register holds at first; each value may be written once to a key");
+      }
+      // Another attempt at an aborted write has committed.
+      aborted.remove(step);
+      List<Object> request = reads ? Arrays.asList("r", step.get(1), null) : step;
+      asked.add(request);
+      answered.add(initial ? request : step);
     }
     add(session, EventType.INVOKE, asked, steps.line());
-    add(session, EventType.OK, steps.all(), steps.line());
+    add(session, EventType.OK, answered, steps.line());
   }
 
   private void add(int session, EventType type, Object steps, long begin) {

@@ -179,7 +179,9 @@ public final class ModelDetection {
 
   private static String byWhatWasRead(History history) {
     for (Event event : history.events()) {
-      if (event.type() == EventType.OK && event.operation().f().equals("read")) {
+      if (event.type() == EventType.OK
+          && event.operation().f().equals("read")
+          && event.operation().value() != null) {
         return event.operation().value() instanceof List ? SET : COUNTER;
       }
     }

@@ -48,7 +48,7 @@ public final class SetModel implements Model<ValueMap<Integer>> {
         yield action;
       }
       case READ -> {
-        if (ok && !(call.result() instanceof List)) {
+        if (ok && call.result() != null && !(call.result() instanceof List)) {
           throw Objections.result(call, "it must be the list of all elements");
         }
         // One order for all that read the same, so that they are equal.
@@ -60,7 +60,7 @@ public final class SetModel implements Model<ValueMap<Integer>> {
 
   private static List<Object> sorted(Object result) {
     Set<Object> elements = new TreeSet<>(ValueOrder.INSTANCE);
-    elements.addAll((List<?>) result);
+    elements.addAll(result == null ? List.of() : (List<?>) result);
     return new ArrayList<>(elements);
   }
 

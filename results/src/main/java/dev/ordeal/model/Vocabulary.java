@@ -9,14 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The functions of models and checkers, and other names of these functions. */
+/** The functions of models, and other names of these functions. */
 final class Vocabulary {
   /** The functions of each built-in model; where several know some, the first one is meant. */
   static final Map<String, Set<String>> MODELS = models();
-
-  /** Functions that no model has, and the checker that judges them. */
-  private static final Map<String, String> CHECKERS =
-      Map.of("transfer", "bank", "drain", "total-queue", "generate", "unique-ids");
 
   /** Other names of functions; one name can stand for several. */
   private static final Map<String, List<String>> OTHER_NAMES = otherNames();
@@ -72,16 +68,6 @@ final class Vocabulary {
   /** Returns an error message for functions that no single model has, and the option that helps. */
   static String advice(Set<String> functions) {
     String what = "no model knows " + String.join(" and ", functions);
-    for (String f : functions) {
-      if (CHECKERS.containsKey(f)) {
-        String checker = CHECKERS.get(f);
-        return what
-            + " together; the checker "
-            + checker
-            + " judges such a history: --checker "
-            + checker;
-      }
-    }
     Set<String> known = new TreeSet<>();
     for (Map.Entry<String, Set<String>> model : MODELS.entrySet()) {
       Map<String, String> renamed = renamed(functions, model.getValue());

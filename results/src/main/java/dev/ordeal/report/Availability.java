@@ -30,6 +30,9 @@ public record Availability(
   /** The length of the periods before and after a fault, in nanoseconds: five seconds. */
   public static final long MARGIN_NANOS = 5_000_000_000L;
 
+  /** For longer than this, clients only ask nothing if the trial makes them rest. */
+  private static final long REST_NANOS = 1_000_000_000L;
+
   /** Copies the faults. */
   public Availability {
     faults = List.copyOf(faults);
@@ -61,7 +64,8 @@ public record Availability(
 
   /**
    * Returns the longest time from the end of a healing to the first success of an operation invoked
-   * after it, in seconds: infinite if there was none, nothing if no fault was healed.
+   * after it, in seconds: infinite if there was none, nothing if no fault was healed. A rest of all
+   * clients does not count.
    */
   public OptionalDouble slowestRecoverySeconds() {
     return faults.stream()
@@ -112,7 +116,7 @@ public record Availability(
               ? outside(end, Math.min(end + MARGIN_NANOS, endNanos))
               : new OperationCounts(0, 0, 0, 0, 0),
           firstOk(begin),
-          healed ? firstOk(end) : FaultWindow.NEVER,
+          healed ? recovery(end) : FaultWindow.NEVER,
           longestWithoutOk(begin, end));
     }
 
@@ -156,6 +160,21 @@ public record Availability(
         }
       }
       return earliest == OperationColumns.NEVER ? FaultWindow.NEVER : earliest - sinceNanos;
+    }
+
+    /** Returns the time from a healing to the first success, without a rest of all clients. */
+    private long recovery(long healedNanos) {
+      long nanos = firstOk(healedNanos);
+      if (nanos == FaultWindow.NEVER || nanos <= REST_NANOS) {
+        return nanos;
+      }
+      int next = operations.firstInvokedFrom(healedNanos);
+      long idleSince = healedNanos;
+      for (int i = 0; i < next; i++) {
+        idleSince = Math.max(idleSince, operations.completed(i));
+      }
+      long rest = operations.invoked(next) - idleSince;
+      return rest > REST_NANOS ? nanos - rest : nanos;
     }
 
     private long longestWithoutOk(long begin, long end) {

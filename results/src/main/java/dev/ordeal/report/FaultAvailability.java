@@ -11,7 +11,8 @@ package dev.ordeal.report;
  * @param firstOkAfterBeginNanos the time from the beginning of the injection to the first success
  *     of a later operation, or {@link FaultWindow#NEVER}
  * @param firstOkAfterHealNanos the time from the end of the healing to the first success of a later
- *     operation, or {@link FaultWindow#NEVER}
+ *     operation, without a rest of all clients of over a second before it, or {@link
+ *     FaultWindow#NEVER}
  * @param longestWithoutOkNanos the longest period without a success during the fault
  */
 public record FaultAvailability(

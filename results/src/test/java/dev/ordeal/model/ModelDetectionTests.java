@@ -55,7 +55,6 @@ class ModelDetectionTests {
       delimiter = '|',
       textBlock =
           """
-          read transfer | no model knows read and transfer together; the checker bank judges such a history: --checker bank
           lock unlock | no model knows lock and unlock together; a mutex knows acquire, release: give them its names with --map lock=acquire,unlock=release
           offer poll | no model knows offer and poll together; a fifo-queue knows dequeue, enqueue: give them its names with --map offer=enqueue,poll=dequeue
           nonsense | no model knows nonsense; 'ordeal list models' and 'ordeal list checkers' say what there is; --map NAME=NAME gives a function the name that a model knows

@@ -135,6 +135,19 @@ class AvailabilityTests {
   }
 
   @Test
+  void leaves_a_rest_of_all_clients_out_of_the_recovery() {
+    nemesis(0, "start-kill", EventType.INVOKE);
+    nemesis(1, "start-kill", EventType.INFO);
+    event(2, 0, EventType.INVOKE, null);
+    nemesis(3, "stop-kill", EventType.INVOKE);
+    nemesis(4, "stop-kill", EventType.INFO);
+    event(6, 0, EventType.OK, null);
+    operation(16, 17, EventType.OK, null);
+
+    assertThat(Availability.of(new History(events)).slowestRecoverySeconds()).hasValue(3);
+  }
+
+  @Test
   void extends_a_fault_that_was_never_healed_to_the_end() {
     nemesis(1, "start-pause", EventType.INVOKE);
     operation(5, 9, EventType.OK, null);

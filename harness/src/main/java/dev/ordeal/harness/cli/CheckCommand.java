@@ -8,6 +8,7 @@ import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.check.VerdictStrength;
+import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
@@ -21,6 +22,7 @@ import java.io.InterruptedIOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,20 +147,24 @@ class CheckCommand implements Callable<Integer> {
         long begun = System.nanoTime();
         History history = Histories.read(recorded, reading, timeout);
         Budget budget = rest(whole, Duration.ofNanos(System.nanoTime() - begun));
-        Model<?> of = checker.needsModel() ? modelOf(history, chosen) : chosen;
-        Checker decides = checker.checker(() -> linearizability(of), of, meaning.failedCas());
-        // A recorder that broke would pass every check otherwise.
-        Verdict verdict =
-            history.events().isEmpty()
-                ? new Verdict.Unknown("The history has no operations.")
-                : decides.check(history, budget);
+        boolean free = chosen == null && meaning.initial() == null && engine.proves();
+        CheckerOption asked = free ? checker.of(history) : checker;
+        Model<?> of = asked.needsModel() ? modelOf(history, chosen) : chosen;
+        Verdict verdict = verdict(history, asked, of, budget);
         witness.write(recorded, history, verdict, of, budget, err);
         VerdictStrength worth =
             verdict instanceof Verdict.Valid valid && proves && of != null && !anyBeginning()
                 ? VerdictStrength.of(of, history, valid)
                 : null;
         Remarks remarks = new Remarks(recorded, chosen, meaning, budget);
-        List<String> notes = remarks.on(history, of, checker.linearizability() ? verdict : null);
+        List<String> notes =
+            new ArrayList<>(remarks.on(history, of, asked.linearizability() ? verdict : null));
+        if (asked.linearizability() != checker.linearizability()) {
+          notes.add(
+              "transactions on lists are judged by --checker transactions; with it, --level asks for a weaker level");
+        } else if (verdict instanceof Verdict.Unknown) {
+          asked.advice(history).ifPresent(notes::add);
+        }
         out.print(json ? jsonLine(file, verdict, worth, notes) : text(file, verdict, worth, notes));
         if (drawing != null) {
           drawing.draw(recorded, history, verdict, json ? err : out);
@@ -197,9 +203,30 @@ class CheckCommand implements Callable<Integer> {
     return tally.exitCode();
   }
 
+  private Verdict verdict(History history, CheckerOption asked, Model<?> of, Budget budget) {
+    Checker decides = asked.checker(() -> linearizability(of), of, meaning.failedCas());
+    // A recorder that broke would pass every check otherwise.
+    if (history.events().isEmpty()) {
+      return new Verdict.Unknown("The history has no operations.");
+    }
+    try {
+      return SucceededOperations.proven(decides.check(history, budget), history);
+    } catch (IllegalArgumentException e) {
+      String advice = asked.advice(history).map(words -> "; " + words).orElse("");
+      throw new IllegalArgumentException(e.getMessage() + advice, e);
+    }
+  }
+
   /** Returns the model to judge by, whose objects begin as the options say. */
   private Model<?> modelOf(History history, Model<?> chosen) {
-    Model<?> of = ModelDetection.of(history, chosen);
+    Model<?> of;
+    try {
+      of = ModelDetection.of(history, chosen);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          checker.advice(history).map(words -> "no model fits; " + words).orElse(e.getMessage()),
+          e);
+    }
     return meaning.initial() == null ? of : meaning.initial().in(of);
   }
 

@@ -3,15 +3,18 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Composition;
 import dev.ordeal.check.FailedCas;
+import dev.ordeal.check.invariant.FittingChecker;
 import dev.ordeal.check.invariant.Invariants;
 import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.check.transaction.TransactionChecker;
 import dev.ordeal.check.weaker.SequentialConsistency;
 import dev.ordeal.check.weaker.Staleness;
+import dev.ordeal.history.History;
 import dev.ordeal.model.Model;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -43,6 +46,23 @@ final class CheckerOption {
             + " levels hold."
       })
   private String level;
+
+  /** Returns what to ask of a history: transactions, if it has appends and nothing was chosen. */
+  CheckerOption of(History history) {
+    if (names.equals(List.of(LINEARIZABILITY)) && FittingChecker.areAppends(history.calls())) {
+      CheckerOption transactions = new CheckerOption();
+      transactions.names = List.of(TransactionChecker.NAME);
+      return transactions;
+    }
+    return this;
+  }
+
+  /** Recommends the checker that fits a history, unless there is none or it is asked already. */
+  Optional<String> advice(History history) {
+    return FittingChecker.of(history.calls())
+        .filter(name -> !names.contains(name))
+        .map(FittingChecker::advice);
+  }
 
   /** Returns whether linearizability is asked. */
   boolean linearizability() {

@@ -4,6 +4,7 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.stdio.StdioTarget;
+import dev.ordeal.workload.TransactionWorkloads;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -61,13 +62,15 @@ final class ExplorationOptions {
   ExplorationSpace space(Registry registry, String bug) {
     Target clean = target(registry);
     String name = workload == null ? ExplorationSpace.usualWorkload(clean, bug) : workload;
+    ExplorationSpace usual =
+        ExplorationSpace.of(
+            bug == null ? clean : clean.planted(bug),
+            registry.workload(node == null ? name : TrialArguments.workload(name)),
+            registry.faults(),
+            nemesis);
+    boolean strict = node != null && TransactionWorkloads.contains(usual.workload().name());
     ExplorationSpace space =
-        settings.apply(
-            ExplorationSpace.of(
-                bug == null ? clean : clean.planted(bug),
-                registry.workload(node == null ? name : TrialArguments.workload(name)),
-                registry.faults(),
-                nemesis));
+        settings.apply(strict ? usual.set("level", MaelstromOptions.LEVEL) : usual);
     Optional<String> refusal = space.target().refusal(space.workload().name());
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());

@@ -1,12 +1,15 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.stdio.StdioTarget;
+import dev.ordeal.workload.TransactionWorkloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -16,6 +19,9 @@ import picocli.CommandLine.Parameters;
  * name of the program is replaced. They apply together with {@code --node}.
  */
 final class MaelstromOptions {
+  /** The level that Maelstrom asks of transactions; our workloads ask for less by themselves. */
+  static final String LEVEL = IsolationLevel.STRICT_SERIALIZABLE.word();
+
   private static final double RATE = 5;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -38,7 +44,7 @@ final class MaelstromOptions {
       order = 102,
       description =
           "With --node: the isolation level that transactions must keep, such as read-committed"
-              + " (default: serializable).")
+              + " (default: strict-serializable).")
   private String level;
 
   @Parameters(
@@ -53,6 +59,16 @@ final class MaelstromOptions {
         .nemesis("none")
         .rate(RATE)
         .clientTimeout(TIMEOUT);
+  }
+
+  /** Returns the trial with the defaults for its workload, which must be chosen already. */
+  Trial workloadDefaults(Trial trial, CommandSpec command) {
+    String workload = TrialArguments.given(command, "workload");
+    boolean transactions =
+        TrialArguments.given(command, "node") != null
+            && workload != null
+            && TransactionWorkloads.contains(TrialArguments.workload(workload));
+    return transactions ? trial.set("level", LEVEL) : trial;
   }
 
   /**
@@ -72,7 +88,7 @@ final class MaelstromOptions {
       }
       return trial;
     }
-    Trial changed = level == null ? trial : trial.set("level", level);
+    Trial changed = level == null ? trial : trial.set("level", strongest(level).word());
     if (!arguments.isEmpty()) {
       for (String argument : arguments) {
         if (argument.isEmpty() || argument.matches("(?s).*\\s.*")) {
@@ -86,6 +102,20 @@ final class MaelstromOptions {
     return TrialArguments.given(command, "clients") == null
         ? changed.clients(clients(changed.plan()))
         : changed;
+  }
+
+  /** Returns the level of a list that implies all the others. */
+  private static IsolationLevel strongest(String list) {
+    List<IsolationLevel> levels =
+        Stream.of(list.split(",", -1)).map(String::strip).map(IsolationLevel::named).toList();
+    return levels.stream()
+        .filter(each -> levels.stream().allMatch(each::implies))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "--consistency-models: none of %s implies the others; run a trial for each"
+                        .formatted(list)));
   }
 
   private int clients(TrialPlan plan) {

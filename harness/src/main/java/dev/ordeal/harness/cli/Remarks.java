@@ -15,6 +15,7 @@ import dev.ordeal.model.Mutex;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Names the assumptions behind a verdict: how the file was read, and how else it could be read. The
@@ -64,6 +65,11 @@ final class Remarks {
     if (asked == null && model instanceof Mutex && verdict instanceof Verdict.Valid) {
       owners(history, remarks);
     }
+    if (verdict instanceof Verdict.Invalid && hasFinalReads(history.calls())) {
+      remarks.add(
+          "some reads are marked as final, so others may be allowed to be stale; --checker"
+              + " final-sum judges a counter so, and --checker set-full a set");
+    }
     String other = null;
     if (verdict instanceof Verdict.Invalid && meaning.initial() == null) {
       other =
@@ -77,6 +83,10 @@ final class Remarks {
       remarks.add(other);
     }
     return remarks;
+  }
+
+  private static boolean hasFinalReads(Calls calls) {
+    return IntStream.range(0, calls.size()).anyMatch(calls::isFinal);
   }
 
   /** Notes that a mutex has no owner, if the history would be invalid with one. */

@@ -150,7 +150,13 @@ final class TestCommand implements Callable<Integer> {
         trial = maelstrom.defaults(trial, registry);
       }
       TrialPlan plan =
-          maelstrom.apply(settings.apply(TrialArguments.apply(spec, trial, registry)), spec).plan();
+          maelstrom
+              .apply(
+                  settings.apply(
+                      maelstrom.workloadDefaults(
+                          TrialArguments.apply(spec, trial, registry), spec)),
+                  spec)
+              .plan();
       if (TrialArguments.given(spec, "on") == null && engines == null) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }

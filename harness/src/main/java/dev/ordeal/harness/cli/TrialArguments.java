@@ -83,6 +83,7 @@ final class TrialArguments {
       if (text != null) {
         try {
           changed = option.parse(changed, translated(command, option, text), registry);
+          changed = namesNodes(command, option, text) ? changed.set("names", text) : changed;
         } catch (IllegalArgumentException e) {
           throw new IllegalArgumentException("--" + option.name() + ": " + e.getMessage(), e);
         }
@@ -101,8 +102,18 @@ final class TrialArguments {
     if (option.name().equals("workload")) {
       return workload(text);
     }
+    if (namesNodes(command, option, text)) {
+      return String.valueOf(text.split(",", -1).length);
+    }
     boolean isDuration = option.type().label().equals(ValueType.duration().label());
     return isDuration && text.matches("\\d+") ? text + "s" : text;
+  }
+
+  /** Returns whether this is Maelstrom's {@code --nodes n1,n2}. */
+  private static boolean namesNodes(CommandSpec command, TrialOption<?> option, String text) {
+    return option.name().equals("nodes")
+        && given(command, "node") != null
+        && text.matches("\\p{Alpha}.*");
   }
 
   /** Returns our name of a workload that may have Maelstrom's. */

@@ -3,6 +3,8 @@ package dev.ordeal.harness.serve;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.invariant.FittingChecker;
+import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
@@ -48,10 +50,17 @@ final class DrawnReport {
 
   private static Verdict verdict(History history) {
     try {
-      return new Linearizability(ModelDetection.of(history)).check(history, new Budget(TIMEOUT));
+      return SucceededOperations.proven(
+          new Linearizability(ModelDetection.of(history)).check(history, new Budget(TIMEOUT)),
+          history);
     } catch (IllegalArgumentException e) {
       // No model fits these operations; the page then shows them without a verdict.
-      return new Verdict.Unknown("No verdict: " + e.getMessage() + ".");
+      return new Verdict.Unknown(
+          "No verdict: "
+              + FittingChecker.of(history.calls())
+                  .map(FittingChecker::advice)
+                  .orElse(e.getMessage())
+              + ".");
     }
   }
 }

@@ -160,7 +160,7 @@ class RunStoreServerTests {
     assertThat(file("/store" + address + "/results.edn")).startsWith("{:linear");
     Files.writeString(
         run.resolve("history.edn"), "{:process 0, :type :invoke, :f :transfer, :value 1}");
-    assertThat(page("/report" + address)).contains("No verdict: ").contains("transfer");
+    assertThat(page("/report" + address)).contains("No verdict: ").contains("--checker bank");
     assertThat(run).isDirectoryNotContaining("glob:**html");
   }
 

@@ -39,7 +39,11 @@ final class SetAnomalies {
     if (look.operation().f().equals("contains") && look.result() instanceof Boolean there) {
       return of(look.operation().value(), there);
     }
-    if (!(look.result() instanceof List<?> elements)) {
+    Object returned =
+        look.result() == null && look.operation().f().equals("read")
+            ? new ArrayList<>()
+            : look.result();
+    if (!(returned instanceof List<?> elements)) {
       return null;
     }
     for (Object element : elements) {

@@ -5,6 +5,8 @@ import dev.ordeal.check.anomaly.Anomaly.Involved;
 import dev.ordeal.check.anomaly.Observed;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;
+import dev.ordeal.history.Calls;
+import dev.ordeal.history.Operation;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.Set;
 /**
  * The final reads of a counter return its sum. Each {@code final-read} must be the sum of all
  * {@code add}s acknowledged before it and of any of those whose outcome is unknown. Other reads may
- * be stale.
+ * be stale. A {@code read} that its file marks as final is a final read too.
  */
 final class FinalSums implements Invariant<FinalSums.Sums> {
   private static final long MOST_SUMS = 1L << 26;
@@ -56,6 +58,19 @@ final class FinalSums implements Invariant<FinalSums.Sums> {
   @Override
   public String asks() {
     return "each final read of a counter is the sum of what was added";
+  }
+
+  @Override
+  public List<Call> judged(Calls calls) {
+    List<Call> judged = new ArrayList<>(calls);
+    for (int i = 0; i < judged.size(); i++) {
+      Call call = judged.get(i);
+      if (calls.isFinal(i) && call.operation().f().equals("read")) {
+        Operation read = new Operation("final-read", call.operation().key(), null);
+        judged.set(i, Retold.as(call, read, call.result()));
+      }
+    }
+    return judged;
   }
 
   @Override
@@ -127,7 +142,13 @@ final class FinalSums implements Invariant<FinalSums.Sums> {
           "Adds with unknown outcome are so great that too many sums are possible.");
     }
     return unread > 0
-        ? Finding.unknown("No final read succeeded" + Wording.onKeys(unread, keys.size()) + ".")
+        ? Finding.unknown(
+            "No final read succeeded"
+                + Wording.onKeys(unread, keys.size())
+                + "."
+                + (reads == 0
+                    ? " One is a final-read, or a read with :final? true in history.edn."
+                    : ""))
         : Finding.valid("No wrong sum: " + Phrases.count(reads, "final read") + ".");
   }
 

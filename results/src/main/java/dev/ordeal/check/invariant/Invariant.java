@@ -3,6 +3,7 @@ package dev.ordeal.check.invariant;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.history.Call;
+import dev.ordeal.history.Calls;
 import java.util.List;
 import java.util.Objects;
 
@@ -52,6 +53,11 @@ interface Invariant<K> {
   /** Returns whether a rule that is broken stays so, whatever happens later. */
   default boolean judgesBeginnings() {
     return false;
+  }
+
+  /** Returns the calls of a history in the form that {@link #count} takes. */
+  default List<Call> judged(Calls calls) {
+    return calls;
   }
 
   /**

@@ -34,7 +34,7 @@ final class InvariantChecker<K> implements Checker {
   @Override
   public Verdict check(History history, Budget budget) {
     long begun = System.nanoTime();
-    List<Call> calls = history.calls();
+    List<Call> calls = invariant.judged(history.calls());
     Map<String, List<Call>> byKey = new LinkedHashMap<>();
     for (Call call : calls) {
       byKey.computeIfAbsent(call.operation().key(), key -> new ArrayList<>()).add(call);
@@ -53,7 +53,10 @@ final class InvariantChecker<K> implements Checker {
       results.add(result(key, finding, keyBegun));
     }
     return verdict(
-        counted.size() == 1 ? finding : invariant.conclude(counted), results, calls.size(), begun);
+        counted.size() == 1 ? finding : invariant.conclude(counted),
+        results,
+        history.calls().size(),
+        begun);
   }
 
   private static int indeterminate(List<Call> calls) {

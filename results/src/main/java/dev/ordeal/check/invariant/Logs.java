@@ -5,11 +5,13 @@ import dev.ordeal.check.anomaly.Anomaly.Involved;
 import dev.ordeal.check.anomaly.Observed;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;
+import dev.ordeal.history.Calls;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,7 +19,8 @@ import java.util.TreeMap;
  * Messages stay in their logs, in order, as in Kafka. Each offset of a log has one message, and
  * each message one offset, unless it was sent again. A poll returns all messages from an offset on,
  * up to some later one. An acknowledged message is lost if no poll returned it, although one
- * returned a later message. Committed offsets are never older than the last acknowledged commit.
+ * returned a later message. No poll returns a message whose send failed. Committed offsets are
+ * never older than the last acknowledged commit.
  */
 final class Logs implements Invariant<Logs.Found> {
   private static final int SHOWN_MAX = 20;
@@ -36,11 +39,16 @@ final class Logs implements Invariant<Logs.Found> {
   }
 
   @Override
+  public List<Call> judged(Calls calls) {
+    return JepsenKafka.retold(calls);
+  }
+
+  @Override
   public Found count(List<Call> calls) {
     Map<String, Log> logs = new TreeMap<>();
     List<Anomaly> wrong = new ArrayList<>();
     List<Polled> polls = new ArrayList<>();
-    findRepeated(calls, logs);
+    noteSends(calls, logs);
     for (Call call : calls) {
       if (call.outcome() == Call.Outcome.OK) {
         switch (call.operation().f()) {
@@ -54,6 +62,7 @@ final class Logs implements Invariant<Logs.Found> {
     }
     polls.forEach(poll -> skipped(poll, wrong));
     logs.values().forEach(log -> log.addLost(wrong));
+    logs.values().forEach(log -> log.addFailed(wrong));
     new Commits(calls).addWrong(wrong);
     long acknowledged = logs.values().stream().mapToLong(log -> log.sends.size()).sum();
     long polled = logs.values().stream().mapToLong(log -> log.polls.size()).sum();
@@ -61,16 +70,18 @@ final class Logs implements Invariant<Logs.Found> {
     return new Found(acknowledged, polled, unseen, wrong);
   }
 
-  /** Finds messages that were sent more than once, and so can have several offsets. */
-  private static void findRepeated(List<Call> calls, Map<String, Log> logs) {
-    Set<Object> sent = new HashSet<>();
+  /** Notes how often each message may have been appended, and which sends failed. */
+  private static void noteSends(List<Call> calls, Map<String, Log> logs) {
     for (Call call : calls) {
       if (call.operation().f().equals("send")
-          && call.outcome() != Call.Outcome.FAIL
-          && !sent.add(call.operation().value())
           && call.operation().value() instanceof List<?> pair
           && pair.size() == 2) {
-        logs.computeIfAbsent(String.valueOf(pair.get(0)), Log::new).repeated.add(pair.get(1));
+        Log log = logs.computeIfAbsent(String.valueOf(pair.get(0)), Log::new);
+        if (call.outcome() == Call.Outcome.FAIL) {
+          log.failed.putIfAbsent(pair.get(1), call);
+        } else if (!log.maybeAppended.add(pair.get(1))) {
+          log.repeated.add(pair.get(1));
+        }
       }
     }
   }
@@ -83,7 +94,12 @@ final class Logs implements Invariant<Logs.Found> {
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
 
     private final Map<Object, Entry> byMessage = new LinkedHashMap<>();
+    private final Set<Object> maybeAppended = new HashSet<>();
+    private final Map<Object, Call> failed = new LinkedHashMap<>();
+
+    /** Messages that were sent more than once, and so can have several offsets. */
     private final Set<Object> repeated = new HashSet<>();
+
     private final TreeMap<Long, Call> sends = new TreeMap<>();
     private final TreeMap<Long, Call> polls = new TreeMap<>();
 
@@ -96,7 +112,7 @@ final class Logs implements Invariant<Logs.Found> {
 
     private void add(Entry entry, List<Anomaly> wrong) {
       Entry there = entries.putIfAbsent(entry.offset, entry);
-      if (there != null && !there.message.equals(entry.message)) {
+      if (there != null && !Objects.equals(there.message, entry.message)) {
         wrong.add(
             anomaly(
                 "two messages at one offset",
@@ -117,6 +133,22 @@ final class Logs implements Invariant<Logs.Found> {
                 same.call,
                 entry.call));
       }
+    }
+
+    private void addFailed(List<Anomaly> wrong) {
+      failed.forEach(
+          (message, send) -> {
+            Entry seen = byMessage.get(message);
+            if (seen != null && !maybeAppended.contains(message)) {
+              wrong.add(
+                  anomaly(
+                      "failed message polled",
+                      "%s returned message %s of log %s, but its send had failed"
+                          .formatted(seen.who(), message, name),
+                      send,
+                      seen.call));
+            }
+          });
     }
 
     private void addLost(List<Anomaly> wrong) {
@@ -178,7 +210,7 @@ final class Logs implements Invariant<Logs.Found> {
         || !(result.get(1) instanceof Long offset)) {
       throw Wording.wrong(call, "the log, the offset and the message");
     }
-    Log log = logs.computeIfAbsent((String) result.get(0), Log::new);
+    Log log = logs.computeIfAbsent(String.valueOf(result.get(0)), Log::new);
     Entry entry = new Entry(offset, result.get(2), call);
     log.add(entry, wrong);
     log.sends.put(offset, call);

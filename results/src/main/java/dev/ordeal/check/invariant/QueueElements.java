@@ -80,7 +80,7 @@ final class QueueElements {
       }
     } else if (ok && dequeues(call) && call.result() != null) {
       take(call.result(), call);
-    } else if (ok && drains(call)) {
+    } else if (ok && drains(call) && call.result() != null) {
       if (!(call.result() instanceof List<?> left)) {
         throw Wording.wrong(call, "the list of what was left");
       }

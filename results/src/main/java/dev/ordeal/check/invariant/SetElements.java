@@ -103,7 +103,7 @@ final class SetElements {
           element.acknowledgement = Element.first(element.acknowledgement, call);
         }
       } else if (call.operation().f().equals("read") && call.outcome() == Call.Outcome.OK) {
-        if (!(call.result() instanceof List)) {
+        if (call.result() != null && !(call.result() instanceof List)) {
           throw Wording.wrong(call, "the list of all elements");
         }
         reads.add(call);
@@ -113,9 +113,14 @@ final class SetElements {
     followAbsence();
   }
 
+  /** Returns the elements of a read; Go and Clojure write none as null. */
+  private static List<?> returned(Call read) {
+    return read.result() == null ? List.of() : (List<?>) read.result();
+  }
+
   private void followPresence(Call read) {
     Set<Object> once = new HashSet<>();
-    for (Object value : (List<?>) read.result()) {
+    for (Object value : returned(read)) {
       if (!once.add(value)) {
         twice.putIfAbsent(value, read);
       }
@@ -139,7 +144,7 @@ final class SetElements {
     latestFirst.sort(Comparator.comparingLong(Call::callIndex).reversed());
     Map<Object, Element> open = new HashMap<>(elements);
     for (Call read : latestFirst) {
-      Set<Object> there = new HashSet<>((List<?>) read.result());
+      Set<Object> there = new HashSet<>(returned(read));
       open.entrySet()
           .removeIf(
               entry -> {

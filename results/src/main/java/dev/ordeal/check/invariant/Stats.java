@@ -1,9 +1,11 @@
 package dev.ordeal.check.invariant;
 
 import dev.ordeal.history.Call;
+import dev.ordeal.history.Calls;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -12,6 +14,9 @@ import java.util.stream.Collectors;
  * function, whatever other checkers say.
  */
 final class Stats implements Invariant<Map<String, Map<Call.Outcome, Integer>>> {
+  /** What Jepsen's kafka workload tells its own clients; a crash never ends with ok. */
+  private static final Set<String> OF_CLIENTS = Set.of("crash", "debug-topic-partitions");
+
   @Override
   public String name() {
     return "stats";
@@ -20,6 +25,11 @@ final class Stats implements Invariant<Map<String, Map<Call.Outcome, Integer>>> 
   @Override
   public String asks() {
     return "of each function some call was ok; how many were, failed and are unknown";
+  }
+
+  @Override
+  public List<Call> judged(Calls calls) {
+    return calls.stream().filter(call -> !OF_CLIENTS.contains(call.operation().f())).toList();
   }
 
   /** Counts the outcomes of each function. */

@@ -1,6 +1,7 @@
 package dev.ordeal.check.proof;
 
 import dev.ordeal.history.Call;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +21,8 @@ final class SetReplay implements Replay {
     return switch (call.operation().f()) {
       case "add", "remove" -> true;
       case "contains" -> !Replay.isResultKnown(call) || call.result() instanceof Boolean;
-      case "read" -> !Replay.isResultKnown(call) || call.result() instanceof List;
+      case "read" ->
+          !Replay.isResultKnown(call) || call.result() == null || call.result() instanceof List;
       default -> false;
     };
   }
@@ -35,11 +37,14 @@ final class SetReplay implements Replay {
         return !Replay.isResultKnown(call) || call.result().equals(elements.contains(element));
       }
       default -> {
-        return !Replay.isResultKnown(call)
-            || elements.equals(new HashSet<>((List<?>) call.result()));
+        return !Replay.isResultKnown(call) || elements.equals(new HashSet<>(returned(call)));
       }
     }
     return true;
+  }
+
+  private static List<?> returned(Call read) {
+    return read.result() == null ? Collections.emptyList() : (List<?>) read.result();
   }
 
   @Override
@@ -67,7 +72,7 @@ final class SetReplay implements Replay {
     return switch (call.operation().f()) {
       case "contains" ->
           Objects.equals(element, call.operation().value()) && call.result().equals(there);
-      case "read" -> ((List<?>) call.result()).contains(element) == there;
+      case "read" -> returned(call).contains(element) == there;
       default -> false;
     };
   }

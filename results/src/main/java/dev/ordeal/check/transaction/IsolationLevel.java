@@ -81,13 +81,14 @@ public enum IsolationLevel {
   }
 
   /**
-   * Returns the level of that name.
+   * Returns the level of that name, which may be one of Elle's.
    *
    * @throws IllegalArgumentException if there is none; the message lists them
    */
   public static IsolationLevel named(String word) {
+    String ours = ElleLevels.ours(word);
     return Arrays.stream(values())
-        .filter(level -> level.word.equals(word))
+        .filter(level -> level.word.equals(ours))
         .findFirst()
         .orElseThrow(
             () ->

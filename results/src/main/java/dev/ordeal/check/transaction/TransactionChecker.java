@@ -61,12 +61,14 @@ public final class TransactionChecker implements Checker {
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun))
             .with(proof);
     if (proof.valid()) {
+      long ordered = count(proof.holds().get(asked));
       return new Verdict.Valid(
           Phrases.capitalized(asked.word())
               + ": "
               + asked.promise()
               + ". An order of the "
-              + Phrases.count(calls.size(), "transaction")
+              + Phrases.count(ordered, "transaction")
+              + (ordered < calls.size() ? " that took effect" : "")
               + " proves it."
               + ignored(judgement),
           findings,
@@ -88,6 +90,11 @@ public final class TransactionChecker implements Checker {
         findings,
         null,
         proof.story().anomaly());
+  }
+
+  /** Counts the transactions of an order, which may have each at its begin and at its commit. */
+  private long count(int[] order) {
+    return asked.snapshots() ? order.length / 2 : order.length;
   }
 
   /** Also decides the weaker levels if the one asked for does not hold. */

@@ -1,7 +1,10 @@
 package dev.ordeal.check.transaction;
 
 import dev.ordeal.model.Action;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Says in one sentence what is wrong with a read that is wrong by itself. */
 final class WrongReadWords {
@@ -39,12 +42,7 @@ final class WrongReadWords {
               + " with the same elements in different orders"
               + " or places";
       case FUTURE_READ -> read + " before it wrote that itself";
-      case INTERNAL ->
-          reader
-              + " read "
-              + key
-              + " again and got something else, although it had not changed it"
-              + " so";
+      case INTERNAL -> reader + " " + internal(key);
       case LOST_UPDATE ->
           reader
               + " and "
@@ -56,5 +54,46 @@ final class WrongReadWords {
               + " and then both wrote it, so that one of them did not see the other's write";
       default -> throw new IllegalStateException(found.type() + " has cycles");
     };
+  }
+
+  /** Says which step of its own transaction the first such read of the key contradicts. */
+  private String internal(String key) {
+    int reader = found.transactions().get(0);
+    List<Object> own = new ArrayList<>();
+    for (int at = transactions.first(reader); at < transactions.first(reader + 1); at++) {
+      if (transactions.keyAt(at) != found.key()) {
+        continue;
+      }
+      if (transactions.writeAt(at) != Transactions.NONE) {
+        own.add(transactions.writes().value(transactions.writeAt(at)));
+      } else if (own.isEmpty() || shows(at, own)) {
+        own.clear();
+      } else if (transactions.lists()) {
+        return "appended %s to %s and then read %s, so it did not see its own %s at the end"
+            .formatted(
+                own.stream().map(Action::inWords).collect(Collectors.joining(", ")),
+                key,
+                ValueWords.list(transactions.listAt(at), null),
+                own.size() == 1 ? "append" : "appends");
+      } else {
+        Object read = transactions.valueAt(at);
+        return "wrote %s to %s and then read %s, so it did not see its own write"
+            .formatted(
+                Action.inWords(own.get(own.size() - 1)),
+                key,
+                read == null ? "nothing" : Action.inWords(read));
+      }
+    }
+    return "read " + key + " twice, and the results differ by more than its own writes";
+  }
+
+  /** Returns whether a read ends with these writes. */
+  private boolean shows(int read, List<Object> own) {
+    if (!transactions.lists()) {
+      return own.get(own.size() - 1).equals(transactions.valueAt(read));
+    }
+    List<?> list = transactions.listAt(read);
+    return list.size() >= own.size()
+        && own.equals(list.subList(list.size() - own.size(), list.size()));
   }
 }

@@ -51,7 +51,7 @@ class FinalSumsTests {
   void reads_before_the_end_may_be_stale_and_prove_nothing() {
     Told told = new Told().ok("add", 3L, 3L).ok("read", null, 0L);
 
-    assertThat(told.judgedBy("final-sum")).isEqualTo("unknown: No final read succeeded.");
+    assertThat(told.judgedBy("final-sum")).startsWith("unknown: No final read succeeded.");
     assertThat(told.ok("final-read", null, 0L).judgedBy("final-sum"))
         .isEqualTo("invalid: Wrong final sum: process 4 returned 0 at 0.500 s, but the sum was 3.");
   }

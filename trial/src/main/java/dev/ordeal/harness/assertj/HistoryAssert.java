@@ -3,6 +3,7 @@ package dev.ordeal.harness.assertj;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.History;
@@ -20,7 +21,8 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
   }
 
   /**
-   * Verifies that the history is linearizable, each key being an object as the model says.
+   * Verifies that the history is linearizable, each key being an object as the model says. A
+   * history in which nothing succeeded does not pass.
    *
    * <pre>{@code
    * assertThat(JsonlHistory.read(file)).isLinearizableAs(new CasRegister());
@@ -45,7 +47,8 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
 
   private HistoryAssert judged(Verdict.Status wanted, Model<?> model, Budget budget) {
     isNotNull();
-    Verdict verdict = new Linearizability(model).check(actual, budget);
+    Verdict verdict =
+        SucceededOperations.proven(new Linearizability(model).check(actual, budget), actual);
     if (verdict.status() != wanted) {
       throwAssertionError(
           ShouldBeLinearizable.shouldBeLinearizable(

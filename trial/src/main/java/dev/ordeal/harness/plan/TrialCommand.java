@@ -1,8 +1,11 @@
 package dev.ordeal.harness.plan;
 
+import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.MessageProgram;
+import dev.ordeal.workload.TransactionWorkloads;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,6 +38,12 @@ public final class TrialCommand {
     }
     TrialOptions.settings(plan)
         .forEach((name, value) -> words.add("--set " + quoted(name + "=" + value)));
+    // With --node, the command line asks for a stronger level than the workload does by itself.
+    if (plan.target() instanceof MessageProgram
+        && TransactionWorkloads.contains(plan.workload().name())
+        && !TrialOptions.settings(plan).containsKey("level")) {
+      words.add("--set level=" + IsolationLevel.SERIALIZABLE.word());
+    }
     return String.join(" ", words);
   }
 

@@ -6,6 +6,7 @@ import dev.ordeal.check.KeyedChecker;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;

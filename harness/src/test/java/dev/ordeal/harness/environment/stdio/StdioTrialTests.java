@@ -97,6 +97,7 @@ class StdioTrialTests {
           new Case("kafka.py", "kafka", Verdict.Status.VALID, "No message lost"),
           new Case("kafka.py race", "kafka", Verdict.Status.INVALID, "Two messages at one offset"),
           new Case("kafka.py forgets", "kafka", Verdict.Status.INVALID, "Lost commit"),
+          new Case("lin-kv.py as-client", "lin-kv", Verdict.Status.VALID, "Linearizable"),
           new Case("txn.py", "append-txn", Verdict.Status.VALID, "Serializable"),
           new Case("txn.py write", "append-txn", Verdict.Status.INVALID, "read"),
           new Case("txn.py", "register-txn", Verdict.Status.VALID, "Serializable"),

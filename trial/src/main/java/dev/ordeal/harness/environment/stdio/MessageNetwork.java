@@ -89,15 +89,18 @@ final class MessageNetwork extends FaultyNetwork {
     return betweenServers;
   }
 
-  /** Sends a message that a node wrote, if its source and destination are right. */
+  /**
+   * Sends a message that a node wrote, if its source and destination exist. A node may hand a
+   * request on under the name of its client, who then gets the answer.
+   */
   void sendFrom(String node, Message message) {
     String dest = message.dest();
-    if (!message.src().equals(node)) {
+    if (!exists(message.src())) {
       world.violated(
-          Rule.STDOUT, "%s wrote a message with the src '%s'".formatted(node, message.src()));
-    } else if (formerClients.contains(dest)) {
-      log.write(world.now(), ++ids, message, "the client no longer waits");
-    } else if (receiver(dest) == null) {
+          Rule.STDOUT,
+          "%s wrote a message with the src '%s', which is no node, service or client"
+              .formatted(node, message.src()));
+    } else if (!exists(dest)) {
       world.violated(
           Rule.DESTINATION,
           ("%s wrote a message to '%s', which does not exist; there are the nodes %s and the"
@@ -108,8 +111,12 @@ final class MessageNetwork extends FaultyNetwork {
                   String.join(", ", nodes.keySet()),
                   String.join(", ", services.keySet())));
     } else {
-      send(message);
+      send(node, message);
     }
+  }
+
+  private boolean exists(String name) {
+    return receiver(name) != null || formerClients.contains(name);
   }
 
   private Receiver receiver(String name) {
@@ -117,21 +124,30 @@ final class MessageNetwork extends FaultyNetwork {
     return node == null ? clients.get(name) : node;
   }
 
-  /** Sends a message to a receiver that exists. */
+  /** Sends a message of a client or a service to a receiver that exists. */
   void send(Message message) {
+    send(message.src(), message);
+  }
+
+  /** Sends a message on the links of its real sender, whatever its src says. */
+  private void send(String sender, Message message) {
     long id = ++ids;
+    if (formerClients.contains(message.dest())) {
+      log.write(world.now(), id, message, "the client no longer waits");
+      return;
+    }
     Receiver receiver = receiver(message.dest());
-    if (clients.containsKey(message.src()) || clients.containsKey(message.dest())) {
+    if (clients.containsKey(sender) || clients.containsKey(message.dest())) {
       log.write(world.now(), id, message, null);
       after(travelNanos(), () -> receiver.receive(message, id));
       return;
     }
     betweenServers++;
-    conversation.sent(id, message, world.now());
-    if (nodes.containsKey(message.src()) && nodes.containsKey(message.dest())) {
+    conversation.sent(id, new Message(sender, message.dest(), message.body()), world.now());
+    if (nodes.containsKey(sender) && nodes.containsKey(message.dest())) {
       boolean sent =
           carry(
-              message.src(),
+              sender,
               message.dest(),
               () -> arrive(message, id, receiver),
               () -> log.write(world.now(), id, message, "lost under way"));

@@ -68,13 +68,9 @@ final class Protocol {
             Rpc.acknowledged("write", Protocol::keyAndValue),
             "cas",
             Rpc.acknowledged("cas", Protocol::comparison)));
-    Map<String, Rpc> transactions =
-        Map.of(
-            TXN,
-            Rpc.answered(TXN, Protocol::transaction, TXN, Expected.LIST)
-                .resulting(Protocol::transacted));
-    WORKLOADS.put("append-txn", transactions);
-    WORKLOADS.put("register-txn", transactions);
+    Rpc transactions = Rpc.answered(TXN, Protocol::transaction, TXN, Expected.LIST);
+    WORKLOADS.put("append-txn", Map.of(TXN, transactions.resulting(Protocol::appended)));
+    WORKLOADS.put("register-txn", Map.of(TXN, transactions.resulting(Protocol::transacted)));
     WORKLOADS.put(
         "kafka",
         Map.of(
@@ -82,7 +78,8 @@ final class Protocol {
             Rpc.answered("send", Protocol::keyAndMessage, "offset", Expected.INTEGER)
                 .resulting(Protocol::sent),
             "poll",
-            Rpc.answered("poll", with("offsets"), "msgs", Expected.OBJECT),
+            Rpc.answered("poll", with("offsets"), "msgs", Expected.OBJECT)
+                .resulting(Protocol::polled),
             "commit",
             Rpc.acknowledged("commit_offsets", with("offsets")),
             "committed",
@@ -129,6 +126,24 @@ final class Protocol {
     return List.of(values.get(0), offset, values.get(1));
   }
 
+  /** Returns the messages of each log, where null is none. */
+  private static Object polled(Operation operation, Object logs) throws ProtocolException {
+    Map<Object, Object> polled = new LinkedHashMap<>();
+    for (Map.Entry<?, ?> log : ((Map<?, ?>) logs).entrySet()) {
+      Object messages = log.getValue() == null ? List.of() : log.getValue();
+      if (!(messages instanceof List<?> pairs && pairs.stream().allMatch(Protocol::isMessage))) {
+        throw new ProtocolException(
+            "'msgs' must have a list of [offset, message] for each key, not " + messages);
+      }
+      polled.put(log.getKey(), messages);
+    }
+    return polled;
+  }
+
+  private static boolean isMessage(Object value) {
+    return value instanceof List<?> pair && pair.size() == 2 && pair.get(0) instanceof Long;
+  }
+
   /** Each register or list has an integer as its key here. */
   private static Map<String, Object> transaction(Operation operation) {
     long first = Long.parseLong(operation.key().substring(1)) * NAMES.length();
@@ -142,7 +157,7 @@ final class Protocol {
   }
 
   /** Returns the steps of the operation, with the results of its reads. */
-  private static Object transacted(Operation operation, Object value) throws ProtocolException {
+  private static List<?> transacted(Operation operation, Object value) throws ProtocolException {
     List<?> answered = (List<?>) value;
     List<?> asked = (List<?>) transaction(operation).get(TXN);
     List<Object> steps = new ArrayList<>();
@@ -159,6 +174,18 @@ final class Protocol {
       // Maps in some languages return 0 for a missing key. No client writes 0.
       Object found = Long.valueOf(0).equals(answer.get(2)) ? null : answer.get(2);
       steps.add(own.get(0).equals("r") ? Arrays.asList("r", own.get(1), found) : own);
+    }
+    return steps;
+  }
+
+  /** The same for lists, of which a read must return one. */
+  private static Object appended(Operation operation, Object value) throws ProtocolException {
+    List<?> steps = transacted(operation, value);
+    for (Object each : steps) {
+      List<?> step = (List<?>) each;
+      if (step.get(0).equals("r") && step.get(2) != null && !(step.get(2) instanceof List)) {
+        throw new ProtocolException("a read in 'txn' must return a list, not " + step.get(2));
+      }
     }
     return steps;
   }

@@ -98,13 +98,17 @@ record Rpc(
     }
     Set<String> extra = new TreeSet<>(reply.keySet());
     extra.removeAll(OF_REPLIES);
+    Object value = field == null ? null : reply.get(field);
+    if (value == null && expected == Expected.LIST) {
+      value = List.of(); // Go writes an empty slice so.
+    }
     if (field != null) {
       if (!extra.remove(field)) {
         throw new ProtocolException("it needs the field '%s'".formatted(field));
       }
-      if (!expected.includes(reply.get(field))) {
+      if (!expected.includes(value)) {
         throw new ProtocolException(
-            "'%s' must be %s, not %s".formatted(field, expected.words, reply.get(field)));
+            "'%s' must be %s, not %s".formatted(field, expected.words, value));
       }
     }
     if (!extra.isEmpty()) {
@@ -116,6 +120,6 @@ record Rpc(
           "it must not have the field '%s', only %s"
               .formatted(extra.iterator().next(), String.join(", ", right)));
     }
-    return result.of(operation, field == null ? null : reply.get(field));
+    return result.of(operation, value);
   }
 }

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A user's program in any language that speaks the protocol of Maelstrom.
@@ -62,9 +63,31 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
           Topology.GRID,
           "Neighbours that nodes are told in the workload broadcast");
 
+  private static final Setting<String> NAMES =
+      new Setting<>(
+          "names",
+          ValueType.of("NAMES", StdioTarget::checkedNames, names -> names),
+          UNSET,
+          "Names of the nodes with commas between, in place of n0, n1 and so on");
+
   /** Creates a target without a program, which its settings must name. */
   public StdioTarget() {
-    this(Settings.of(NODE, LATENCY, DISTRIBUTION, TOPOLOGY));
+    this(Settings.of(NODE, LATENCY, DISTRIBUTION, TOPOLOGY, NAMES));
+  }
+
+  private static String checkedNames(String text) {
+    List<String> names = List.of(text.split(",\\s*", -1));
+    for (String name : names) {
+      // Clients are c0, c1 and so on.
+      if (!name.matches("[a-zA-Z][a-zA-Z0-9]*") || name.matches("c\\d+")) {
+        throw new IllegalArgumentException(
+            "expected names of nodes such as n1,n2, found '%s'".formatted(name));
+      }
+      if (names.indexOf(name) != names.lastIndexOf(name)) {
+        throw new IllegalArgumentException("two nodes have the name '%s'".formatted(name));
+      }
+    }
+    return String.join(",", names);
   }
 
   /**
@@ -126,10 +149,16 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
         : Optional.of("the program %s is not executable: chmod +x %1$s".formatted(program));
   }
 
-  /** Returns n0, n1 and so on, as programs for Maelstrom expect. */
+  /** Returns the chosen names, and then n0, n1 and so on, as programs for Maelstrom expect. */
   @Override
   public List<String> nodeNames(int nodes) {
-    return IntStream.range(0, nodes).mapToObj(i -> "n" + i).toList();
+    String chosen = settings.get(NAMES);
+    return Stream.concat(
+            chosen.equals(UNSET) ? Stream.empty() : Stream.of(chosen.split(",", -1)),
+            IntStream.range(0, nodes).mapToObj(i -> "n" + i))
+        .distinct()
+        .limit(nodes)
+        .toList();
   }
 
   @Override

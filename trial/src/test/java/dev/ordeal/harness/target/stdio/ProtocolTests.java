@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.stdio;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.MessageProgram.ProtocolException;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
@@ -23,6 +24,32 @@ class ProtocolTests {
         .isEqualTo(Map.of("type", "cas", "key", 3L, "from", 1L, "to", 2L));
     assertThat(Protocol.request("broadcast", new Operation("broadcast", null, 7L)))
         .isEqualTo(Map.of("type", "broadcast", "message", 7L));
+  }
+
+  @Test
+  void null_is_an_empty_list() throws Exception {
+    Operation read = new Operation("read", null, null);
+    Operation poll = new Operation("poll", null, Map.of("a", 0L));
+    Map<String, Object> none = MessageProgram.fields("type", "read_ok", "messages", null);
+    Map<String, Object> polled =
+        Map.of("type", "poll_ok", "msgs", MessageProgram.fields("a", null));
+
+    assertThat(Protocol.completion("broadcast", read, none).value()).isEqualTo(List.of());
+    assertThat(Protocol.completion("kafka", poll, polled).value())
+        .isEqualTo(Map.of("a", List.of()));
+  }
+
+  @Test
+  void a_list_of_the_wrong_shape_is_a_mistake_of_the_node() {
+    Operation poll = new Operation("poll", null, Map.of("a", 0L));
+    Operation txn = new Operation("txn", "k0", List.of(Arrays.asList("r", "x", null)));
+    Map<String, Object> polled = Map.of("type", "poll_ok", "msgs", Map.of("a", List.of(7L)));
+    Map<String, Object> read = Map.of("type", "txn_ok", "txn", List.of(List.of("r", 0L, 7L)));
+
+    assertThatThrownBy(() -> Protocol.completion("kafka", poll, polled))
+        .hasMessageContaining("[offset, message]");
+    assertThatThrownBy(() -> Protocol.completion("append-txn", txn, read))
+        .hasMessageContaining("must return a list");
   }
 
   /** Programs in Go often return 0 for a missing key of a map. */

@@ -1,21 +1,45 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.check.invariant;
 
+import dev.ordeal.check.Verdict;
+import dev.ordeal.history.Call;
+import dev.ordeal.history.Calls;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
+import dev.ordeal.history.History;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Counts the operations of clients that succeeded. Without them, a valid history proves nothing.
+ * Counts the operations of clients that succeeded. Without them, a valid history proves nothing,
+ * whatever the checker. Every verdict for users passes here.
  */
-final class SucceededOperations {
+public final class SucceededOperations {
   private final Map<String, Integer> succeeded = new HashMap<>();
   private final Map<String, Integer> errors = new TreeMap<>();
 
+  /** Begins without operations. */
+  public SucceededOperations() {}
+
+  /** Returns a checker's verdict, or unknown if it is valid although no operation succeeded. */
+  public static Verdict proven(Verdict seen, History history) {
+    if (seen.status() != Verdict.Status.VALID) {
+      return seen;
+    }
+    Calls calls = history.calls();
+    for (int call = 0; call < calls.size(); call++) {
+      if (calls.outcome(call) == Call.Outcome.OK) {
+        return seen;
+      }
+    }
+    SucceededOperations none = new SucceededOperations();
+    history.events().forEach(none::accept);
+    return new Verdict.Unknown(none.missing(Map.of()).orElseThrow());
+  }
+
   /** Counts the next event. */
-  void accept(Event event) {
+  public void accept(Event event) {
     if (event.isNemesis()) {
       return;
     }
@@ -31,7 +55,7 @@ final class SucceededOperations {
    *
    * @param evidence how many operations of a function must succeed at least
    */
-  Optional<String> missing(Map<String, Integer> evidence) {
+  public Optional<String> missing(Map<String, Integer> evidence) {
     if (succeeded.isEmpty()) {
       String most =
           errors.entrySet().stream()
