@@ -14,11 +14,11 @@ public final class MalformedHistoryException extends IOException {
    * Describes what is wrong.
    *
    * @param file the file as the user named it
-   * @param line counted from 1
+   * @param line counted from 1; 0 if the file has no lines
    * @param problem what is wrong and what would be right, in one line
    */
   public MalformedHistoryException(String file, long line, String problem) {
-    super(file + ":" + line + ": " + Limits.shortened(problem));
+    super(file + (line == 0 ? "" : ":" + line) + ": " + Limits.shortened(problem));
     this.file = file;
     this.line = line;
   }
@@ -28,7 +28,7 @@ public final class MalformedHistoryException extends IOException {
     return file;
   }
 
-  /** Returns the broken line, counted from 1. */
+  /** Returns the broken line, counted from 1; 0 if the file has no lines. */
   public long line() {
     return line;
   }

@@ -55,6 +55,10 @@ final class HistoryFile {
     if (others.size() == 1) {
       return others.get(0);
     }
+    if (others.isEmpty() && Files.exists(file.resolve("test.jepsen"))) {
+      throw new IllegalArgumentException(
+          "the run has only test.jepsen, Jepsen's binary file; history.edn or history.txt is needed");
+    }
     throw new IllegalArgumentException(
         others.isEmpty()
             ? "the directory has no history; looked for " + String.join(", ", NAMES)

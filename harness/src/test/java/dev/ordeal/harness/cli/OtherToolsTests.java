@@ -144,6 +144,14 @@ class OtherToolsTests {
         words);
   }
 
+  @Test
+  void the_binary_file_of_jepsen_is_refused_by_name() throws IOException {
+    Path file = Files.writeString(folder.resolve("test.jepsen"), "JEPSEN\0\0\0\1\0\0");
+
+    expect(Result.of("check", file.toString()), 254, "test.jepsen: this is Jepsen's binary file");
+    expect(Result.of("check", folder.toString()), 254, "Jepsen's binary file; history.edn");
+  }
+
   static Stream<String> checkers() {
     return Stream.concat(
         Stream.of("linearizability", "sequential", "staleness", "linearizability,sessions"),

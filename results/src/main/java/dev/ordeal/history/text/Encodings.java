@@ -25,6 +25,11 @@ final class Encodings {
       throw new TextException(
           1, "the file is a workbook or a zip archive; save it as CSV UTF-8, or unpack it");
     }
+    if (first.startsWith("JEPSEN\0")) {
+      throw new TextException(
+          0,
+          "this is Jepsen's binary file of a run; check the history.edn or history.txt of the run");
+    }
     if (first.startsWith("\u00ef\u00bb\u00bf")) {
       return after(3, head, UTF_8);
     }

@@ -9,9 +9,9 @@ public final class TextException extends IOException {
   private final long line;
   private final String problem;
 
-  /** Describes what is wrong on a line, counted from 1. */
+  /** Describes what is wrong on a line, counted from 1; 0 is the whole file. */
   public TextException(long line, String problem) {
-    super("line " + line + ": " + problem);
+    super(line == 0 ? problem : "line " + line + ": " + problem);
     this.line = line;
     this.problem = problem;
   }
