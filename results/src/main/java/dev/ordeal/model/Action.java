@@ -66,6 +66,7 @@ public record Action(String f, Object argument, Call.Outcome outcome, Object res
     if (value == null) {
       return "nothing";
     }
-    return value instanceof String text ? "\"" + text + "\"" : value.toString();
+    return (value instanceof String text ? "\"" + text + "\"" : value.toString())
+        .replace("\n", "\\n");
   }
 }

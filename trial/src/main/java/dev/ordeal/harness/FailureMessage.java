@@ -22,7 +22,7 @@ public final class FailureMessage {
     String reason = verdict.reason();
     if (verdict instanceof Verdict.Invalid invalid) {
       if (invalid.anomaly() != null && reason.startsWith(invalid.anomaly().headline())) {
-        lines.add(invalid.anomaly().headline());
+        lines.add(invalid.anomaly().headline().replace("\n", "\\n"));
         reason = reason.substring(invalid.anomaly().headline().length()).strip();
       }
       lines.addAll(List.of(reason.split(" (?=Inside: )")));

@@ -3,6 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOptions;
+import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.target.Target;
@@ -62,7 +63,7 @@ public final class Trial implements Cloneable {
   private Target target;
   private Environment environment;
   private Integer nodes;
-  private WorkloadPlan workload = new RegisterWorkload();
+  private WorkloadPlan workload;
   private NemesisPlan nemesis = STANDARD_NEMESIS;
   private Heal heal = Heal.ALL;
   private Duration interval;
@@ -151,7 +152,17 @@ public final class Trial implements Cloneable {
     return but(trial -> trial.nodes = chosen);
   }
 
-  /** Sets what clients do: one of {@link dev.ordeal.workload.Workloads}, or your own. */
+  private WorkloadPlan chosenWorkload() {
+    if (workload != null) {
+      return workload;
+    }
+    return target == null ? new RegisterWorkload() : FittingWorkloads.usual(target);
+  }
+
+  /**
+   * Sets what clients do: one of {@link dev.ordeal.workload.Workloads}, or your own. Default:
+   * register, or the only one that the target can run.
+   */
   public Trial workload(WorkloadPlan chosen) {
     return but(trial -> trial.workload = chosen);
   }
@@ -168,6 +179,7 @@ public final class Trial implements Cloneable {
     String owner = parts.length == 2 ? parts[0] : "";
     String setting = parts[parts.length - 1];
     Settings ofTarget = target == null ? Settings.NONE : target.settings();
+    WorkloadPlan workload = chosenWorkload();
     boolean forTarget = List.of("", "target").contains(owner) && ofTarget.find(setting).isPresent();
     boolean forWorkload =
         List.of("", "workload").contains(owner) && workload.settings().find(setting).isPresent();
@@ -304,7 +316,7 @@ public final class Trial implements Cloneable {
             target,
             environment,
             nodes == null ? usualNodes(target) : nodes,
-            workload,
+            chosenWorkload(),
             nemesis,
             heal,
             interval == null ? intervalFor(timeLimit) : interval,

@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
       "",
       "Each failure is stored as a run with a report, and shrunk to a scenario of a few lines.",
       "That takes up to a minute more than --time-limit, or five for a simulated program.",
-      "Exit codes: 0 nothing found, 1 failure found, 254 bad arguments, 255 harness error.",
+      "Exit codes: 0 nothing found, 1 failure found, 2 no trial ran, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
       "  ordeal explore --time-limit 5m",
@@ -133,7 +133,11 @@ final class ExploreCommand implements Callable<Integer> {
       return matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
     } catch (IllegalArgumentException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
-    } catch (TrialException | EnvironmentException | IOException e) {
+    } catch (EnvironmentException e) {
+      throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
+    } catch (TrialException e) {
+      throw new CommandFailure(ExitCode.of(e.kind()), e.getMessage(), e);
+    } catch (IOException e) {
       throw new CommandFailure(ExitCode.HARNESS_FAILED, e.getMessage(), e);
     }
   }
@@ -212,7 +216,10 @@ final class ExploreCommand implements Callable<Integer> {
       ExploreLine.covered(progress).ifPresent(out::println);
     }
     out.flush();
-    return progress.findings().isEmpty() ? ExitCode.VALID : ExitCode.INVALID;
+    if (!progress.findings().isEmpty()) {
+      return ExitCode.INVALID;
+    }
+    return progress.seeds() == 0 ? ExitCode.UNKNOWN : ExitCode.VALID;
   }
 
   /** Keeps what this exploration learned; other machines decide about their share. */

@@ -16,13 +16,15 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.settings.Nearest;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -88,9 +90,10 @@ final class FindingsCommand implements Callable<Integer> {
                 each -> List.of(ALL, each.published().id(), each.target().name()).contains(chosen))
             .toList();
     if (selected.isEmpty()) {
-      throw new CommandFailure(
-          ExitCode.BAD_ARGUMENTS,
-          "unknown finding '" + chosen + "': " + Shell.ordeal("findings") + " lists them all");
+      Set<String> names = new LinkedHashSet<>(List.of(ALL));
+      findings.forEach(each -> names.add(each.target().name()));
+      findings.forEach(each -> names.add(each.published().id()));
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, Nearest.unknown("finding", chosen, names));
     }
     try (simulator) {
       return run(selected, registry, out);

@@ -8,6 +8,7 @@ import dev.ordeal.check.weaker.Staleness;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.model.Model;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,7 +80,7 @@ final class ListCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "TOPIC",
       description =
-          "Explain one of environments, targets, workloads, faults, checkers, models or bugs.")
+          "Explain one of environments, targets, workloads, faults, checkers, models or bugs; or a single one of them, such as zookeeper.")
   private String topic;
 
   @Mixin private ClassPathOption classPath;
@@ -92,18 +94,34 @@ final class ListCommand implements Callable<Integer> {
     if (topic == null) {
       overview(out, registry);
     } else {
-      explain(out, rows(topic(), registry));
+      explain(out, chosen(registry));
     }
     out.flush();
     return ExitCode.VALID;
   }
 
-  private Topic topic() {
+  /** Returns the rows of the topic, or those of the things with that name. */
+  private List<Row> chosen(Registry registry) {
     List<String> words = Arrays.stream(Topic.values()).map(Topic::word).toList();
-    if (!words.contains(topic)) {
-      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, Nearest.unknown("topic", topic, words));
+    if (words.contains(topic)) {
+      return rows(Topic.values()[words.indexOf(topic)], registry);
     }
-    return Topic.values()[words.indexOf(topic)];
+    List<Row> things =
+        Stream.of(Topic.TARGETS, Topic.WORKLOADS, Topic.FAULTS, Topic.CHECKERS, Topic.MODELS)
+            .flatMap(each -> rows(each, registry).stream())
+            .toList();
+    List<Row> named = things.stream().filter(row -> row.name().equals(topic)).toList();
+    if (named.isEmpty()) {
+      List<String> all = Stream.concat(words.stream(), things.stream().map(Row::name)).toList();
+      throw new CommandFailure(
+          ExitCode.BAD_ARGUMENTS,
+          "unknown topic '%s'%s (available: %s)"
+              .formatted(
+                  topic,
+                  Nearest.of(topic, all).map(near -> "; did you mean " + near + "?").orElse(""),
+                  String.join(", ", words)));
+    }
+    return named;
   }
 
   private static void overview(PrintWriter out, Registry registry) {
@@ -182,7 +200,10 @@ final class ListCommand implements Callable<Integer> {
   }
 
   private static Row target(Target target) {
-    return new Row(target.name(), target.description(), settings(target.settings()));
+    List<String> more = new ArrayList<>();
+    more.add("workloads: " + FittingWorkloads.names(target));
+    more.addAll(settings(target.settings()));
+    return new Row(target.name(), target.description(), more);
   }
 
   private static Row workload(WorkloadPlan workload) {

@@ -38,7 +38,7 @@ final class LiveLine {
   /** Replaces the last line on a terminal; elsewhere prints a new line. */
   void show(String line) {
     if (terminal.present()) {
-      out.print(ERASE + WRAP_OFF + terminal.fit(line) + WRAP_ON + "\r");
+      out.print(Terminal.own(ERASE + WRAP_OFF) + terminal.fit(line) + Terminal.own(WRAP_ON + "\r"));
     } else {
       out.println(line);
     }
@@ -54,7 +54,7 @@ final class LiveLine {
 
   /** Erases the line, so that other output can follow. */
   void clear() {
-    out.print(terminal.present() ? ERASE : "");
+    out.print(terminal.present() ? Terminal.own(ERASE) : "");
     out.flush();
   }
 }

@@ -84,7 +84,9 @@ final class MaelstromOptions {
             arguments.isEmpty()
                 ? "--concurrency, --consistency-models and --log-… need --node; the number of"
                     + " clients is --clients"
-                : "unexpected argument '" + arguments.get(0) + "'");
+                : "unexpected argument '"
+                    + arguments.get(0)
+                    + "'; a system is chosen with --target, a program with --node");
       }
       return trial;
     }

@@ -5,8 +5,10 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -26,6 +28,8 @@ import picocli.CommandLine.ParameterException;
       "Examples:",
       "  ordeal test                      five Paxos nodes, all faults, 60 s",
       "  ordeal test --on local --nemesis kill:all --time-limit 20s",
+      "  ordeal test --on sim --target zookeeper --set version=3.9.3",
+      "  ordeal test --classpath my.jar --target mydb    a system of your own",
       "  ordeal check results/runs/latest/history.jsonl",
       "  ordeal report store/latest       a page about a history of any tool",
       "  ordeal nightly nightly.yml       a matrix of trials under a time budget",
@@ -38,7 +42,7 @@ import picocli.CommandLine.ParameterException;
     })
 public final class Ordeal implements Runnable {
   private static final String HELP = "help";
-  private static final List<String> COMMANDS =
+  static final List<String> COMMANDS =
       List.of(
           "test",
           "explore",
@@ -100,7 +104,9 @@ public final class Ordeal implements Runnable {
   /** Prints in the terminal's encoding, as picocli would. */
   private static PrintWriter printer(PrintStream stream, String encoding) {
     return new PrintWriter(
-        new OutputStreamWriter(stream, charset(System.getProperty(encoding))), true);
+        new TextOnly(
+            new OutputStreamWriter(stream, charset(System.getProperty(encoding))), Terminal.MARK),
+        true);
   }
 
   private static Charset charset(String name) {
@@ -161,9 +167,47 @@ public final class Ordeal implements Runnable {
     commandLine.setColorScheme(
         CommandLine.Help.defaultColorScheme(
             Terminal.out().coloured() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
+    Map<String, CommandLine.IHelpSectionRenderer> sections = new HashMap<>();
+    commandLine
+        .getHelpSectionMap()
+        .forEach((name, section) -> sections.put(name, help -> Terminal.own(section.render(help))));
+    commandLine.setHelpSectionMap(sections);
+    commandLine.setExecutionStrategy(Ordeal::runOrTellVersion);
     commandLine.setParameterExceptionHandler(Ordeal::badArguments);
     commandLine.setExecutionExceptionHandler(Ordeal::failed);
     return commandLine;
+  }
+
+  /**
+   * Beside other arguments, {@code --version} or {@code -h HOST} would end with 0 and without their
+   * work.
+   */
+  private static int runOrTellVersion(CommandLine.ParseResult parsed) {
+    List<CommandLine> commands = parsed.asCommandLineList();
+    CommandLine last = commands.get(commands.size() - 1);
+    List<String> given = parsed.expandedArgs();
+    int afterHelp = given.indexOf("-h") + 1;
+    if (last.isUsageHelpRequested()
+        && afterHelp > 1
+        && afterHelp < given.size()
+        && !given.get(afterHelp).startsWith("-")) {
+      throw new ParameterException(
+          last, "-h prints help, and takes no value: found '" + given.get(afterHelp) + "'");
+    }
+    if (commands.stream().noneMatch(CommandLine::isVersionHelpRequested)) {
+      return new CommandLine.RunLast().execute(parsed);
+    }
+    if (given.size() > commands.size()
+        || !Set.of("-V", "--version").contains(given.get(given.size() - 1))) {
+      throw new ParameterException(
+          last,
+          "--version prints the version of Ordeal, and must stand alone"
+              + (last.getCommandSpec().findOption("--set") == null
+                  ? ""
+                  : "; that of a target is --set version=VERSION"));
+    }
+    commands.get(0).printVersionHelp(last.getOut());
+    return ExitCode.VALID;
   }
 
   @Override
@@ -176,19 +220,8 @@ public final class Ordeal implements Runnable {
 
   private static int badArguments(ParameterException e, String[] arguments) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
-    String line =
-        drawn(e, command).orElse(firstLine(e.getMessage())) + " (see " + command + " --help)";
+    String line = Mistakes.explain(e) + " (see " + command + " --help)";
     return failed(e.getCommandLine().getErr(), ExitCode.BAD_ARGUMENTS, line);
-  }
-
-  /** Explains an option that only a single trial has, since commands are easily copied. */
-  private static Optional<String> drawn(ParameterException e, String command) {
-    return command.endsWith("explore") && e instanceof CommandLine.UnmatchedArgumentException more
-        ? more.getUnmatched().stream()
-            .filter(each -> TestCommand.commandLine().getCommandSpec().findOption(each) != null)
-            .findFirst()
-            .map(each -> each + " is drawn anew for each trial: leave it out")
-        : Optional.empty();
   }
 
   private static int failed(
@@ -202,6 +235,7 @@ public final class Ordeal implements Runnable {
     int code = ExitCode.HARNESS_FAILED;
     if (e instanceof CommandFailure failure) {
       code = failure.exitCode();
+      line = code == ExitCode.BAD_ARGUMENTS ? Mistakes.withNearest(firstLine(line)) : line;
     } else {
       line = "the harness failed: " + e;
     }

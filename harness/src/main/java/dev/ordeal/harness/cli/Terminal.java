@@ -6,7 +6,9 @@ import dev.ordeal.check.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,19 +29,30 @@ record Terminal(boolean present, int columns, boolean coloured) {
   private static final String RESET = "\033[0m";
 
   /** A colour's escape sequence, or one character, which may be two Java chars. */
-  private static final Pattern SYMBOL = Pattern.compile("(\033\\[[0-9;]*m)|.", Pattern.DOTALL);
+  private static final Pattern SYMBOL =
+      Pattern.compile("((?:\0\\w{16})?\033\\[[0-9;]*m)|.", Pattern.DOTALL);
 
+  /** Tells Ordeal's own control characters from those in a user's text, which cannot guess it. */
+  static final String MARK = "\0" + HexFormat.of().toHexDigits(new SplittableRandom().nextLong());
+
+  private static volatile boolean marks;
   private static volatile Terminal out = NONE;
   private static volatile Terminal err = NONE;
 
   /** Looks at the outputs of this process. Until then, both count as files. */
   static void detect() {
+    marks = true;
     if (!"dumb".equals(System.getenv("TERM"))) {
       String noColour = System.getenv("NO_COLOR");
       boolean coloured = noColour == null || noColour.isEmpty();
       out = device(1).map(tty -> new Terminal(true, columns(tty), coloured)).orElse(NONE);
       err = device(2).map(tty -> new Terminal(true, 0, coloured)).orElse(NONE);
     }
+  }
+
+  /** Marks the control characters of a text as meant for the terminal; see {@link TextOnly}. */
+  static String own(String text) {
+    return marks ? text.replace("\033", MARK + "\033").replace("\r", MARK + "\r") : text;
   }
 
   /** Returns the terminal behind standard output. */
@@ -103,7 +116,7 @@ record Terminal(boolean present, int columns, boolean coloured) {
   }
 
   private String colour(String code, String text) {
-    return coloured ? code + text + RESET : text;
+    return coloured ? own(code) + text + own(RESET) : text;
   }
 
   /** Shortens a line to the terminal's width; escape sequences take no room and are kept whole. */

@@ -29,14 +29,15 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     footer = {
       "",
-      "FAULTS: partition, kill, pause, delay, loss, duplicate, reorder, corrupt, disk, clock; all;"
-          + " none.",
+      "FAULTS: partition, kill, pause, delay, loss, duplicate, reorder, corrupt, disk, clock,"
+          + " restarts, shutdown, program, power, leave, wipe; all; none.",
       "One variant each after a colon, as in kill:leader; `ordeal list faults` has them.",
       "At a chosen time: kill:leader@5s+10s begins after 5 s and lasts 10 s.",
       "",
       "Examples:",
       "  ordeal test --on sim --seed 7",
       "  ordeal test --on sim --plant M09 --nemesis kill:leader",
+      "  ordeal test --on sim --target zookeeper --set version=3.9.3",
       "  ordeal test --on local --time-limit 20s",
       "  ordeal test --on docker --nemesis partition:ring,kill:leader --seed 42",
       "  ordeal test --engines tcp://a:2376,tcp://b:2376 --nemesis kill:machine",

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.SearchableTarget;
@@ -226,7 +227,7 @@ public record ExplorationSpace(
         .filter(each -> each.id().equals(bug))
         .map(PlantedBug::workload)
         .findFirst()
-        .orElse(RegisterWorkload.NAME);
+        .orElseGet(() -> FittingWorkloads.usual(target).name());
   }
 
   /** Returns the command that replays a trial, without its seed. */

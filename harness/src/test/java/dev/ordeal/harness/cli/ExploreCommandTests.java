@@ -26,6 +26,24 @@ class ExploreCommandTests {
   }
 
   @Test
+  void an_exploration_without_a_trial_is_unknown() {
+    Result result =
+        Result.of(
+            "explore",
+            "--seeds",
+            "1",
+            "--seed",
+            "1",
+            "--time-limit",
+            "1ns",
+            "--store",
+            store.toString());
+
+    assertThat(result.out()).contains("nothing found in 0 trials");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+  }
+
+  @Test
   void the_node_as_it_is_survives_and_the_exit_code_says_so() {
     Result result = run("explore", "--seed", "1", "--seeds", "40", "--time-limit", "5m");
 

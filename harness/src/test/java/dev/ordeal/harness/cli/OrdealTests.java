@@ -85,7 +85,30 @@ class OrdealTests {
           check no-such-file          | cannot read no-such-file: there is no such file
           test --on sim --plant M99   | --plant: plant: unknown bug 'M99'; did you mean M09? (available: F01, F02, M01
           test --on sim --heal some   | --heal: expected all, core, or nodes with their fate such as n4:dead,n5:cut; found 'some'
-          frobnicate                  | Unmatched argument at index 0: 'frobnicate'
+          frobnicate                  | unknown command 'frobnicate' (see
+          run                         | unknown command 'run'; did you mean test?
+          chekc x                     | unknown command 'chekc'; did you mean check?
+          --on sim                    | Unknown options: '--on', 'sim'; a command comes first
+          test --faults kill          | Unknown option: '--faults'; did you mean --nemesis?
+          test --duration=10s         | Unknown option: '--duration=10s'; did you mean --time-limit?
+          test --nemsis kill          | Unknown option: '--nemsis'; did you mean --nemesis?
+          test --partitions 2         | Unknown option: '--partitions'; did you mean --set partitions=VALUE?
+          test --checker bank         | Unknown option: '--checker'; it is an option of check, report
+          explore --on local          | explore only simulates
+          test --on simulation        | --on: unknown environment 'simulation'; did you mean sim?
+          test --target PAXOS         | --target: unknown target 'PAXOS'; did you mean paxos?
+          test --values uniqe         | --values: expected unique or small, found 'uniqe'; did you mean unique?
+          test --nemesis clock:drfit  | --nemesis: unknown kind of clock 'drfit': there are jump, drift, strobe, wall; did you mean drift?
+          check --engine serch x      | Invalid value for option '--engine': there is no engine 'serch': there are auto, search, monitor, knossos, all; did you mean search?
+          list paxso                  | unknown topic 'paxso'; did you mean paxos?
+          test --target paxos --version 3.9.3 | --version prints the version of Ordeal, and must stand alone; that of a target is --set version=VERSION
+          test --version=3.9.3        | Invalid value for option '--version'
+          test -h localhost           | -h prints help, and takes no value: found 'localhost'
+          test --on sim --store pom.xml | --store: pom.xml is no directory
+          test --on sim --store pom.xml/runs | --store: cannot create pom.xml/runs:
+          check -V x                  | --version prints the version of Ordeal, and must stand alone (see
+          --version test              | --version prints the version of Ordeal, and must stand alone
+          test --on sim --nodes 1 --nemesis partition | the fault 'partition' needs links between nodes
           """)
   void bad_arguments_are_one_line_and_exit_code_254(String arguments, String message) {
     Result result = run(arguments.strip().split(" +", -1));
@@ -94,6 +117,23 @@ class OrdealTests {
     assertThat(result.err().lines()).hasSize(1);
     assertThat(result.out().lines().filter(line -> !line.startsWith("on "))).isEmpty();
     assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+  }
+
+  @Test
+  void every_command_tells_the_version() {
+    for (String command : Ordeal.COMMANDS) {
+      if (!command.equals("help")) {
+        assertThat(run(command, "--version")).isEqualTo(run("--version"));
+      }
+    }
+    assertThat(run("--version").out()).startsWith("ordeal ");
+  }
+
+  @Test
+  void list_explains_a_single_thing() {
+    assertThat(run("list", "paxos").out())
+        .startsWith("paxos ")
+        .contains("workloads: register, set");
   }
 
   @Test
@@ -206,6 +246,16 @@ class OrdealTests {
                 .withImportOption(
                     new com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests())
                 .importPackages("dev.ordeal.check"));
+  }
+
+  @Test
+  void a_line_break_in_a_key_or_value_begins_no_line() throws IOException {
+    String event = "{\"process\":0,\"f\":\"read\",\"key\":\"k\\nx\",\"type\":";
+    Path file = history(event + "\"invoke\"}", event + "\"ok\",\"value\":\"1\\nx\"}");
+
+    assertThat(run("check", file.toString()).out())
+        .contains("k\\nx = \"1\\nx\"")
+        .doesNotContainPattern("\n *x");
   }
 
   @Test

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,17 @@ class TerminalTests {
         .isEqualTo("012345\033[31m6789\033[0m");
     assertThat(COLOURED.fit("01234567" + COLOURED.red("8, 9 and more")))
         .isEqualTo("01234567\033[31m8…\033[0m");
+  }
+
+  @Test
+  void only_its_own_control_characters_reach_the_terminal() {
+    StringWriter shown = new StringWriter();
+    PrintWriter out = new PrintWriter(new TextOnly(shown, Terminal.MARK));
+
+    out.print(Terminal.MARK + "\033[31m" + "\033[32mä\7\r\0\u009b\u202e$1\\\t\n");
+
+    assertThat(shown.toString())
+        .isEqualTo("\033[31m\\u001b[32mä\\u0007\\u000d\\u0000\\u009b\\u202e$1\\\t\n");
   }
 
   @Test

@@ -28,7 +28,11 @@ public final class CallWords {
    * @param key its key, or null
    */
   public static String subject(Object key, Call call) {
-    return (key == null ? "" : "Key " + key + ": ") + clause(call) + " (" + times(call) + ")";
+    return (key == null ? "" : "Key " + key.toString().replace("\n", "\\n") + ": ")
+        + clause(call)
+        + " ("
+        + times(call)
+        + ")";
   }
 
   /** Returns, for example, {@code write 5 (process 4, 3.892–3.900 s, n2)}. */

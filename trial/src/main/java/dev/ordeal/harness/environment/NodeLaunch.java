@@ -4,6 +4,9 @@ import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Asks a target how a node is started, and explains a failure in one line. */
 public final class NodeLaunch {
@@ -23,11 +26,25 @@ public final class NodeLaunch {
       boolean explains =
           e instanceof IllegalStateException || e instanceof IllegalArgumentException;
       if (explains && e.getMessage() != null) {
-        throw new EnvironmentException(e.getMessage(), e);
+        throw missingArtifact(target, e).orElse(new EnvironmentException(e.getMessage(), e));
       }
       LOG.error("the launch of {} failed", target.name(), e);
       throw new EnvironmentException(
           "the method launch of target %s failed: %s".formatted(target.name(), e), e);
     }
+  }
+
+  /** Explains a failure if Maven found no such artifact, which most often is a misspelt version. */
+  public static Optional<EnvironmentException> missingArtifact(
+      Target target, RuntimeException failure) {
+    // By name, since Maven's classes are in a loader of their own.
+    return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+        .filter(cause -> cause.getClass().getSimpleName().equals("ArtifactNotFoundException"))
+        .findAny()
+        .map(
+            cause ->
+                EnvironmentException.refusal(
+                    "check the version of target " + target.name() + ": " + failure.getMessage(),
+                    failure));
   }
 }

@@ -60,7 +60,7 @@ record Recording(
           run.begunAtNanos(),
           deployment.loop().now());
     } catch (EnvironmentException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      throw e.ofTrial();
     }
   }
 

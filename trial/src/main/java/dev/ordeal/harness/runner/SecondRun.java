@@ -61,7 +61,7 @@ record SecondRun(Optional<String> difference, List<SentMessage> messages) {
       return new SecondRun(
           Optional.empty(), messages.stream().map(each -> each.since(run.begunAtNanos())).toList());
     } catch (EnvironmentException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      throw e.ofTrial();
     } catch (TrialException e) {
       if (e.kind() == TrialException.Kind.INTERRUPTED) {
         throw e;

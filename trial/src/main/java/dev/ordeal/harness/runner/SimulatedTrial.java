@@ -107,7 +107,7 @@ public record SimulatedTrial(
       long origin = begun[0].begunAtNanos();
       return deployment.violations().stream().findFirst().map(each -> each.since(origin));
     } catch (EnvironmentException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      throw e.ofTrial();
     }
   }
 

@@ -272,7 +272,7 @@ public final class TrialLifecycle {
     try {
       plan.environment().check(plan.target());
     } catch (EnvironmentException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      throw e.ofTrial();
     }
   }
 
@@ -283,7 +283,7 @@ public final class TrialLifecycle {
         listener.said("removed leftovers of a harness that was killed: " + leftover.words());
       }
     } catch (EnvironmentException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      throw e.ofTrial();
     }
   }
 
@@ -349,7 +349,7 @@ public final class TrialLifecycle {
           operations -> SecondRun.of(plan, script, trace.orElseThrow(), steps, operations);
       return new Seen(trace, again, driven.course(), remarks, clients);
     } catch (EnvironmentException e) {
-      throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      throw e.ofTrial();
     } catch (UncheckedIOException e) {
       throw new TrialException(
           TrialException.Kind.FAILED,

@@ -23,12 +23,24 @@ final class WorkloadClients {
     return isDirect(target, workload) || isEmulated(target, workload)
         ? Optional.empty()
         : Optional.of(
-            "the workload '%s' needs %s, but clients of '%s' know only %s"
+            "the workload '%s' needs %s, but clients of '%s' know only %s%s"
                 .formatted(
                     workload.name(),
                     words(workload.functions()),
                     target.name(),
-                    words(target.functions())));
+                    words(target.functions()),
+                    others(target)));
+  }
+
+  private static String others(Target target) {
+    String names = FittingWorkloads.names(target);
+    return names.isEmpty() ? "" : "; its workloads: " + names;
+  }
+
+  /** Returns whether the target can run the workload. */
+  static boolean fits(Target target, Workload workload) {
+    return target.refusal(workload.name()).isEmpty()
+        && (isDirect(target, workload) || isEmulated(target, workload));
   }
 
   private static String words(Set<String> functions) {

@@ -2,6 +2,8 @@ package dev.ordeal.workload.settings;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Finds the word that a user may have meant by a misspelt one. */
@@ -23,15 +25,30 @@ public final class Nearest {
             String.join(", ", available));
   }
 
-  /** Returns the nearest word if at most every third letter differs. */
+  /**
+   * Returns the nearest word if at most every third letter differs, whatever their case; else the
+   * only one that contains the word, or that the word begins with.
+   */
   public static Optional<String> of(String word, Collection<String> available) {
+    String given = lower(word);
+    List<String> partly = available.stream().filter(each -> overlap(given, lower(each))).toList();
     return available.stream()
         .filter(each -> word.length() <= 2 * each.length() + 2)
-        .min(Comparator.comparingInt(each -> distance(word, each)))
+        .min(Comparator.comparingInt(each -> distance(given, lower(each))))
         .filter(
             each ->
-                distance(word, each)
-                    <= Math.max(word.length(), each.length()) / LETTERS_PER_MISTAKE);
+                distance(given, lower(each))
+                    <= Math.max(word.length(), each.length()) / LETTERS_PER_MISTAKE)
+        .or(() -> partly.size() == 1 ? Optional.of(partly.get(0)) : Optional.empty());
+  }
+
+  private static boolean overlap(String word, String other) {
+    return Math.min(word.length(), other.length()) >= LETTERS_PER_MISTAKE
+        && (other.contains(word) || word.startsWith(other));
+  }
+
+  private static String lower(String word) {
+    return word.toLowerCase(Locale.ROOT);
   }
 
   /** Counts letters added, left out, changed or swapped with their neighbour. */

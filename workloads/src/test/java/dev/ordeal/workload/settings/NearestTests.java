@@ -8,6 +8,16 @@ import org.junit.jupiter.api.Test;
 
 class NearestTests {
   @Test
+  void ignores_case_and_finds_the_only_word_with_that_part() {
+    List<String> words = List.of("sim", "ZOOKEEPER-4925", "ZOOKEEPER-4712");
+
+    assertThat(Nearest.of("SIM", words)).contains("sim");
+    assertThat(Nearest.of("simulation", words)).contains("sim");
+    assertThat(Nearest.of("4925", words)).contains("ZOOKEEPER-4925");
+    assertThat(Nearest.of("keeper", words)).isEmpty();
+  }
+
+  @Test
   void an_unknown_word_is_answered_with_the_nearest() {
     assertThat(Nearest.unknown("target", "paxso", List.of("paxos", "etcd")))
         .isEqualTo("unknown target 'paxso'; did you mean paxos? (available: paxos, etcd)");

@@ -99,7 +99,8 @@ final class NodeJar {
             + what
             + "build it with 'mvn -pl target-node -am package', or name it with -D"
             + PROPERTY
-            + "=FILE");
+            + "=FILE"
+            + (what.isEmpty() ? "; --on local and --on sim need no such jar" : ""));
   }
 
   /**

@@ -105,7 +105,7 @@ public final class DockerEnvironment implements Environment {
   public void check(Target target) throws EnvironmentException {
     DockerLibrary.require();
     if (!target.worlds().contains(NodeView.World.CONTAINER)) {
-      throw new EnvironmentException(
+      throw EnvironmentException.refusal(
           "%s cannot run in containers: use --on local".formatted(target.name()));
     }
     if (ContainerFactory.clientPorts(target).isEmpty()) {

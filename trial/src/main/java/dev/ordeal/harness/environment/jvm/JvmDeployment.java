@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
@@ -99,15 +100,22 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
   public static void checkCommand(Target target) throws EnvironmentException {
     Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
     Map<String, String> address = Map.of("n1", "10.0.0.1");
+    String cannot = "target " + target.name() + " cannot be simulated: ";
+    Launch launch;
     try {
-      Launch launch = target.launch(new SimulatedView("n1", address, target.ports(), nowhere));
-      JavaCommand.parse(launch.command());
-      if (launch.container().isLimited()) {
-        throw new IllegalStateException("limits of memory and processors need containers");
-      }
+      launch = target.launch(new SimulatedView("n1", address, target.ports(), nowhere));
     } catch (RuntimeException e) {
-      throw new EnvironmentException(
-          "target " + target.name() + " cannot be simulated: " + e.getMessage(), e);
+      throw NodeLaunch.missingArtifact(target, e)
+          .orElse(new EnvironmentException(cannot + e.getMessage(), e));
+    }
+    try {
+      JavaCommand.parse(launch.command());
+    } catch (RuntimeException e) {
+      throw EnvironmentException.refusal(cannot + e.getMessage(), e);
+    }
+    if (launch.container().isLimited()) {
+      throw EnvironmentException.refusal(
+          cannot + "limits of memory and processors need containers");
     }
   }
 

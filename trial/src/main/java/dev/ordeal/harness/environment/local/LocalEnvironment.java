@@ -74,7 +74,7 @@ public final class LocalEnvironment implements Environment {
               + ". Use --on docker or --on sim.");
     }
     if (!target.worlds().contains(NodeView.World.LOCAL)) {
-      throw new EnvironmentException(
+      throw EnvironmentException.refusal(
           "target " + target.name() + " cannot run as a local process. Use --on docker.");
     }
     // A dry run: only the program is looked up, and addresses and directories are never used.
@@ -85,7 +85,7 @@ public final class LocalEnvironment implements Environment {
       Launch launch = NodeLaunch.of(target, view);
       checkProgram(target, launch);
       if (launch.container().isLimited()) {
-        throw new EnvironmentException(
+        throw EnvironmentException.refusal(
             "target "
                 + target.name()
                 + " limits the memory or processors of its nodes, which needs containers."
@@ -111,7 +111,12 @@ public final class LocalEnvironment implements Environment {
       }
     }
     throw new EnvironmentException(
-        "target " + target.name() + " needs the program " + program + ", which is not installed");
+        "target "
+            + target.name()
+            + " needs the program "
+            + program
+            + ", which is not installed"
+            + MissingPrograms.advice(target));
   }
 
   @Override
@@ -122,7 +127,7 @@ public final class LocalEnvironment implements Environment {
       return StdioDeployment.launch(program.get(), plan, new PipeHost(plan.cluster()));
     }
     if (plan.nodes().size() > LoopbackBlock.MOST_NODES) {
-      throw new EnvironmentException(
+      throw EnvironmentException.refusal(
           "environment local runs at most "
               + LoopbackBlock.MOST_NODES
               + " nodes, not "
@@ -134,7 +139,12 @@ public final class LocalEnvironment implements Environment {
       NodeStarter starter = new NodeStarter(parts.ports(), clients);
       Map<String, String> problems = starter.start(parts.processes().values(), START);
       if (!problems.isEmpty()) {
-        throw new EnvironmentException(String.join("; ", problems.values()));
+        throw new EnvironmentException(
+            problems.values().stream()
+                .filter(problem -> problem.contains(" not found"))
+                .findFirst()
+                .map(problem -> problem + MissingPrograms.advice(target))
+                .orElse(String.join("; ", problems.values())));
       }
       LOG.info(
           "cluster {} is running: {} on 127.{}.0.1 and up, for clients at 127.{}.201.1 and up",

@@ -1,0 +1,43 @@
+package dev.ordeal.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.Environments;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.registry.Registry;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WrongChoicesTests {
+  @TempDir Path store;
+
+  private Trial trial(String target) {
+    return Trial.named("t")
+        .target(Registry.load().target(target))
+        .on(Environments.sim())
+        .store(store);
+  }
+
+  @Test
+  void a_target_with_one_workload_uses_it() {
+    assertThat(trial("kafka").plan().workload().name()).isEqualTo("set");
+    assertThat(trial("etcd").plan().workload().name()).isEqualTo("register");
+  }
+
+  @Test
+  void a_refused_workload_is_answered_with_those_that_fit() {
+    assertThat(Trial.refusal(trial("redis").plan()).orElseThrow())
+        .contains("; its workloads: set, lock");
+  }
+
+  @Test
+  void what_no_machine_can_run_is_refused_and_no_failure_of_the_harness() {
+    assertThatThrownBy(() -> trial("etcd").run())
+        .isInstanceOfSatisfying(
+            TrialException.class,
+            refusal -> assertThat(refusal.kind()).isEqualTo(TrialException.Kind.REFUSED));
+  }
+}
