@@ -4,8 +4,10 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -22,12 +24,17 @@ import java.util.SplittableRandom;
  *     before the first is asked for
  * @param noted every key that was touched
  * @param todo keys to read next, in order of time
+ * @param hidden until when a call that did not succeed may keep an element of its key from others
  */
-record FinalReads(Ask ask, long until, Set<String> noted, List<Due> todo, long seed)
+record FinalReads(
+    Ask ask, long until, Set<String> noted, List<Due> todo, Map<String, Long> hidden, long seed)
     implements Generator {
   static final long PATIENCE_NANOS = 10_000_000_000L;
   static final long PAUSE_NANOS = 250_000_000L;
   static final long NOT_BEGUN = -1;
+
+  /** How long a broker may need to notice that a client is gone, and to put back what it took. */
+  private static final long HIDDEN_NANOS = 5_000_000_000L;
 
   /**
    * A function to call on each key.
@@ -46,13 +53,14 @@ record FinalReads(Ask ask, long until, Set<String> noted, List<Due> todo, long s
   }
 
   static FinalReads of(Ask ask, long seed) {
-    return new FinalReads(ask, NOT_BEGUN, Set.of(), List.of(), seed);
+    return new FinalReads(ask, NOT_BEGUN, Set.of(), List.of(), Map.of(), seed);
   }
 
   @Override
   public Step next(Context context) {
     if (until == NOT_BEGUN) {
-      return new FinalReads(ask, context.now() + PATIENCE_NANOS, noted, todo, seed).next(context);
+      return new FinalReads(ask, context.now() + PATIENCE_NANOS, noted, todo, hidden, seed)
+          .next(context);
     }
     if (todo.isEmpty() && context.isAllFree()) {
       return Step.DONE;
@@ -66,7 +74,7 @@ record FinalReads(Ask ask, long until, Set<String> noted, List<Due> todo, long s
     SplittableRandom random = new SplittableRandom(seed);
     int thread = context.anyFree(random);
     Generator rest =
-        new FinalReads(ask, until, noted, todo.subList(1, todo.size()), random.nextLong());
+        new FinalReads(ask, until, noted, todo.subList(1, todo.size()), hidden, random.nextLong());
     return new Step.Emit(thread, new Operation(ask.f(), todo.get(0).key(), ask.value()), rest);
   }
 
@@ -79,19 +87,27 @@ record FinalReads(Ask ask, long until, Set<String> noted, List<Due> todo, long s
       }
       Set<String> more = new LinkedHashSet<>(noted);
       more.add(key);
-      return new FinalReads(ask, until, more, with(new Due(key, 0)), seed);
+      return new FinalReads(ask, until, more, with(new Due(key, 0)), hidden, seed);
     }
-    if (event.type() == EventType.OK) {
-      boolean more = ask.untilEmpty() && event.operation().value() != null;
-      return more ? again(new Due(key, event.time())) : this;
+    if (!event.type().completes()) {
+      return this;
     }
-    return event.type().completes() && event.time() < until
-        ? again(new Due(key, event.time() + PAUSE_NANOS))
-        : this;
+    Map<String, Long> still = new HashMap<>(hidden);
+    if (event.type() != EventType.OK) {
+      if (ask.untilEmpty()) {
+        still.put(key, event.time() + HIDDEN_NANOS);
+      }
+      return event.time() < until ? again(new Due(key, event.time() + PAUSE_NANOS), still) : this;
+    }
+    if (ask.untilEmpty() && event.operation().value() != null) {
+      return again(new Due(key, event.time()), hidden);
+    }
+    Long shown = still.remove(key);
+    return shown == null ? this : again(new Due(key, shown), still);
   }
 
-  private Generator again(Due due) {
-    return new FinalReads(ask, until, noted, with(due), seed);
+  private Generator again(Due due, Map<String, Long> still) {
+    return new FinalReads(ask, until, noted, with(due), still, seed);
   }
 
   private List<Due> with(Due due) {

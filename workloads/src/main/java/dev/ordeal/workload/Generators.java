@@ -83,7 +83,8 @@ public final class Generators {
 
   /**
    * Calls a function on every key that the trial used until its result is null, such as {@code
-   * dequeue}. For the final phase.
+   * dequeue}. After a call that did not succeed, the result must be null again five seconds later.
+   * For the final phase.
    */
   public static Generator drain(String f, long seed) {
     return FinalReads.of(new FinalReads.Ask(f, null, true), seed);

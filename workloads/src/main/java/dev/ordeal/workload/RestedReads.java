@@ -6,6 +6,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Reads once through every client after a rest, for systems whose nodes only agree in the end. A
@@ -31,6 +32,7 @@ final class RestedReads {
             FinalReads.NOT_BEGUN,
             Collections.singleton(null),
             List.of(new FinalReads.Due(null, 0)),
+            Map.of(),
             seed);
     return Generators.phases(
         Generators.sleep(settings.get(REST)), Generators.eachThread(reads, seed));

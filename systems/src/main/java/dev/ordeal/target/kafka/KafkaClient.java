@@ -17,7 +17,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
-import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.serialization.LongDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -60,10 +59,9 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
       producer.send(new ProducerRecord<>(Topic.NAME, 0, operation.key(), number)).get();
       return number;
     } catch (ExecutionException e) {
-      boolean refused =
-          e.getCause() instanceof NotEnoughReplicasException
-              || e.getCause() instanceof NotLeaderOrFollowerException;
-      throw refused
+      // Only this comes before the append. A leader that is deposed while it waits for its
+      // followers says "not the leader" of a message that the next one may have.
+      throw e.getCause() instanceof NotEnoughReplicasException
           ? new RefusedException(e.getCause().getMessage())
           : new IOException(e.getCause().toString(), e);
     }

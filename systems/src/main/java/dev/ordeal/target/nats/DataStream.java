@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A connection to one server, and the stream that holds all data. Each key is a subject. A set
@@ -41,7 +42,9 @@ final class DataStream implements AutoCloseable {
 
   private static final int NO_STREAM = 10059;
   private static final int NO_MESSAGE = 10037;
-  private static final int OTHER_SEQUENCE = 10071;
+
+  /** Newer servers give the second one while another message of the key is under way. */
+  private static final Set<Integer> OTHER_SEQUENCE = Set.of(10071, 10164);
 
   private final Connection connection;
 
@@ -86,8 +89,9 @@ final class DataStream implements AutoCloseable {
   }
 
   /**
-   * Stores a message of no key in a quorum of the servers. A leader that answers {@link #latest}
-   * afterwards knows every write that was confirmed before.
+   * Stores a message of no key in a quorum of the servers. The leader that confirms it knows every
+   * write that was confirmed before. Nothing makes sure that the same one answers {@link #latest}
+   * afterwards.
    */
   void commitNothing() throws IOException, JetStreamApiException {
     connection.jetStream().publish(NAME + "." + NO_KEY, new byte[0]);
@@ -110,7 +114,7 @@ final class DataStream implements AutoCloseable {
       connection.jetStream().publish(subject(key), text.getBytes(UTF_8), expected);
       return true;
     } catch (JetStreamApiException e) {
-      if (e.getApiErrorCode() == OTHER_SEQUENCE) {
+      if (OTHER_SEQUENCE.contains(e.getApiErrorCode())) {
         return false;
       }
       throw e;

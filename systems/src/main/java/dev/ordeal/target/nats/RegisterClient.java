@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonRegisterClient;
+import dev.ordeal.workload.RefusedException;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.api.MessageInfo;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.util.Optional;
 
 /** Reads and writes registers through one server. */
 final class RegisterClient extends JsonRegisterClient<DataStream> {
+  private static final int ATTEMPTS = 10;
+
   private final HostPort server;
   private final Reads reads;
 
@@ -41,10 +44,27 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
 
   @Override
   protected boolean compareAndSet(DataStream stream, String key, String expected, String text)
-      throws IOException, JetStreamApiException {
-    Optional<MessageInfo> latest = stream.latest(key);
-    return Objects.equals(expected, latest.map(RegisterClient::text).orElse(null))
-        && stream.storeAfter(latest.map(MessageInfo::getSeq).orElse(0L), key, text);
+      throws IOException, JetStreamApiException, RefusedException {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Optional<MessageInfo> latest = stream.latest(key);
+      if (!holds(latest, expected) && reads == Reads.QUORUM) {
+        // A leader that was deposed may have answered.
+        stream.commitNothing();
+        latest = stream.latest(key);
+      }
+      if (!holds(latest, expected)) {
+        return false;
+      }
+      // Another message in between is no mismatch yet: it may have the same text.
+      if (stream.storeAfter(latest.map(MessageInfo::getSeq).orElse(0L), key, text)) {
+        return true;
+      }
+    }
+    throw new RefusedException("another client was faster " + ATTEMPTS + " times");
+  }
+
+  private static boolean holds(Optional<MessageInfo> latest, String expected) {
+    return Objects.equals(expected, latest.map(RegisterClient::text).orElse(null));
   }
 
   private static String text(MessageInfo message) {

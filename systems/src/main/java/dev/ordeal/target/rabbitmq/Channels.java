@@ -3,27 +3,33 @@ package dev.ordeal.target.rabbitmq;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.MessageProperties;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A connection to one node with a channel, which declares each queue before its first use. */
 final class Channels implements AutoCloseable {
   private static final int MILLIS = 2_000;
+  private static final long CONFIRM_MILLIS = 3_000;
 
   private final Connection connection;
   private final Channel channel;
   private final RabbitTarget.Queues queues;
   private final Set<String> declared = new HashSet<>();
+  private final AtomicBoolean returned = new AtomicBoolean();
 
   private Channels(Connection connection, RabbitTarget.Queues queues) throws IOException {
     this.connection = connection;
     this.channel = connection.createChannel();
     this.queues = queues;
     channel.confirmSelect();
+    channel.addReturnListener(message -> returned.set(true));
   }
 
   static Channels open(HostPort node, RabbitTarget.Queues queues)
@@ -53,6 +59,22 @@ final class Channels implements AutoCloseable {
       declared.add(name);
     }
     return channel;
+  }
+
+  /**
+   * Publishes a message and waits until the broker confirms it. It also confirms one that has
+   * reached no queue, but returns it first if it is mandatory.
+   */
+  void publish(String queue, byte[] body)
+      throws IOException, InterruptedException, TimeoutException, RefusedException {
+    channel.basicPublish("", queue, true, MessageProperties.PERSISTENT_BASIC, body);
+    if (!channel.waitForConfirms(CONFIRM_MILLIS)) {
+      throw new IOException("the broker did not confirm the message");
+    }
+    if (returned.getAndSet(false)) {
+      declared.remove(queue);
+      throw new RefusedException("the node has no queue " + queue);
+    }
   }
 
   /** Returns true once a queue can be declared, and closes the connection. */

@@ -4,16 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
-import com.rabbitmq.client.MessageProperties;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.Operation;
+import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 
 /** Publishes numbers, each confirmed by the broker, and takes them out of queues. */
 final class RabbitClient extends BlockingClient<Channels> {
-  private static final long CONFIRM_MILLIS = 3_000;
 
   private final HostPort node;
   private final RabbitTarget.Queues queues;
@@ -36,7 +35,7 @@ final class RabbitClient extends BlockingClient<Channels> {
 
   @Override
   protected Object execute(Channels channels, Operation operation)
-      throws IOException, InterruptedException, TimeoutException {
+      throws IOException, InterruptedException, TimeoutException, RefusedException {
     String queue = operation.key();
     Channel channel = channels.withQueue(queue);
     if (operation.f().equals("dequeue")) {
@@ -48,10 +47,7 @@ final class RabbitClient extends BlockingClient<Channels> {
       return Long.valueOf(new String(message.getBody(), UTF_8));
     }
     byte[] body = operation.value().toString().getBytes(UTF_8);
-    channel.basicPublish("", queue, MessageProperties.PERSISTENT_BASIC, body);
-    if (!channel.waitForConfirms(CONFIRM_MILLIS)) {
-      throw new IOException("the broker did not confirm the message");
-    }
+    channels.publish(queue, body);
     return operation.value();
   }
 }

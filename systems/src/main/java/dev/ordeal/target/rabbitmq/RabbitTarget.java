@@ -118,14 +118,16 @@ public record RabbitTarget(Settings settings) implements Target {
         .withPeersByName();
   }
 
-  private static String config(NodeView view) {
+  private String config(NodeView view) {
     StringBuilder config = new StringBuilder();
     config.append("listeners.tcp.1 = ").append(view.bind(AMQP)).append('\n');
+    // Autoheal lets the side with more clients win, and with it that side's list of queues.
+    String partitions = settings.get(QUEUES) == Queues.QUORUM ? "pause_minority" : "autoheal";
+    config.append("cluster_partition_handling = ").append(partitions).append('\n');
     config.append(
         """
         loopback_users = none
         net_ticktime = 5
-        cluster_partition_handling = autoheal
         cluster_formation.peer_discovery_backend = classic_config
         cluster_formation.randomized_startup_delay_range.min = 0
         cluster_formation.randomized_startup_delay_range.max = 2

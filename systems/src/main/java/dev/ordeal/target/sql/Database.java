@@ -5,6 +5,7 @@ import dev.ordeal.workload.RefusedException;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
 
 /**
  * A database as a client sees it. It has the tables {@code registers(k, v)} and {@code
@@ -56,9 +57,9 @@ public interface Database {
    * surely rolled the transaction back.
    */
   default Exception meaning(SQLException e) {
-    String state = e.getSQLState() == null ? "" : e.getSQLState();
-    // Classes 25 and 40: read-only transaction, serialization failure and deadlock.
-    return state.startsWith("40") || state.startsWith("25")
+    // Serialization failure, deadlock and read-only transaction. Not their whole classes: 40003 and
+    // MariaDB's 25S03 say that the outcome is unknown.
+    return Set.of("40001", "40P01", "25006").contains(String.valueOf(e.getSQLState()))
         ? new RefusedException("refused: " + e.getMessage())
         : e;
   }

@@ -73,7 +73,7 @@ public abstract class BlockingClient<C extends AutoCloseable> implements Client 
       return Completion.fail(operation.value(), "not sent: " + reason(e));
     }
     try {
-      return Completion.ok(execute(used, operation));
+      return Completion.ok(SentRequests.during(() -> execute(used, operation)));
     } catch (RefusedException e) {
       return Completion.fail(operation.value(), e.getMessage());
     } catch (Exception e) {

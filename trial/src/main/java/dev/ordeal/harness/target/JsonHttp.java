@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -13,20 +14,26 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Set;
 
 /**
  * Talks to a server that takes and returns JSON over HTTP. Waits for each answer, so it belongs in
- * a {@link dev.ordeal.harness.target.BlockingClient} or a {@link Probe}. Never sends a POST twice.
+ * a {@link dev.ordeal.harness.target.BlockingClient} or a {@link Probe}. Never sends a request
+ * twice.
  */
 public final class JsonHttp implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(3);
-  private static final int OK = 200;
+  static final int NO_CONTENT = 204;
+
+  /** Not 202, which says that the request is yet to be executed. */
+  private static final Set<Integer> DONE = Set.of(200, 201, NO_CONTENT);
 
   private final JsonMapper json = JsonMapper.builder().build();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
   private final HostPort server;
+  private final SentRequests sent = new SentRequests();
 
   /** Prepares a client; connects at the first request. */
   public JsonHttp(HostPort server) {
@@ -36,11 +43,15 @@ public final class JsonHttp implements AutoCloseable {
   /**
    * Gets a path.
    *
-   * @throws RefusedException if the server cannot be reached, so that nothing was sent
-   * @throws IOException if there is no answer within three seconds, or no status 200
+   * @throws RefusedException if the server cannot be reached, and no {@code JsonHttp} or {@link
+   *     TextConnection} has sent anything for the present operation of a {@link BlockingClient};
+   *     outside of one, if this object has never sent anything. An operation that has changed
+   *     something in another way must not pass it on.
+   * @throws IOException if there is no answer within three seconds, or none with status 200, 201 or
+   *     204
    */
   public JsonNode get(String path) throws IOException, RefusedException, InterruptedException {
-    return send(request(path).GET().build());
+    return send(() -> SingleGet.send(uri(path), CONNECT, ANSWER));
   }
 
   /**
@@ -53,26 +64,57 @@ public final class JsonHttp implements AutoCloseable {
       throws IOException, RefusedException, InterruptedException {
     HttpRequest.BodyPublisher bytes =
         HttpRequest.BodyPublishers.ofByteArray(json.writeValueAsBytes(body));
-    return send(request(path).header("Content-Type", "application/json").POST(bytes).build());
+    HttpRequest request =
+        HttpRequest.newBuilder(uri(path))
+            .timeout(ANSWER)
+            .header("Content-Type", "application/json")
+            .POST(bytes)
+            .build();
+    return send(() -> exchange(request));
   }
 
-  private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create("http://" + server + path)).timeout(ANSWER);
+  private URI uri(String path) {
+    return URI.create("http://" + server + path);
   }
 
-  private JsonNode send(HttpRequest request)
+  private SingleGet.Answer exchange(HttpRequest request) throws IOException, InterruptedException {
+    // The request's own limit ends with the headers of the answer.
+    long deadline = System.nanoTime() + ANSWER.toNanos();
+    HttpResponse<String> response = http.send(request, headers -> textUntil(deadline));
+    return new SingleGet.Answer(response.statusCode(), response.body());
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // orTimeout returns the future that it changes.
+  private static HttpResponse.BodySubscriber<String> textUntil(long deadline) {
+    HttpResponse.BodySubscriber<String> text = HttpResponse.BodySubscribers.ofString(UTF_8);
+    text.getBody().toCompletableFuture().orTimeout(deadline - System.nanoTime(), NANOSECONDS);
+    return text;
+  }
+
+  private interface Exchange {
+    SingleGet.Answer run() throws IOException, InterruptedException;
+  }
+
+  private JsonNode send(Exchange exchange)
       throws IOException, RefusedException, InterruptedException {
-    HttpResponse<byte[]> response;
+    boolean connected = true;
     try {
-      response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      SingleGet.Answer answer = exchange.run();
+      if (!DONE.contains(answer.status())) {
+        throw new IOException("HTTP status " + answer.status() + ": " + answer.body());
+      }
+      return json.readTree(answer.body());
     } catch (ConnectException | HttpConnectTimeoutException e) {
+      connected = false;
+      if (sent.any()) {
+        throw new IOException("cannot connect to " + server + " after an earlier request", e);
+      }
       throw new RefusedException("not sent: cannot connect to " + server);
+    } finally {
+      if (connected) {
+        sent.add();
+      }
     }
-    if (response.statusCode() != OK) {
-      throw new IOException(
-          "HTTP status " + response.statusCode() + ": " + new String(response.body(), UTF_8));
-    }
-    return json.readTree(response.body());
   }
 
   /** Does nothing: a request ends within three seconds, and the connection after it. */

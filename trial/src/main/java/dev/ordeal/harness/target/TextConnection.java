@@ -40,6 +40,7 @@ public final class TextConnection implements AutoCloseable {
    * @throws IOException if the connection ends, or no answer comes within two seconds
    */
   public String ask(String command) throws IOException {
+    SentRequests.addToOperation();
     socket.getOutputStream().write((command + "\r\n").getBytes(UTF_8));
     return line();
   }

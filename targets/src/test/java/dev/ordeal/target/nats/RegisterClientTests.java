@@ -1,0 +1,89 @@
+package dev.ordeal.target.nats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.history.Call;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.target.MockServer;
+import dev.ordeal.workload.Completion;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A cas reports a mismatch only if the register surely held another value. */
+class RegisterClientTests {
+  private static final String STORED = "{\"stream\":\"data\",\"seq\":9}";
+  private static final String INFO =
+      "INFO {\"version\":\"2.9.10\",\"proto\":1,\"headers\":true,\"jetstream\":true,"
+          + "\"max_payload\":65536}\r\n";
+
+  private static String error(int code) {
+    return "{\"error\":{\"code\":400,\"err_code\":" + code + ",\"description\":\"no\"}}";
+  }
+
+  @Test
+  void what_a_leader_with_a_quorum_holds_is_a_mismatch() throws Exception {
+    assertThat(cas("5", () -> STORED).error()).isEqualTo(Call.CAS_MISMATCH);
+  }
+
+  @Test
+  void what_a_leader_without_a_quorum_holds_is_no_mismatch() throws Exception {
+    assertThat(cas("5", () -> error(10008)).error()).doesNotContain(Call.CAS_MISMATCH);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10071, 10164})
+  void a_write_of_the_same_value_in_between_is_no_mismatch(int code) throws Exception {
+    AtomicInteger attempts = new AtomicInteger();
+    Completion once = cas("1", () -> attempts.incrementAndGet() == 1 ? error(code) : STORED);
+    Completion always = cas("1", () -> error(code));
+
+    assertThat(once.type()).isEqualTo(EventType.OK);
+    assertThat(always.type()).isEqualTo(EventType.FAIL);
+    assertThat(always.error()).doesNotContain(Call.CAS_MISMATCH);
+  }
+
+  /** Replaces 1 by 2 on a server that holds a text, and gives these answers to messages. */
+  private static Completion cas(String held, Supplier<String> answers) throws IOException {
+    try (MockServer server = new MockServer(socket -> serve(socket, held, answers));
+        RegisterClient client = new RegisterClient(server.address(), Reads.QUORUM)) {
+      return client.invoke(new Operation("cas", "k", List.of(1L, 2L))).toCompletableFuture().join();
+    }
+  }
+
+  private static void serve(Socket socket, String held, Supplier<String> answers)
+      throws IOException {
+    BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+    OutputStream out = socket.getOutputStream();
+    out.write(INFO.getBytes(UTF_8));
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      String[] words = line.split(" ", -1);
+      if (words[0].equals("PING")) {
+        out.write("PONG\r\n".getBytes(UTF_8));
+      } else if (words[0].endsWith("PUB")) {
+        String answer = words[1].startsWith("$JS.") ? api(words[1], held) : answers.get();
+        out.write(
+            ("MSG " + words[2] + " 1 " + answer.length() + "\r\n" + answer + "\r\n")
+                .getBytes(UTF_8));
+      }
+    }
+  }
+
+  private static String api(String subject, String held) {
+    return subject.contains("MSG.GET")
+        ? "{\"message\":{\"seq\":3,\"data\":\"%s\"}}"
+            .formatted(Base64.getEncoder().encodeToString(held.getBytes(UTF_8)))
+        : "{\"config\":{\"name\":\"data\"},\"state\":{}}";
+  }
+}

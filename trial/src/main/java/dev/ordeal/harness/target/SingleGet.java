@@ -1,0 +1,122 @@
+package dev.ordeal.harness.target;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * One GET over a connection of its own. Both HTTP clients of the JDK send a GET again if its
+ * connection ends without an answer, and neither can be told not to.
+ */
+final class SingleGet {
+  /** The status and the body of an answer. */
+  record Answer(int status, String body) {}
+
+  private final Socket socket;
+  private final InputStream in;
+  private final long deadline;
+
+  private SingleGet(Socket socket, long deadline) throws IOException {
+    this.socket = socket;
+    this.in = new BufferedInputStream(socket.getInputStream());
+    this.deadline = deadline;
+  }
+
+  /**
+   * Sends it.
+   *
+   * @param limit for all of it, until the last byte of the answer
+   * @throws ConnectException only if nothing was sent
+   */
+  static Answer send(URI uri, Duration connect, Duration limit) throws IOException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    URI ascii = URI.create(uri.toASCIIString());
+    String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
+    String query = ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery();
+    String request =
+        "GET " + path + query + " HTTP/1.1\r\nHost: " + ascii.getRawAuthority() + "\r\n";
+    try (Socket socket = new Socket()) {
+      try {
+        socket.connect(
+            new InetSocketAddress(uri.getHost(), uri.getPort()), (int) connect.toMillis());
+      } catch (IOException e) {
+        throw new ConnectException(e.toString());
+      }
+      socket.getOutputStream().write((request + "Connection: close\r\n\r\n").getBytes(US_ASCII));
+      return new SingleGet(socket, deadline).answer();
+    } catch (NumberFormatException e) {
+      throw new IOException("the answer is not HTTP: " + e.getMessage(), e);
+    }
+  }
+
+  private Answer answer() throws IOException {
+    int status = Integer.parseInt(line().replaceFirst("HTTP/1\\.. (\\d+).*", "$1"));
+    Map<String, String> headers = new HashMap<>();
+    for (String line = line(); !line.isEmpty(); line = line()) {
+      String[] header = line.toLowerCase(Locale.ROOT).split(":", 2);
+      headers.put(header[0], header[header.length - 1].strip());
+    }
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    if (headers.getOrDefault("transfer-encoding", "").equals("chunked")) {
+      for (int size = chunkSize(); size > 0; size = chunkSize()) {
+        copy(size, body);
+        line();
+      }
+    } else if (headers.containsKey("content-length")) {
+      copy(Integer.parseInt(headers.get("content-length")), body);
+    } else if (status != JsonHttp.NO_CONTENT) {
+      for (int next = read(); next >= 0; next = read()) {
+        body.write(next);
+      }
+    }
+    return new Answer(status, body.toString(UTF_8));
+  }
+
+  private int chunkSize() throws IOException {
+    return Integer.parseInt(line().split(";", 2)[0], 16);
+  }
+
+  private void copy(int bytes, ByteArrayOutputStream to) throws IOException {
+    for (int i = 0; i < bytes; i++) {
+      to.write(expect());
+    }
+  }
+
+  private String line() throws IOException {
+    StringBuilder line = new StringBuilder();
+    for (int next = expect(); next != '\n'; next = expect()) {
+      line.append((char) next);
+    }
+    return line.toString().strip();
+  }
+
+  private int expect() throws IOException {
+    int next = read();
+    if (next < 0) {
+      throw new EOFException("the connection ended before the answer did");
+    }
+    return next;
+  }
+
+  private int read() throws IOException {
+    long millis = (deadline - System.nanoTime()) / 1_000_000;
+    if (millis <= 0) {
+      throw new IOException("the answer did not end in time");
+    }
+    socket.setSoTimeout((int) millis);
+    return in.read();
+  }
+}
