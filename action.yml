@@ -9,22 +9,27 @@ inputs:
     description: Options of "ordeal check" and a history, to check it instead
     required: false
   artifact:
-    description: Name of the artifact with the report
+    description: Name of the artifact with the report; it must be unique in a run of the workflow
     default: ordeal
 
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+    - id: jdk
+      uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
       with:
         distribution: temurin
         java-version: 17
+        # The job keeps its own JDK and its settings.xml.
+        set-default: false
+        overwrite-settings: false
     - name: Run Ordeal
       shell: bash
       env:
+        JAVA_HOME: ${{ steps.jdk.outputs.path }}
         TEST: ${{ inputs.test }}
         CHECK: ${{ inputs.check }}
-        RESULTS: ${{ runner.temp }}/ordeal
+        RESULTS: ${{ runner.temp }}/ordeal/${{ inputs.artifact }}
       run: |
         mkdir -p "$RESULTS"
         command=(test --store "$RESULTS")
@@ -34,8 +39,8 @@ runs:
         # Splits the options at blanks and heeds quotes, but runs nothing that is in them.
         words=$(xargs -r printf '%s\n' <<<"${CHECK:-$TEST}")
         if [ -n "$words" ]; then
-          mapfile -t words <<<"$words"
-          command+=("${words[@]}")
+          # No mapfile: macOS has bash 3.2.
+          while IFS= read -r word; do command+=("$word"); done <<<"$words"
         fi
         status=0
         "$GITHUB_ACTION_PATH/ordeal" "${command[@]}" | tee "$RESULTS/output.txt" || status=${PIPESTATUS[0]}
@@ -46,4 +51,4 @@ runs:
       uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
       with:
         name: ${{ inputs.artifact }}
-        path: ${{ runner.temp }}/ordeal
+        path: ${{ runner.temp }}/ordeal/${{ inputs.artifact }}

@@ -66,7 +66,7 @@
     <clojure.version>1.12.4</clojure.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <h2.version>2.5.252</h2.version>
-    <!-- The last line whose CP subsystem is open source -->
+    <!-- The CP subsystem needs a licence since 5.5; 5.4 is untested -->
     <hazelcast.version>5.3.8</hazelcast.version>
     <jackson.version>2.22.4</jackson.version>
     <jedis.version>8.0.2</jedis.version>

@@ -101,3 +101,19 @@ tests:
           - exp_labels: {trial: t, group: p0}
             exp_annotations:
               summary: The replicas of p0 have different states at the same slot.
+
+  - name: two runs of one name have states of their own
+    interval: 1s
+    input_series:
+      - series: 'ordeal_group_checkpoint_slot{trial="t", run="a", node="n1", group="p0"}'
+        values: "100x20"
+      - series: 'ordeal_group_checkpoint_slot{trial="t", run="b", node="n1", group="p0"}'
+        values: "100x20"
+      - series: 'ordeal_group_checkpoint_hash{trial="t", run="a", node="n1", group="p0"}'
+        values: "5x20"
+      - series: 'ordeal_group_checkpoint_hash{trial="t", run="b", node="n1", group="p0"}'
+        values: "6x20"
+    alert_rule_test:
+      - eval_time: 5s
+        alertname: ReplicasDiverged
+        exp_alerts: []

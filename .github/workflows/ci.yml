@@ -30,6 +30,8 @@ jobs:
             25
             17
           cache: maven
+      - name: Allow the namespaces of local nodes
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Build and test
         env:
           # What a hosted runner may lack, and what only a night has time for.

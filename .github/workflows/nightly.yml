@@ -305,7 +305,7 @@ jobs:
           java-version: 17
           cache: maven
       - name: Bring what the shards left
-        uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           pattern: night-*
           path: results/shards

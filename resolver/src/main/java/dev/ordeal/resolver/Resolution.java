@@ -3,9 +3,18 @@ package dev.ordeal.resolver;
 import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import org.apache.maven.settings.building.DefaultSettingsBuilderFactory;
+import org.apache.maven.settings.building.DefaultSettingsBuildingRequest;
+import org.apache.maven.settings.building.SettingsBuildingException;
+import org.apache.maven.settings.building.SettingsBuildingRequest;
+import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.RepositoryException;
 import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.collection.CollectRequest;
@@ -36,13 +45,15 @@ public final class Resolution implements BiFunction<List<String>, List<String>, 
         coordinates.stream()
             .map(each -> new Dependency(artifact(each), JavaScopes.RUNTIME, false, excluded))
             .toList();
-    ContextOverrides user = ContextOverrides.create().withUserSettings(true).build();
-    try (Context maven = Runtimes.INSTANCE.getRuntime().create(user)) {
+    ContextOverrides.Builder user = ContextOverrides.create().withUserSettings(true);
+    installedMaven().ifPresent(user::withMavenSystemHomeOverride);
+    try (Context maven = Runtimes.INSTANCE.getRuntime().create(user.build())) {
       CollectRequest tree = new CollectRequest(wanted, List.of(), maven.remoteRepositories());
       return maven
           .repositorySystem()
           .resolveDependencies(
-              maven.repositorySystemSession(),
+              new DefaultRepositorySystemSession(maven.repositorySystemSession())
+                  .setOffline(isOffline(maven)),
               new DependencyRequest(
                   tree, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)))
           .getArtifactResults()
@@ -52,6 +63,42 @@ public final class Resolution implements BiFunction<List<String>, List<String>, 
           .toList();
     } catch (DependencyResolutionException e) {
       throw new IllegalStateException("cannot resolve the class path: " + reason(e), e);
+    }
+  }
+
+  /** Returns the home of the {@code mvn} on the PATH, unless the user names another one. */
+  private static Optional<Path> installedMaven() {
+    if (System.getProperty("maven.home") != null || System.getenv("MAVEN_HOME") != null) {
+      return Optional.empty();
+    }
+    for (String folder : System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1)) {
+      try {
+        return Optional.of(
+            Path.of(folder, "mvn").toRealPath().getParent().resolve("..").normalize());
+      } catch (IOException | InvalidPathException e) {
+        // Not in this folder.
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** MIMA follows the settings in all but this. */
+  private static boolean isOffline(Context maven) {
+    SettingsBuildingRequest files =
+        new DefaultSettingsBuildingRequest()
+            .setSystemProperties(System.getProperties())
+            .setUserSettingsFile(maven.mavenUserHome().settingsXml().toFile());
+    if (maven.mavenSystemHome() != null) {
+      files.setGlobalSettingsFile(maven.mavenSystemHome().settingsXml().toFile());
+    }
+    try {
+      return new DefaultSettingsBuilderFactory()
+          .newInstance()
+          .build(files)
+          .getEffectiveSettings()
+          .isOffline();
+    } catch (SettingsBuildingException e) {
+      throw new IllegalStateException("cannot read Maven's settings: " + e.getProblems().get(0), e);
     }
   }
 

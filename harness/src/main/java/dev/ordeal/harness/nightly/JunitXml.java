@@ -1,6 +1,8 @@
 package dev.ordeal.harness.nightly;
 
 import java.io.StringWriter;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -11,6 +13,10 @@ import javax.xml.stream.XMLStreamWriter;
  * and a harness error or an unknown verdict is an error. Trials that did not run are skipped.
  */
 final class JunitXml {
+  /** Ant's schema allows no zone and no fraction. */
+  private static final DateTimeFormatter TIMESTAMP =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
   private JunitXml() {}
 
   static String of(NightResult night) {
@@ -36,7 +42,10 @@ final class JunitXml {
     boolean drifts = night.failsOnPerformance();
     xml.writeStartElement("testsuite");
     attribute(xml, "name", name);
-    attribute(xml, "timestamp", night.started().toString());
+    attribute(xml, "package", name);
+    attribute(xml, "id", 0);
+    attribute(xml, "hostname", "localhost");
+    attribute(xml, "timestamp", TIMESTAMP.format(night.started()));
     attribute(xml, "time", seconds(night.wallNanos()));
     attribute(
         xml,
@@ -70,6 +79,8 @@ final class JunitXml {
         xml.writeEndElement();
       }
     }
+    xml.writeEmptyElement("system-out");
+    xml.writeEmptyElement("system-err");
     xml.writeEndElement();
   }
 

@@ -41,9 +41,10 @@ final class PrometheusPages {
       for (FaultWindow fault : RecordedHistory.read(run.history(), event -> {}).faults()) {
         if (!fault.healed()) {
           text.append(
-              "ordeal_fault{trial=\"%s\",fault=\"%s\",what=\"%s\",number=\"%d\"} 1\n"
+              "ordeal_fault{trial=\"%s\",run=\"%s\",fault=\"%s\",what=\"%s\",number=\"%d\"} 1\n"
                   .formatted(
                       label(run.trialName()),
+                      label(run.path().getFileName().toString()),
                       label(fault.fault()),
                       label(fault.what()),
                       fault.number()));

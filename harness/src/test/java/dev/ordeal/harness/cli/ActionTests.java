@@ -100,6 +100,17 @@ class ActionTests {
   }
 
   @Test
+  void the_job_keeps_its_jdk_and_its_settings() throws Exception {
+    Map<?, ?> jdk = steps().get(0);
+    Map<?, ?> inputs = (Map<?, ?>) jdk.get("with");
+
+    assertThat(inputs.get("set-default")).isEqualTo(false);
+    assertThat(inputs.get("overwrite-settings")).isEqualTo(false);
+    assertThat(((Map<?, ?>) steps().get(1).get("env")).get("JAVA_HOME"))
+        .isEqualTo("${{ steps." + jdk.get("id") + ".outputs.path }}");
+  }
+
+  @Test
   void other_actions_are_pinned_by_commit() throws Exception {
     assertThat(steps().stream().filter(step -> step.containsKey("uses")))
         .allSatisfy(

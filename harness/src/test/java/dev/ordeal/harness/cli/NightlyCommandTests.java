@@ -80,6 +80,8 @@ class NightlyCommandTests {
     Document xml = xml(latest("planted").resolve("junit.xml"));
     Element suite = all(xml, "testsuite").get(0);
     assertThat(suite.getAttribute("tests")).isEqualTo("4");
+    assertThat(suite.getAttribute("timestamp")).matches("[0-9-]{10}T[0-9:]{8}");
+    assertThat(suite.getAttribute("hostname")).isNotEmpty();
     int found = all(xml, "failure").size();
     String tally = found + " invalid, " + (4 - found) + " valid of 4 trials";
     assertThat(found).as(first.out()).isBetween(1, 2);

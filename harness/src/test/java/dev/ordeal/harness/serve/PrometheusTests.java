@@ -69,10 +69,10 @@ class PrometheusTests {
 
   @Test
   void a_trial_answers_every_query_of_the_dashboard_and_its_fault_raises_alerts() throws Exception {
+    List<String> queries = new ArrayList<>(dashboardQueries());
+    queries.add("ordeal_fault and on (trial, run) up{run!=\"\"}");
     awaitDuringTrial(
-        dashboardQueries(),
-        Set.of("LeaderLost", "NodeNotReady"),
-        List.of("--nemesis", "kill:majority@5s+9m"));
+        queries, Set.of("LeaderLost", "NodeNotReady"), List.of("--nemesis", "kill:majority@5s+9m"));
   }
 
   @Tag("nightly")

@@ -80,7 +80,7 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
           100,
           "How many entries a leader sends in one request at most");
 
-  /** The newest version that has the CP subsystem, with writes that are executed at most once. */
+  /** Version 5.3.8, with writes that are executed at most once. */
   public HazelcastTarget() {
     this(Settings.of(VERSION, WRITES, HEARTBEAT, REMOVAL, SNAPSHOT_AFTER, BATCH));
   }

@@ -39,7 +39,7 @@ public record PostgresTarget(Settings settings) implements Target {
       [ -n "$server" ] || { echo "PostgreSQL is not installed: no program named postgres was found" >&2; exit 1; }
       bin=$(dirname "$(readlink -f "$server")")
       if [ ! -s "$data/db/PG_VERSION" ] && [ -z "$primary" ]; then
-        "$bin/initdb" -A trust -U postgres -D "$data/db"
+        "$bin/initdb" -A trust -U postgres -D "$data/db" || exit
         printf 'host all all all trust\\nhost replication all all trust\\n' >> "$data/db/pg_hba.conf"
       fi
       until [ -s "$data/db/PG_VERSION" ]; do

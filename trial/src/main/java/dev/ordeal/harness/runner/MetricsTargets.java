@@ -30,6 +30,7 @@ final class MetricsTargets {
       one.put("targets", List.of(node.getValue().toString()));
       Map<String, String> labels = new LinkedHashMap<>();
       labels.put("trial", run.trialName());
+      labels.put("run", run.path().getFileName().toString());
       labels.put("node", node.getKey());
       one.put("labels", labels);
       nodes.add(one);

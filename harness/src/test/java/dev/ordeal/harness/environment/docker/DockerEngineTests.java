@@ -59,6 +59,12 @@ class DockerEngineTests {
         .startsWith("no container engine is running (tried DOCKER_HOST=tcp://127.0.0.1:1)");
   }
 
+  @Test
+  void says_how_to_name_an_engine_that_is_not_searched_for() {
+    assertThat(DockerEngine.notRunning(null, socket -> false))
+        .contains("Podman", "set DOCKER_HOST");
+  }
+
   private static String check(String host) throws Exception {
     Process harness = ForkedDockerHarness.start(Map.of("DOCKER_HOST", host));
     String said = new String(harness.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -18,9 +17,16 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
+import org.testcontainers.dockerclient.DockerDesktopClientProviderStrategy;
 import org.testcontainers.dockerclient.EnvironmentAndSystemPropertyClientProviderStrategy;
+import org.testcontainers.dockerclient.NpipeSocketClientProviderStrategy;
+import org.testcontainers.dockerclient.RootlessDockerClientProviderStrategy;
+import org.testcontainers.dockerclient.TestcontainersHostPropertyClientProviderStrategy;
+import org.testcontainers.dockerclient.UnixSocketClientProviderStrategy;
+import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
  * Finds this machine's container engine the way Testcontainers does: {@code DOCKER_HOST}, its own
@@ -110,24 +116,38 @@ final class DockerEngine {
     return asked;
   }
 
+  /** Not Testcontainers' own search, which writes its result into the user's home directory. */
   private static DockerClient search() {
-    DockerClient client = way().getDockerClient();
-    client.pingCmd().exec();
-    return client;
+    RuntimeException none = new IllegalStateException("no engine answers");
+    for (Supplier<DockerClientProviderStrategy> way : ways()) {
+      try {
+        DockerClient client = way.get().getDockerClient();
+        client.pingCmd().exec();
+        return client;
+      } catch (RuntimeException e) {
+        none.addSuppressed(e);
+      }
+    }
+    throw none;
   }
 
   /** If the user names an engine, no other engine may take its place. */
-  @SuppressWarnings("deprecation") // Testcontainers has no other way to try only this one.
-  private static DockerClientProviderStrategy way() {
+  @SuppressWarnings("deprecation") // Testcontainers has no other way to try them one by one.
+  private static List<Supplier<DockerClientProviderStrategy>> ways() {
     if (namedHost() != null) {
-      return new EnvironmentAndSystemPropertyClientProviderStrategy();
+      return List.of(EnvironmentAndSystemPropertyClientProviderStrategy::new);
     }
-    List<DockerClientProviderStrategy> ways =
-        ServiceLoader.load(DockerClientProviderStrategy.class, DockerEngine.class.getClassLoader())
-            .stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
-    return DockerClientProviderStrategy.getFirstValidStrategy(new ArrayList<>(ways));
+    List<Supplier<DockerClientProviderStrategy>> ways = new ArrayList<>();
+    ways.add(TestcontainersHostPropertyClientProviderStrategy::new);
+    if (TestcontainersConfiguration.getInstance().getEnvVarOrProperty("docker.host", null)
+        != null) {
+      ways.add(EnvironmentAndSystemPropertyClientProviderStrategy::new);
+    }
+    ways.add(RootlessDockerClientProviderStrategy::new);
+    ways.add(UnixSocketClientProviderStrategy::new);
+    ways.add(DockerDesktopClientProviderStrategy::new);
+    ways.add(NpipeSocketClientProviderStrategy::new);
+    return ways;
   }
 
   private static String namedHost() {
@@ -155,7 +175,7 @@ final class DockerEngine {
 
   private static String tried(String host) {
     return host == null
-        ? "tried /var/run/docker.sock, the rootless socket and Docker Desktop"
+        ? "tried /var/run/docker.sock, the rootless socket and Docker Desktop; for Podman, Colima or Rancher Desktop, set DOCKER_HOST"
         : "tried DOCKER_HOST=" + host;
   }
 

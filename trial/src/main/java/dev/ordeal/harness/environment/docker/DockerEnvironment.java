@@ -131,7 +131,7 @@ public final class DockerEnvironment implements Environment {
     Labels labels = new Labels(plan.cluster(), HarnessId.own());
     requireUnusedName(machines, plan);
     ExecutorService workers = workers();
-    Images images = new Images(machines, workers, progress);
+    Images images = new Images(machines, BuildProxies.ofThisUser(), workers, progress);
     try {
       Map<String, NodeDisk> disks =
           plan.needsDisks() || plan.deletesData()

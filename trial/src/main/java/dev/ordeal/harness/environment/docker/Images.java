@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.LoadImageCallback;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -39,12 +40,14 @@ final class Images {
   /** The engine that builds; the others get copies. */
   private final DockerClient client;
 
+  private final BuildProxies proxies;
   private final Executor workers;
   private final LaunchProgress progress;
 
-  Images(Machines machines, Executor workers, LaunchProgress progress) {
+  Images(Machines machines, BuildProxies proxies, Executor workers, LaunchProgress progress) {
     this.engines = machines.engines();
     this.client = machines.first().client();
+    this.proxies = proxies;
     this.workers = workers;
     this.progress = progress;
   }
@@ -153,8 +156,9 @@ final class Images {
     files.forEach(context::file);
     BuildOutput output = new BuildOutput(tag, progress);
     try (InputStream tar = new ByteArrayInputStream(context.bytes())) {
-      client
-          .buildImageCmd(tar)
+      BuildImageCmd build = client.buildImageCmd(tar);
+      proxies.arguments(engines.get(0)).forEach(build::withBuildArg);
+      build
           .withTags(Set.of(reference))
           .withLabels(Map.of(Labels.IMAGE, tag))
           .withForcerm(true)

@@ -76,7 +76,7 @@ public final class RunningContainers implements Environment {
         HostPort address = new HostPort(address(container), port.number());
         if (!accepts(address, Duration.ofSeconds(5))) {
           throw new EnvironmentException(
-              "cannot connect to %s, port %d of a container: the engine must run on this machine, and the system must listen on all of its addresses"
+              "cannot connect to %s, port %d of a container: the system must listen on all of its addresses, and these must be reachable from this machine, which they are not with a remote engine, rootless Docker or Docker Desktop"
                   .formatted(address, port.number()));
         }
       }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,13 +24,27 @@ final class OwnHostNames {
   private OwnHostNames() {}
 
   /** Returns the command that runs another one with this file of host names. */
-  static List<String> command(Path hosts, List<String> command) {
+  static List<String> command(Path hosts, List<String> command) throws IOException {
+    Path self = Path.of("/proc/self");
+    return command(
+        hosts,
+        command,
+        (int) Files.getAttribute(self, "unix:uid"),
+        (int) Files.getAttribute(self, "unix:gid"));
+  }
+
+  /** Returns that command for the user who will start it. */
+  static List<String> command(Path hosts, List<String> command, int user, int group) {
     List<String> whole = OwnMounts.command();
     whole.add("--ipc");
-    if (!System.getProperty("user.name").equals("root")) {
+    if (user != 0) {
       whole.add("--map-root-user");
     }
     whole.addAll(List.of("/bin/sh", "-c", SCRIPT, hosts.toString()));
+    if (user != 0) {
+      // Root only for the mounts: PostgreSQL, for one, refuses to run as root.
+      whole.addAll(List.of("unshare", "--map-user=" + user, "--map-group=" + group));
+    }
     whole.addAll(command);
     return whole;
   }
@@ -54,7 +69,7 @@ final class OwnHostNames {
       throw new EnvironmentException("interrupted", e);
     } catch (IOException e) {
       throw new EnvironmentException(
-          "target %s needs a mount namespace on local, which this user may not create (%s). Use --on docker, or run as root."
+          "target %s needs a mount namespace on local, which this user may not create (%s). Use --on docker, or run as root, or on Ubuntu 24.04 allow it: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0"
               .formatted(target, e.getMessage()),
           e);
     }

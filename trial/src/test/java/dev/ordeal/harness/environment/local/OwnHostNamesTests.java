@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
 class OwnHostNamesTests {
+  private static final int NOBODY = 65534;
+
   @Test
   void shared_memory_of_a_node_ends_with_it(@TempDir Path directory) throws Exception {
     assumeTrue(isPossible(), "this user may not create a mount namespace");
@@ -34,6 +37,26 @@ class OwnHostNamesTests {
     assertThat(output.get(1))
         .isNotEqualTo(Files.readSymbolicLink(Path.of("/proc/self/ns/ipc")).toString());
     assertThat(shared).doesNotExist();
+  }
+
+  @Test
+  void an_ordinary_user_stays_that_user() throws Exception {
+    assumeTrue(isPossible(), "this user may not create a mount namespace");
+    Path hosts = Path.of("/etc/passwd");
+    List<String> script = List.of("sh", "-c", "cmp /etc/hosts /etc/passwd && id -u");
+    List<String> command = new ArrayList<>();
+    int user = (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+    if (user == 0) {
+      user = NOBODY;
+      command.addAll(List.of("setpriv", "--reuid=" + user, "--regid=" + user, "--clear-groups"));
+      command.addAll(OwnHostNames.command(hosts, script, user, user));
+    } else {
+      command.addAll(OwnHostNames.command(hosts, script));
+    }
+
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+
+    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEqualTo(user + "\n");
   }
 
   private static boolean isPossible() {
