@@ -125,24 +125,22 @@ public final class Agent {
         Class<?> redefined,
         ProtectionDomain domain,
         byte[] original) {
-      if (name == null) {
-        return null;
-      }
       try {
         if (module.isNamed()) {
-          return jdk.concerns(name) ? jdk.rewrite(name, original) : null;
+          return name != null && jdk.concerns(name) ? jdk.rewrite(name, original) : null;
         }
         ClassLoader program = programOf(loader);
         if (program == null) {
           return null;
         }
-        byte[] rewritten = known.get(name, original, programs::rewrite);
+        byte[] rewritten = name == null ? null : known.get(name, original, programs::rewrite);
         KeptClasses kept = Keeping.of(program);
-        if (kept == null || name.startsWith("$Proxy", name.lastIndexOf('/') + 1)) {
+        if (kept == null
+            || (name != null && name.startsWith("$Proxy", name.lastIndexOf('/') + 1))) {
           return rewritten;
         }
-        if (loader != program || !kept.shapes().has(name, original)) {
-          Keeping.giveUp(kept, "the program defines classes while it runs, such as " + name);
+        if (name == null || loader != program || !kept.shapes().has(name, original)) {
+          Keeping.giveUp(kept, KeptClasses.DEFINES);
           return rewritten;
         }
         return toKeep(kept, name, rewritten);

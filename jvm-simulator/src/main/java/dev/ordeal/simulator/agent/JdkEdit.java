@@ -387,6 +387,12 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_RESULT,
               "KeptHooks.ownFields"),
           at(
+              "java/lang/System$1",
+              "defineClass",
+              "defineClass1",
+              PASS_RESULT,
+              "KeptHooks.definedProxy"),
+          at(
               "java/lang/invoke/MethodType",
               "hashCode",
               "hashCode",

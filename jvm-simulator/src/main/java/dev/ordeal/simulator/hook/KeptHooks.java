@@ -47,6 +47,15 @@ public final class KeptHooks {
     return initialise ? found(type) : type;
   }
 
+  /** Called with each proxy class that was just defined. */
+  public static Class<?> definedProxy(Class<?> type) {
+    KeptClasses kept = Keeping.of(type.getClassLoader());
+    if (kept != null) {
+      kept.definedProxy(type);
+    }
+    return type;
+  }
+
   /** Hides the field that rewriting has added. */
   public static Field[] ownFields(Field[] fields) {
     return own(fields);

@@ -3,7 +3,6 @@ package dev.ordeal.simulator.kept;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,9 @@ import java.util.stream.Stream;
 
 /** The classes of one class loader, which serves one process of a host after the other. */
 public final class KeptClasses {
+  /** A reason for {@link Keeping#giveUp}: such classes would use others before they are ready. */
+  public static final String DEFINES = "the program defines classes while it runs";
+
   /**
    * Where the JDK remembers things about a class. They lead to the enum constants of an earlier
    * process, and the JDK initialises a class only when it fills them.
@@ -36,6 +38,7 @@ public final class KeptClasses {
   private final Object source;
   private final ClassShapes shapes;
   private final List<Class<?>> classes = new ArrayList<>();
+  private final List<Class<?>> proxies = new ArrayList<>();
   private final Map<String, ClassState> states = new HashMap<>();
 
   KeptClasses(ClassLoader loader, Object source, ClassShapes shapes) {
@@ -63,8 +66,13 @@ public final class KeptClasses {
       classes.add(type);
     } else if (!type.getName().contains("$$")) {
       // The JDK's own, such as lambdas, have no state and use no static fields.
-      Keeping.giveUp(this, "the program defines classes while it runs");
+      Keeping.giveUp(this, DEFINES);
     }
+  }
+
+  /** Takes in a class that {@link java.lang.reflect.Proxy} has just defined. */
+  public synchronized void definedProxy(Class<?> type) {
+    proxies.add(type);
   }
 
   /** Initialises one of its classes for the present process. */
@@ -104,14 +112,12 @@ public final class KeptClasses {
   public synchronized void reset() {
     states.values().forEach(ClassState::reset);
     for (Class<?> type : classes) {
-      if (type.getSuperclass() == Proxy.class) {
-        forgetAnnotations(type);
-      }
       ClassHeaders.renew(type, loader.hashCode());
       for (long cache : CACHES) {
         Memory.clear(type, cache);
       }
     }
+    proxies.forEach(KeptClasses::forgetAnnotations);
     ResourceBundle.clearCache(loader);
   }
 

@@ -1,0 +1,39 @@
+package dev.ordeal.simulator.programs;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+
+/** Defines a class while it runs, as libraries do that generate code. */
+public final class Generates {
+  private Generates() {}
+
+  /** Belongs to the program itself. */
+  public static final class Counter {
+    /** Is zero until the class is initialised. */
+    public static int count = 1;
+  }
+
+  /** Is defined from its file. */
+  public static final class Generated {
+    @Override
+    public String toString() {
+      return "count " + Counter.count++;
+    }
+  }
+
+  /** Defines it as a hidden class, or in a class loader of its own. */
+  public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
+    byte[] file;
+    try (InputStream in = Generates.class.getResourceAsStream("Generates$Generated.class")) {
+      file = in.readAllBytes();
+    }
+    Class<?> type =
+        arguments[0].equals("hidden")
+            ? MethodHandles.lookup().defineHiddenClass(file, true).lookupClass()
+            : new ClassLoader(Generates.class.getClassLoader()) {
+              private final Class<?> defined = defineClass(null, file, 0, file.length);
+            }.defined;
+    System.out.println(type.getConstructor().newInstance());
+  }
+}
