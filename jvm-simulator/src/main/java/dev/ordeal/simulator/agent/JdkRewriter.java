@@ -52,16 +52,29 @@ final class JdkRewriter {
 
   private final Replacements replacements = Replacements.in(Replaces.Where.JDK);
   private final Map<JdkEdit, HookMethod> hooks = new HashMap<>();
+  private final Set<String> types = new HashSet<>();
+  private final List<String> prefixes = new ArrayList<>(PACKAGES);
   private final Set<JdkEdit> done = new HashSet<>();
 
   JdkRewriter() {
-    JdkEdit.ALL.forEach(edit -> hooks.put(edit, HookMethod.named(edit.hook())));
+    for (JdkEdit edit : JdkEdit.ALL) {
+      hooks.put(edit, HookMethod.named(edit.hook()));
+      if (edit.type().endsWith("*")) {
+        prefixes.add(edit.type().replace("*", ""));
+      } else {
+        types.add(edit.type());
+      }
+    }
   }
 
   /** Returns whether this class of the JDK may have to change. */
   boolean concerns(String className) {
-    return PACKAGES.stream().anyMatch(className::startsWith)
-        || JdkEdit.ALL.stream().anyMatch(edit -> edit.concerns(className));
+    for (String prefix : prefixes) {
+      if (className.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return types.contains(className);
   }
 
   /** Returns the changes that found no place yet. */

@@ -32,7 +32,7 @@ final class SimulatorWorker implements AutoCloseable {
   private Process process;
   private SocketChannel socket;
   private WorkerChannel channel;
-  private int calls;
+  private boolean usedUp;
 
   /**
    * Sends a request and waits for the answer.
@@ -42,7 +42,6 @@ final class SimulatorWorker implements AutoCloseable {
    */
   <T extends Message> T call(Message request, Class<T> answer, TrialListener listener)
       throws TrialException {
-    calls++;
     boolean usable = false;
     try {
       if (channel == null) {
@@ -68,13 +67,15 @@ final class SimulatorWorker implements AutoCloseable {
     }
   }
 
-  private static boolean tell(Message message, TrialListener listener) {
+  private boolean tell(Message message, TrialListener listener) {
     if (message instanceof WorkerChannel.Progressed each) {
       listener.progress(each.progress());
     } else if (message instanceof WorkerChannel.Said each) {
       listener.said(each.line());
     } else if (message instanceof WorkerChannel.Began each) {
       listener.began(each.environmentNanos());
+    } else if (message instanceof WorkerChannel.UsedUp) {
+      usedUp = true;
     } else {
       return false;
     }
@@ -157,9 +158,9 @@ final class SimulatorWorker implements AutoCloseable {
     return new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", cause);
   }
 
-  /** Returns whether it runs, and has had fewer requests than that. */
-  boolean canServe(int callsMax) {
-    return process != null && process.isAlive() && calls < callsMax;
+  /** Returns whether it runs, and has memory for more trials. */
+  boolean canServe() {
+    return process != null && process.isAlive() && !usedUp;
   }
 
   /** Sends SIGTERM and waits. A trial with a directory keeps its history and logs first. */

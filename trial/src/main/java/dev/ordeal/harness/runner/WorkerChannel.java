@@ -47,6 +47,9 @@ final class WorkerChannel {
   /** Reports a failed request. If it is marked as broken, the worker must not be used again. */
   record Failed(TrialException.Kind kind, String message, boolean broken) implements Message {}
 
+  /** Comes before an answer if the worker should get no further trial. */
+  record UsedUp() implements Message {}
+
   record Began(long environmentNanos) implements Message {}
 
   record Said(String line) implements Message {}

@@ -40,8 +40,13 @@ final class WorkerMain implements TrialListener {
     System.clearProperty(SLF4J_VERBOSITY);
     try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
       WorkerMain worker = new WorkerMain(new WorkerChannel(socket));
+      WorkerMemory memory = new WorkerMemory();
       while (true) {
-        worker.channel.send(worker.answer(worker.channel.receive()));
+        Message answer = worker.answer(worker.channel.receive());
+        if (!(answer instanceof Failed failed && failed.broken()) && memory.isUsedUp()) {
+          worker.channel.send(new WorkerChannel.UsedUp());
+        }
+        worker.channel.send(answer);
       }
     } catch (IOException callerIsGone) {
       // Threads of a client library must not keep this JVM alive.

@@ -5,9 +5,6 @@ import java.util.Deque;
 
 /** The workers of a {@link TrialSimulator} that have nothing to do. Thread-safe. */
 final class WorkerPool implements AutoCloseable {
-  /** Programs can leave memory in the JDK, so JVMs are replaced now and then. */
-  private static final int TRIALS_MAX = 100;
-
   private final Deque<SimulatorWorker> idle = new ArrayDeque<>();
   private boolean closed;
 
@@ -19,7 +16,7 @@ final class WorkerPool implements AutoCloseable {
   /** Keeps a worker for later trials, or ends it. */
   void giveBack(SimulatorWorker worker) {
     synchronized (this) {
-      if (!closed && worker.canServe(TRIALS_MAX)) {
+      if (!closed && worker.canServe()) {
         idle.push(worker);
         return;
       }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.regex.Pattern;
 
 /**
  * Collects the kinds of messages that nodes have logged. They show which parts of a program were
@@ -17,8 +16,8 @@ final class LogCoverage {
   /** A message is known by its first words; later ones are often names. */
   private static final int WORDS_MAX = 12;
 
-  private static final Pattern BLANKS = Pattern.compile("\\s+");
-  private static final Pattern WORD = Pattern.compile("[A-Za-z'.,:;()-]+");
+  private static final String BLANKS = " \t\n\u000b\f\r";
+  private static final String MARKS = "'.,:;()-";
 
   private final BitSet kinds = new BitSet();
 
@@ -37,10 +36,20 @@ final class LogCoverage {
   static String kind(String line) {
     StringBuilder kind = new StringBuilder();
     int words = 0;
-    for (String word : BLANKS.split(line, -1)) {
-      if (words < WORDS_MAX && WORD.matcher(word).matches()) {
-        kind.append(word).append(' ');
-        words++;
+    int begin = 0;
+    boolean isWord = true;
+    // By hand, since regular expressions took a tenth of a short trial.
+    for (int i = 0; i <= line.length() && words < WORDS_MAX; i++) {
+      char each = i < line.length() ? line.charAt(i) : ' ';
+      if (each <= ' ' && BLANKS.indexOf(each) >= 0) {
+        if (isWord && i > begin) {
+          kind.append(line, begin, i).append(' ');
+          words++;
+        }
+        begin = i + 1;
+        isWord = true;
+      } else if (isWord) {
+        isWord = (each <= 'z' && Character.isLetter(each)) || MARKS.indexOf(each) >= 0;
       }
     }
     return kind.toString().strip();

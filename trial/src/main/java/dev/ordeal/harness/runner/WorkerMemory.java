@@ -1,0 +1,58 @@
+package dev.ordeal.harness.runner;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tells when a worker is to be replaced. Programs can leave memory behind, in the JDK and in native
+ * libraries; but a new worker loads and compiles everything again.
+ */
+final class WorkerMemory {
+  private static final long MOST_GROWTH = 1L << 30;
+  private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
+
+  /** The least that the process needed after a request. */
+  private long least = Long.MAX_VALUE;
+
+  /** Measures this JVM, between two trials. */
+  boolean isUsedUp() {
+    long kept =
+        ManagementFactory.getMemoryPoolMXBeans().stream()
+            .map(pool -> pool.getCollectionUsage())
+            .mapToLong(usage -> usage == null ? 0 : usage.getUsed())
+            .sum();
+    return isUsedUp(resident(), kept, Runtime.getRuntime().maxMemory());
+  }
+
+  /**
+   * Judges a measurement in bytes.
+   *
+   * @param kept what the last garbage collections left on the heap
+   */
+  boolean isUsedUp(long resident, long kept, long heap) {
+    least = Math.min(least, resident);
+    return resident - least > MOST_GROWTH || kept > heap / 2;
+  }
+
+  private static long resident() {
+    try {
+      Path status = Path.of("/proc/self/status");
+      Matcher line = RESIDENT.matcher(Files.readString(status, StandardCharsets.ISO_8859_1));
+      return line.find() ? Long.parseLong(line.group(1)) * 1024 : committed();
+    } catch (IOException notLinux) {
+      return committed();
+    }
+  }
+
+  private static long committed() {
+    MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    return memory.getHeapMemoryUsage().getCommitted()
+        + memory.getNonHeapMemoryUsage().getCommitted();
+  }
+}

@@ -1,0 +1,25 @@
+package dev.ordeal.harness.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class WorkerMemoryTests {
+  private static final long MIB = 1 << 20;
+  private static final long HEAP = 400 * MIB;
+
+  private final WorkerMemory memory = new WorkerMemory();
+
+  @Test
+  void a_large_worker_stays_until_it_has_grown_by_a_gibibyte() {
+    assertThat(memory.isUsedUp(2000 * MIB, 0, HEAP)).isFalse();
+    assertThat(memory.isUsedUp(3000 * MIB, 0, HEAP)).isFalse();
+    assertThat(memory.isUsedUp(3100 * MIB, 0, HEAP)).isTrue();
+  }
+
+  @Test
+  void a_worker_goes_before_its_heap_is_full() {
+    assertThat(memory.isUsedUp(500 * MIB, 190 * MIB, HEAP)).isFalse();
+    assertThat(memory.isUsedUp(500 * MIB, 210 * MIB, HEAP)).isTrue();
+  }
+}
