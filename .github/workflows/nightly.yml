@@ -239,6 +239,38 @@ jobs:
       - name: Show every published finding again
         run: .ci/findings
 
+  # How soon the search finds known bugs without a hint. The table is in the log.
+  search:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        rows:
+          - zookeeper
+          - jgroups-raft|microraft|sofa-jraft
+          - ratis|kafka
+          - paxos (F|M[01])
+          - paxos M[23]
+          - paxos M[4-9]
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+          cache: maven
+      - name: Search each version with a known bug five times
+        env:
+          ROWS: ${{ matrix.rows }}
+        run: ./ordeal bench search "$ROWS" --cpu-limit 2m
+
   # What the evidence of a fault says must be what the nodes see.
   faults:
     runs-on: ubuntu-24.04

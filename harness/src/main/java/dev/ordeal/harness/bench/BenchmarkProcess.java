@@ -1,10 +1,13 @@
 package dev.ordeal.harness.bench;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs JMH in a JVM of its own, since the harness does not depend on the benchmarks. When this
- * process ends, it also ends that JVM with its forks, and removes their temporary files.
+ * Runs JMH, or a measured search, in a JVM of its own. When this process ends, it also ends that
+ * JVM with its forks, and removes their temporary files.
  */
 public final class BenchmarkProcess implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BenchmarkProcess.class);
@@ -70,14 +73,39 @@ public final class BenchmarkProcess implements AutoCloseable {
     return Files.readString(results);
   }
 
+  /**
+   * Runs one search of {@code ordeal bench search}, with the tuning options of this JVM.
+   *
+   * @param limit the processor time after which it gives up
+   * @param store where its failures are kept
+   * @throws IOException with one line, if the search breaks off
+   */
+  public SearchResult search(SearchRow row, long seed, Duration limit, Path store)
+      throws IOException, InterruptedException {
+    Path result = directory.resolve("search.json");
+    List<String> program = new ArrayList<>();
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(each -> each.startsWith("-XX:") || each.startsWith("-Dordeal."))
+        .forEach(program::add);
+    program.addAll(List.of(MeasuredSearch.class.getName(), row.name(), Long.toString(seed)));
+    program.addAll(List.of(limit.toString(), store.toString(), result.toString()));
+    run("the search", program, line -> {});
+    return new ObjectMapper().readValue(result.toFile(), SearchResult.class);
+  }
+
   private void run(List<String> options, Consumer<String> output)
+      throws IOException, InterruptedException {
+    run("JMH", Stream.concat(Stream.of("org.openjdk.jmh.Main"), options.stream()).toList(), output);
+  }
+
+  private void run(String name, List<String> program, Consumer<String> output)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // JMH passes it on to its forks.
     command.add("-Djava.io.tmpdir=" + directory);
-    command.addAll(List.of("-cp", classPath, "org.openjdk.jmh.Main"));
-    command.addAll(options);
+    command.addAll(List.of("-cp", classPath));
+    command.addAll(program);
     String last = "";
     try (BufferedReader lines = start(command).inputReader(StandardCharsets.UTF_8)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -92,7 +120,7 @@ public final class BenchmarkProcess implements AutoCloseable {
       }
     }
     if (code != 0) {
-      throw new IOException("JMH ended with exit code " + code + "; its last line: " + last);
+      throw new IOException(name + " ended with exit code " + code + "; its last line: " + last);
     }
   }
 

@@ -33,6 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "bench",
     mixinStandardHelpOptions = true,
     sortOptions = false,
+    subcommands = SearchBenchCommand.class,
     description = "Run Ordeal's benchmarks, store the scores and compare them with earlier ones.",
     footer = {
       "",

@@ -33,6 +33,9 @@ class CommandsPageTests {
             (name, command) -> {
               if (!name.equals("help")) {
                 add(page, "ordeal " + name, command);
+                command
+                    .getSubcommands()
+                    .forEach((inner, each) -> add(page, "ordeal " + name + " " + inner, each));
               }
             });
     if (Boolean.getBoolean("docs.rewrite")) {

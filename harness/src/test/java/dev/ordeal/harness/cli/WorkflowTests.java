@@ -85,7 +85,7 @@ class WorkflowTests {
           CommandLine.ParseResult parsed =
               Ordeal.commandLine().parseArgs(words.toArray(String[]::new));
           String command = parsed.subcommand().commandSpec().name();
-          assertThat(command).isIn("nightly", "findings");
+          assertThat(command).isIn("nightly", "findings", "bench");
           if (command.equals("nightly")) {
             Path night = ROOT.resolve(words.get(1));
             assertThat(night).exists();

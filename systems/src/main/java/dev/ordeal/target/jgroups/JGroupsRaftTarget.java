@@ -2,6 +2,7 @@ package dev.ordeal.target.jgroups;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -41,7 +42,8 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
           "reads",
           ValueType.oneOf(Reads.class),
           Reads.LOG,
-          "Read by a command in the log, by a read-only command, or from the local node (may be stale)");
+          "Read by a command in the log, by a read-only command, or from the local node (may be"
+              + " stale)");
 
   static final Setting<Integer> TIMEOUT =
       new Setting<>(
@@ -123,6 +125,13 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
     return fault.family().equals("power") && !settings.get(FSYNC)
         ? Optional.of("without fsync=true, the library does not force its log to disk")
         : Optional.empty();
+  }
+
+  @Override
+  public List<FixedBug> fixedBugs() {
+    return List.of(
+        new FixedBug("jgroups-raft-259", "1.0.12.Final", "1.0.13.Final"),
+        new FixedBug("jgroups-raft-280", "1.0.13.Final", "1.0.14.Final"));
   }
 
   @Override

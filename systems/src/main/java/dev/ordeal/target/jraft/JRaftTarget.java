@@ -1,6 +1,7 @@
 package dev.ordeal.target.jraft;
 
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -112,6 +113,11 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
     return fault.family().equals("clock") && settings.get(READS).equals("lease")
         ? Optional.of("a lease relies on the clocks")
         : Optional.empty();
+  }
+
+  @Override
+  public List<FixedBug> fixedBugs() {
+    return List.of(new FixedBug("sofa-jraft-1241", "1.4.0", "1.4.1"));
   }
 
   @Override

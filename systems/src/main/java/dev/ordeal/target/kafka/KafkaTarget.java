@@ -2,6 +2,7 @@ package dev.ordeal.target.kafka;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
@@ -112,6 +113,13 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
     return fault.family().equals("power") && !settings.get(FSYNC)
         ? Optional.of("without fsync=true, brokers confirm messages that are not on disk")
         : Optional.empty();
+  }
+
+  @Override
+  public List<FixedBug> fixedBugs() {
+    return List.of(
+        new FixedBug("KAFKA-18723", "4.0.0", "4.0.1"),
+        new FixedBug("KAFKA-18991", "4.0.0", "4.0.1"));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.target.microraft;
 
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PublishedFinding;
@@ -93,6 +94,11 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
     return fault.family().equals("clock") && settings.get(READS).equals("lease")
         ? Optional.of("a lease relies on the clocks")
         : Optional.empty();
+  }
+
+  @Override
+  public List<FixedBug> fixedBugs() {
+    return List.of(new FixedBug("microraft-54", "0.7", "0.8"));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.target.ratis;
 
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -106,6 +107,15 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
   }
 
   @Override
+  public List<FixedBug> fixedBugs() {
+    return List.of(
+        new FixedBug("RATIS-2136", "3.1.0", "3.1.1"),
+        new FixedBug("RATIS-2162", "3.1.1", "3.1.2"),
+        new FixedBug("RATIS-2177", "3.1.2", "3.1.3"),
+        new FixedBug("RATIS-2345", "3.2.0", "3.2.1"));
+  }
+
+  @Override
   public String name() {
     return "ratis";
   }
@@ -120,7 +130,8 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
     return ClassPath.maven(
         "org.apache.ratis:ratis-server:" + version(),
         "org.apache.ratis:ratis-grpc:" + version(),
-        "org.apache.ratis:ratis-metrics-default:" + version(),
+        // Not every patch release of this artifact can be downloaded.
+        "org.apache.ratis:ratis-metrics-default:" + version().replaceFirst("\\d+$", "0"),
         "org.slf4j:slf4j-simple:2.0.17");
   }
 

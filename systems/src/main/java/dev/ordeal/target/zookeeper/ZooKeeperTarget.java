@@ -2,6 +2,7 @@ package dev.ordeal.target.zookeeper;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
@@ -141,6 +142,19 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   @Override
   public ZooKeeperTarget with(Settings chosen) {
     return new ZooKeeperTarget(chosen);
+  }
+
+  @Override
+  public List<FixedBug> fixedBugs() {
+    return List.of(
+        new FixedBug("ZOOKEEPER-2201", "3.4.6", "3.4.7"),
+        new FixedBug("ZOOKEEPER-2247", "3.4.8", "3.4.9"),
+        new FixedBug("ZOOKEEPER-2355", "3.4.10", "3.4.11"),
+        new FixedBug("ZOOKEEPER-3701", "3.5.6", "3.5.7"),
+        new FixedBug("ZOOKEEPER-2418", "3.5.10", "3.6.0"),
+        new FixedBug("ZOOKEEPER-3642", "3.6.2", "3.6.3"),
+        new FixedBug("ZOOKEEPER-4269", "3.6.2", "3.6.3"),
+        new FixedBug("ZOOKEEPER-2332", "3.9.2", "3.9.3"));
   }
 
   @Override

@@ -34,6 +34,11 @@ public interface SearchableTarget extends Target {
     return true;
   }
 
+  /** Returns the bugs of earlier versions that have no scenario among the {@link #findings}. */
+  default List<FixedBug> fixedBugs() {
+    return List.of();
+  }
+
   /** Returns this target with one drawn setting back at its default, for each of them. */
   @Override
   default List<Target> simpler() {

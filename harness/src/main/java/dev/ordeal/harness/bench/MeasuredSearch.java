@@ -1,0 +1,164 @@
+package dev.ordeal.harness.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One search of the benchmark, on one thread. It is a program of its own, so that its processor
+ * time includes the start, and no search warms up the next.
+ */
+final class MeasuredSearch {
+  private static final int SHRINK_ATTEMPTS = 50_000;
+  private static final Duration SHRINK_CPU = Duration.ofSeconds(30);
+  private static final int SEEDS_ON_FIXED = 3;
+
+  /** After so many like failures that did not count, further ones are not examined. */
+  private static final int MOST_ALIKE = 3;
+
+  private final CpuClock clock = new CpuClock();
+  private final SearchRow row;
+  private final ExplorationSpace space;
+  private final Duration limit;
+  private final FailureStore store;
+  private final List<Failure> examined = new ArrayList<>();
+
+  /** The processor time that went into examining failures. */
+  private Duration aside = Duration.ZERO;
+
+  private Duration searched = Duration.ZERO;
+  private long trials;
+  private Optional<Finding> fresh = Optional.empty();
+
+  private MeasuredSearch(SearchRow row, Registry registry, Duration limit, Path store) {
+    this.row = row;
+    this.space = row.space(registry);
+    this.limit = limit;
+    this.store = new FailureStore(space, store, SHRINK_ATTEMPTS);
+  }
+
+  /**
+   * Searches and writes the result.
+   *
+   * @param args the name of the row, the first seed, the limit of processor time, the run store,
+   *     and the file for the {@link SearchResult}
+   */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    Registry registry = Registry.load();
+    SearchRow row =
+        SearchRow.all(registry).stream()
+            .filter(each -> each.name().equals(args[0]))
+            .findFirst()
+            .orElseThrow();
+    try {
+      SearchResult result =
+          new MeasuredSearch(row, registry, Duration.parse(args[2]), Path.of(args[3]))
+              .run(Long.parseLong(args[1]));
+      new ObjectMapper().writeValue(Path.of(args[4]).toFile(), result);
+    } catch (TrialException | RuntimeException e) {
+      System.out.println(e.toString().lines().findFirst().orElseThrow());
+      System.exit(1);
+    }
+    System.exit(0);
+  }
+
+  private SearchResult run(long seed) throws TrialException, IOException, InterruptedException {
+    List<SearchResult.Found> failures = new ArrayList<>();
+    boolean counts = false;
+    while (!counts && searched.compareTo(limit) < 0) {
+      // An exploration reports only the first of like failures, so it begins anew after each.
+      searchFrom(seed + trials);
+      if (fresh.isPresent()) {
+        examined.add(fresh.get().failure());
+        Duration until = clock.read().plus(SHRINK_CPU);
+        FailureStore.Kept kept = store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0);
+        counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get());
+        failures.add(
+            new SearchResult.Found(
+                fresh.get().failure().kind(), seconds(), counts, kept.directory().toString()));
+        aside = clock.read().minus(searched);
+      }
+    }
+    return new SearchResult(seed, trials, seconds(), failures);
+  }
+
+  private double seconds() {
+    return searched.toMillis() / 1e3;
+  }
+
+  /** Searches until the limit, or until there is a fresh failure to examine. */
+  private void searchFrom(long seed) throws TrialException, InterruptedException {
+    fresh = Optional.empty();
+    long before = trials;
+    Explorer.Bounds unlimited =
+        new Explorer.Bounds(seed, Long.MAX_VALUE, Durations.LONGEST, Integer.MAX_VALUE, 1);
+    try {
+      Explorer.run(space, unlimited, progress -> watch(progress, before));
+    } catch (InterruptedException e) {
+      if (!isOver()) {
+        throw e;
+      }
+    }
+  }
+
+  private void watch(ExplorationProgress progress, long trialsBefore) {
+    searched = clock.read().minus(aside);
+    trials = trialsBefore + progress.seeds();
+    fresh = progress.findings().stream().filter(this::isWorthExamining).findFirst();
+    if (isOver()) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isOver() {
+    return fresh.isPresent() || searched.compareTo(limit) >= 0;
+  }
+
+  private boolean isWorthExamining(Finding finding) {
+    return examined.stream().filter(finding.failure()::isLike).count() < MOST_ALIKE;
+  }
+
+  /** With some seeds the scenario may not reach its end, which shows neither. */
+  private boolean passesWhenFixed(Scenario scenario) throws TrialException {
+    TrialPlan plan = scenario.plan();
+    Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
+    boolean passed = false;
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      for (int i = 0; i < SEEDS_ON_FIXED; i++) {
+        TrialPlan other = plan.change().target(fixed).seed(plan.seed() + i).plan();
+        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), simulator);
+        if (Failure.of(run).isPresent()) {
+          return false;
+        }
+        passed |= run.verdict().status() == Verdict.Status.VALID;
+      }
+    } catch (TrialException e) {
+      if (Failure.of(e).isEmpty()) {
+        throw e;
+      }
+      return false;
+    }
+    return passed;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.ordeal.harness.bench;
+
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.function.Predicate;
+
+/**
+ * What one search of the benchmark has found.
+ *
+ * @param seed its first seed
+ * @param trials how many trials it ran
+ * @param cpuSeconds the processor time that it took, without that for examining its failures
+ * @param failures those that were examined, in order; the search ends with one that counts
+ */
+public record SearchResult(long seed, long trials, double cpuSeconds, List<Found> failures) {
+
+  /**
+   * A failure.
+   *
+   * @param cpuSeconds the processor time of the search until then
+   * @param counts whether it has a shrunk scenario, which passes on the fixed version
+   * @param run the directory of its run
+   */
+  public record Found(String kind, double cpuSeconds, boolean counts, String run) {}
+
+  /** Copies the list. */
+  public SearchResult {
+    failures = List.copyOf(failures);
+  }
+
+  /** Returns whether it has found a failure that counts. */
+  public boolean counts() {
+    return failures.stream().anyMatch(Found::counts);
+  }
+
+  /**
+   * Returns the median processor time until the first failure of a sort. A search without one took
+   * longer than all others, so the median is empty unless more than half of them have one.
+   */
+  public static OptionalDouble median(List<SearchResult> searches, Predicate<Found> sort) {
+    double[] times =
+        searches.stream()
+            .flatMap(each -> each.failures.stream().filter(sort).limit(1))
+            .mapToDouble(Found::cpuSeconds)
+            .sorted()
+            .toArray();
+    int count = searches.size();
+    return times.length > count / 2
+        ? OptionalDouble.of((times[(count - 1) / 2] + times[count / 2]) / 2)
+        : OptionalDouble.empty();
+  }
+}

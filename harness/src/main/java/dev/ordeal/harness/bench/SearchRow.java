@@ -1,0 +1,92 @@
+package dev.ordeal.harness.bench;
+
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.PlantedBug;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.RegisterWorkload;
+import dev.ordeal.workload.SetWorkload;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A row of the benchmark of the search: a target with known bugs, and the value of a setting that
+ * removes them. A search cannot tell the bugs of one pair of versions apart, so they share a row.
+ *
+ * @param target has the bugs
+ * @param setting {@code version} or {@code plant}
+ * @param bugs the names of the published bugs; empty for a planted one
+ */
+public record SearchRow(
+    Target target, String setting, String fails, String fixed, List<String> bugs) {
+  private static final String VERSION = "version";
+  private static final String PLANT = "plant";
+  private static final String SIMULATE = "simulate";
+
+  /** Copies the list. */
+  public SearchRow {
+    bugs = List.copyOf(bugs);
+  }
+
+  /** Returns the rows of all targets: first the published bugs, then the planted ones. */
+  public static List<SearchRow> all(Registry registry) {
+    List<SearchRow> rows = new ArrayList<>();
+    registry.targets().forEach(target -> rows.addAll(published(target)));
+    registry.targets().forEach(target -> rows.addAll(planted(target)));
+    return rows;
+  }
+
+  private static List<SearchRow> published(Target target) {
+    Stream<FixedBug> withScenario =
+        target.findings().stream()
+            .filter(each -> each.setting().equals(VERSION) && target instanceof SearchableTarget)
+            .map(each -> new FixedBug(each.id(), each.fails(), each.passes()));
+    List<FixedBug> others =
+        target instanceof SearchableTarget searchable ? searchable.fixedBugs() : List.of();
+    Map<List<String>, List<String>> byVersions = new LinkedHashMap<>();
+    for (FixedBug bug : Stream.concat(withScenario, others.stream()).toList()) {
+      byVersions
+          .computeIfAbsent(List.of(bug.fails(), bug.fixed()), versions -> new ArrayList<>())
+          .add(bug.id());
+    }
+    List<SearchRow> rows = new ArrayList<>();
+    byVersions.forEach(
+        (versions, bugs) -> {
+          Target old = target.with(Map.of(VERSION, versions.get(0)));
+          rows.add(new SearchRow(old, VERSION, versions.get(0), versions.get(1), bugs));
+        });
+    return rows;
+  }
+
+  /** The nodes run as whole programs, so that they are judged from outside only. */
+  private static List<SearchRow> planted(Target target) {
+    if (target.settings().find(SIMULATE).isEmpty()) {
+      return List.of();
+    }
+    List<SearchRow> rows = new ArrayList<>();
+    for (PlantedBug bug : target.plants()) {
+      Target program = target.with(Map.of(SIMULATE, "program")).planted(bug.id());
+      rows.add(new SearchRow(program, PLANT, bug.id(), "none", List.of()));
+    }
+    return rows;
+  }
+
+  /** Returns its name, such as {@code zookeeper 3.9.3 3.9.4}. */
+  public String name() {
+    return target.name() + " " + fails + " " + fixed;
+  }
+
+  /** Returns what {@code ordeal explore} searches if it gets nothing but the target. */
+  ExplorationSpace space(Registry registry) {
+    String workload =
+        setting.equals(PLANT)
+            ? ExplorationSpace.usualWorkload(target, fails)
+            : target.functions().contains("write") ? RegisterWorkload.NAME : SetWorkload.NAME;
+    return ExplorationSpace.of(target, registry.workload(workload), registry.faults(), "all");
+  }
+}

@@ -1,0 +1,186 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.harness.bench.BenchmarkProcess;
+import dev.ordeal.harness.bench.Machine;
+import dev.ordeal.harness.bench.SearchResult;
+import dev.ordeal.harness.bench.SearchRow;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordeal bench search}: measures how soon the search finds known bugs without a hint. */
+@Command(
+    name = "search",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Measure how soon explore finds published and planted bugs without a hint.",
+    footer = {
+      "",
+      "A failure counts if its shrunk scenario passes on the fixed version; otherwise the search"
+          + " goes on. Times are medians of the processor time of one search thread with its"
+          + " workers, start included and shrinking left out. '-' means that half of the searches"
+          + " or more found nothing.",
+      "",
+      "Examples:",
+      "  ordeal bench search --list",
+      "  ordeal bench search zookeeper --cpu-limit 2m",
+      "  ordeal bench search 'ZOOKEEPER-4925|paxos M09' --seeds 1",
+      "",
+      "Exit codes: 0 measured, 254 bad arguments, 255 a search broke off."
+    })
+final class SearchBenchCommand implements Callable<Integer> {
+  /** A search takes the seeds after its first one, and two searches must not share any. */
+  private static final long SEED_DISTANCE = 1_000_000;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "PATTERN",
+      defaultValue = "",
+      description =
+          "Select rows whose target, versions or bugs contain a match of this regular expression,"
+              + " in upper or lower case.")
+  private Pattern pattern;
+
+  @Option(names = "--list", description = "List the rows without running them.")
+  private boolean list;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Searches for each row, each from another first seed (${DEFAULT-VALUE}).")
+  private int seeds;
+
+  @Option(
+      names = "--cpu-limit",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      defaultValue = "10m",
+      description = "Processor time after which a search gives up (${DEFAULT-VALUE}).")
+  private Duration limit;
+
+  @Mixin private StoreOption store;
+
+  @Mixin private ClassPathOption classPath;
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    if (seeds < 1) {
+      throw new CommandFailure(
+          ExitCode.BAD_ARGUMENTS, "--seeds: expected 1 or more, found " + seeds);
+    }
+    List<SearchRow> rows = selected();
+    if (list) {
+      TextTable table = new TextTable("<target", "<fails", "<fixed", "<bugs");
+      rows.forEach(row -> table.row(row.target().name(), row.fails(), row.fixed(), bugs(row)));
+      say(table.toString().stripTrailing());
+      return ExitCode.VALID;
+    }
+    try (BenchmarkProcess process = new BenchmarkProcess(System.getProperty("java.class.path"))) {
+      return measure(rows, process);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.HARNESS_FAILED, Reason.of(e), e);
+    } catch (InterruptedException e) {
+      throw new CommandFailure(ExitCode.INTERRUPTED, "interrupted", e);
+    }
+  }
+
+  private List<SearchRow> selected() {
+    Pattern anyCase = Pattern.compile(pattern.pattern(), Pattern.CASE_INSENSITIVE);
+    List<SearchRow> rows =
+        SearchRow.all(classPath.registry()).stream()
+            .filter(row -> anyCase.matcher(row.name() + " " + bugs(row)).find())
+            .toList();
+    if (rows.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.BAD_ARGUMENTS,
+          "no row matches '" + pattern + "'; ordeal bench search --list shows them all");
+    }
+    return rows;
+  }
+
+  private int measure(List<SearchRow> rows, BenchmarkProcess process) throws InterruptedException {
+    say("on " + Machine.here().words());
+    TextTable table =
+        new TextTable(
+            "<target", "<fails", "<fixed", ">found", ">counts after", ">any after", "<bugs");
+    boolean isComplete = true;
+    for (SearchRow row : rows) {
+      try {
+        add(table, row, searches(row, process));
+      } catch (IOException e) {
+        isComplete = false;
+        spec.commandLine().getErr().println("ordeal: " + row.name() + ": " + Reason.of(e));
+        table.row(row.target().name(), row.fails(), row.fixed(), "broke off", "", "", bugs(row));
+      }
+    }
+    say("\n" + table.toString().stripTrailing());
+    return isComplete ? ExitCode.VALID : ExitCode.HARNESS_FAILED;
+  }
+
+  private List<SearchResult> searches(SearchRow row, BenchmarkProcess process)
+      throws IOException, InterruptedException {
+    List<SearchResult> searches = new ArrayList<>();
+    for (int i = 0; i < seeds; i++) {
+      SearchResult result = process.search(row, 1 + i * SEED_DISTANCE, limit, store.path());
+      searches.add(result);
+      say(
+          "%s %s from seed %d: %d trials in %s"
+              .formatted(
+                  row.target().name(),
+                  row.fails(),
+                  result.seed(),
+                  result.trials(),
+                  seconds(result.cpuSeconds())));
+      for (SearchResult.Found each : result.failures()) {
+        String counts = each.counts() ? "counts" : "does not count";
+        say(
+            "  %s after %s %s: %s"
+                .formatted(each.kind(), seconds(each.cpuSeconds()), counts, each.run()));
+      }
+    }
+    return searches;
+  }
+
+  private static void add(TextTable table, SearchRow row, List<SearchResult> searches) {
+    table.row(
+        row.target().name(),
+        row.fails(),
+        row.fixed(),
+        searches.stream().filter(SearchResult::counts).count() + " of " + searches.size(),
+        seconds(SearchResult.median(searches, SearchResult.Found::counts)),
+        seconds(SearchResult.median(searches, any -> true)),
+        bugs(row));
+  }
+
+  private static String bugs(SearchRow row) {
+    return String.join(" ", row.bugs());
+  }
+
+  private static String seconds(OptionalDouble median) {
+    return median.isPresent() ? seconds(median.getAsDouble()) : "-";
+  }
+
+  private static String seconds(double seconds) {
+    return String.format(Locale.ROOT, "%.0f s", seconds);
+  }
+
+  private void say(String text) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(text);
+    out.flush();
+  }
+}

@@ -1,0 +1,33 @@
+package dev.ordeal.harness.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.bench.SearchResult.Found;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The median over searches, of which some have found nothing. */
+class SearchResultTests {
+  private static final SearchResult NOTHING = new SearchResult(1, 100, 600, List.of());
+
+  private static SearchResult after(double seconds) {
+    List<Found> failures =
+        List.of(new Found("other", 1, false, "run"), new Found("bug", seconds, true, "run"));
+    return new SearchResult(1, 10, seconds, failures);
+  }
+
+  @Test
+  void a_search_that_found_nothing_took_longer_than_all_others() {
+    List<SearchResult> five = List.of(after(30), NOTHING, after(10), NOTHING, after(20));
+
+    assertThat(SearchResult.median(five, Found::counts)).hasValue(30);
+    assertThat(SearchResult.median(five, any -> true)).hasValue(1);
+    assertThat(SearchResult.median(List.of(after(10), after(20)), Found::counts)).hasValue(15);
+  }
+
+  @Test
+  void there_is_no_median_if_half_of_them_found_nothing() {
+    assertThat(SearchResult.median(List.of(after(10), NOTHING), Found::counts)).isEmpty();
+    assertThat(SearchResult.median(List.of(NOTHING), Found::counts)).isEmpty();
+  }
+}
