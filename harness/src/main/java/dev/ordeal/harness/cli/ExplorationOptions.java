@@ -35,7 +35,8 @@ final class ExplorationOptions {
       names = "--nemesis",
       paramLabel = "FAULTS|all",
       defaultValue = "all",
-      description = "Faults that each trial draws from (default: ${DEFAULT-VALUE}).")
+      description =
+          "Faults that each trial draws from; with walk, only walks (default: ${DEFAULT-VALUE}).")
   private String nemesis;
 
   @Mixin private SettingsOption settings;

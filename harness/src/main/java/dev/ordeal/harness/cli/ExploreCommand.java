@@ -16,6 +16,7 @@ import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.shell.Shell;
@@ -32,6 +33,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,11 +49,12 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Each failure is stored as a run with a report, and shrunk to a scenario of a few lines.",
-      "That takes up to a minute more than --time-limit, or five for a simulated program.",
+      "That takes up to a minute more than --time-limit, or five for a program's random schedule.",
       "Exit codes: 0 nothing found, 1 failure found, 2 no trial ran, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
       "  ordeal explore --time-limit 5m",
+      "  ordeal explore --target zookeeper --set version=3.9.3",
       "  ordeal explore --plant M09",
       "  ordeal explore --plant all --time-limit 30s    all known bugs, 30 s for each",
       "  ordeal explore --nemesis kill,partition --seeds 1000 --stop-after 3",
@@ -84,9 +87,10 @@ final class ExploreCommand implements Callable<Integer> {
 
   @Option(
       names = "--stop-after",
-      defaultValue = "1",
-      description = "Stop after this many kinds of failure (${DEFAULT-VALUE}).")
-  private int stopAfter;
+      description =
+          "Stop after this many distinct failures (default: 1; for Java programs, a wrong answer"
+              + " and one of another kind).")
+  private Integer stopAfter;
 
   @Option(names = "--seed", description = "First seed (default: random, printed).")
   private Long seed;
@@ -124,7 +128,9 @@ final class ExploreCommand implements Callable<Integer> {
             "--shard needs --seed, the same on all machines: otherwise each begins anywhere");
       }
       if (plant == null || !(plant.equals("all") || plant.contains(","))) {
-        return one(out);
+        try (TrialSimulator simulator = new TrialSimulator()) {
+          return one(out, simulator);
+        }
       }
       if (shard != null || corpus != null) {
         throw new IllegalArgumentException(
@@ -142,14 +148,14 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private Explorer.Bounds bounds(PrintWriter out) {
+  private Explorer.Bounds bounds(PrintWriter out, int usualStop) {
     long first = seed == null ? new SplittableRandom().nextInt(1, Integer.MAX_VALUE) : seed;
     Explorer.Bounds bounds =
         new Explorer.Bounds(
             first,
             seeds == null ? Long.MAX_VALUE : seeds,
             timeLimit,
-            stopAfter,
+            stopAfter == null ? usualStop : stopAfter,
             threads == null ? Runtime.getRuntime().availableProcessors() : threads);
     if (!json) {
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());
@@ -158,44 +164,49 @@ final class ExploreCommand implements Callable<Integer> {
     return bounds;
   }
 
-  private int one(PrintWriter out)
+  private int one(PrintWriter out, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
     ExplorationSpace space = options.space(options.registry(), plant);
     new SimEnvironment().check(space.target());
     SeedFile file = corpus == null ? null : SeedFile.in(corpus, space);
     List<SeedPath> earlier = file == null ? List.of() : file.read();
     Shard share = shard == null ? Shard.WHOLE : shard;
-    Explorer.Bounds bounds = bounds(out);
+    // A node that cannot start is found early, and must not hide a lost write.
+    boolean seeksBoth = stopAfter == null && plant == null && space.isOfJavaPrograms();
+    Explorer.Bounds bounds = bounds(out, seeksBoth ? Integer.MAX_VALUE : 1);
     Corpus trials =
         new Corpus(bounds.firstSeed() + share.number() - 1, share.count(), share.of(earlier));
     FailureStore failures = new FailureStore(space, store.path(), SHRINK_ATTEMPTS);
     ExploreLine line = ExploreLine.on(out);
     List<Finding> told = new ArrayList<>();
+    Explorer explorer = new Explorer(space, bounds, trials, simulator);
     ExplorationProgress progress =
-        Explorer.run(
-            space,
-            bounds,
-            trials,
-            each -> {
-              tell(out, line, each, told, failures);
-              show(line, each);
-            });
+        (seeksBoth ? explorer.untilBothKinds() : explorer)
+            .run(
+                each -> {
+                  tell(out, line, each, told, failures);
+                  show(line, each);
+                });
     // The last one may have come after the last report of the progress.
     tell(out, line, progress, told, failures);
     line.clear();
     if (file != null) {
       keep(out, file, earlier, share, trials);
     }
-    List<FailureStore.Kept> kept = new ArrayList<>();
-    Duration most = space.target().simulated().isEmpty() ? SHRINK_PROGRAM : SHRINK;
+    Function<Finding, Duration> most =
+        finding ->
+            space.target().simulated().isEmpty() && !finding.path().walks()
+                ? SHRINK_PROGRAM
+                : SHRINK;
     for (Finding finding : progress.findings()) {
       say(
           out,
           "%s at seed %s; shrinking it for up to %s"
-              .formatted(finding.failure().kind(), finding.path(), Durations.text(most)));
-      long until = System.nanoTime() + most.toNanos();
-      kept.add(failures.keep(finding, () -> System.nanoTime() > until));
+              .formatted(
+                  finding.failure().kind(), finding.path(), Durations.text(most.apply(finding))));
     }
+    List<FailureStore.Kept> kept =
+        failures.keep(progress.findings(), most, bounds.threads(), simulator);
     String bug = plant == null ? "none" : plant;
     if (json) {
       out.print(JsonLine.of(ExploreTable.json(bug, progress, kept)));
@@ -297,7 +308,7 @@ final class ExploreCommand implements Callable<Integer> {
             registry,
             system,
             bug -> options.space(registry, bug),
-            bounds(out),
+            bounds(out, 1),
             store.path(),
             each -> show(line, each));
     if (!json) {

@@ -155,6 +155,11 @@ public record ExplorationSpace(
     return target.simulated().isEmpty();
   }
 
+  /** Returns whether its nodes are Java programs. */
+  public boolean isOfJavaPrograms() {
+    return isOfPrograms() && !isOfMessagePrograms();
+  }
+
   /** Returns whether its nodes speak over standard input and output. */
   boolean isOfMessagePrograms() {
     return target.messageProgram().isPresent();
@@ -175,10 +180,7 @@ public record ExplorationSpace(
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()
-        || (isOfPrograms()
-            && !isOfMessagePrograms()
-            && !walkFaults().isEmpty()
-            && number % SCHEDULE_EVERY != 0);
+        || (isOfJavaPrograms() && !walkFaults().isEmpty() && number % SCHEDULE_EVERY != 0);
   }
 
   /** Returns how fast things happen in its trials. */

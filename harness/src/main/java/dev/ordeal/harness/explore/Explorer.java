@@ -53,6 +53,7 @@ public final class Explorer {
   private final List<Finding> findings = new ArrayList<>();
   private Coverage coverage = Coverage.NONE;
   private final AtomicLong chosen = new AtomicLong();
+  private boolean stopsAtBoth;
   private long started;
   private long finished;
   private long failed;
@@ -61,7 +62,8 @@ public final class Explorer {
   private TrialException harnessFailure;
   private IllegalStateException crash;
 
-  Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
+  /** Prepares an exploration that runs its trials with this simulator. */
+  public Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
     this.space = space;
     this.bounds = bounds;
     this.simulator = new ShortCut(space, simulator);
@@ -106,7 +108,18 @@ public final class Explorer {
     return Tally.of(run(choices.space(), bounds, progress -> listener.accept(Tally.of(progress))));
   }
 
-  ExplorationProgress run(Consumer<ExplorationProgress> listener)
+  /** Lets it stop, too, once it has found both a wrong answer and a failure of another kind. */
+  public Explorer untilBothKinds() {
+    stopsAtBoth = true;
+    return this;
+  }
+
+  private boolean hasBothKinds() {
+    return findings.stream().map(each -> each.failure().isWrongAnswer()).distinct().count() == 2;
+  }
+
+  /** Explores, as {@link #run(ExplorationSpace, Bounds, Consumer)} does. */
+  public ExplorationProgress run(Consumer<ExplorationProgress> listener)
       throws TrialException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < bounds.threads(); i++) {
@@ -168,6 +181,7 @@ public final class Explorer {
             && crash == null
             && started < bounds.seeds()
             && findings.size() < bounds.stopAfter()
+            && !(stopsAtBoth && hasBothKinds())
             && System.nanoTime() - startNanos < bounds.time().toNanos();
     started += more ? 1 : 0;
     return more;

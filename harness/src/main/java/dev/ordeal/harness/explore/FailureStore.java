@@ -15,9 +15,17 @@ import dev.ordeal.harness.scenario.StepShrinking;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Stores the findings of an exploration: repeats the trial with a run directory and a report, and
@@ -80,6 +88,49 @@ public final class FailureStore {
     }
   }
 
+  /**
+   * Stores findings, several at a time.
+   *
+   * @param limit how long a finding may be shrunk
+   * @throws TrialException if the harness failed
+   * @throws IOException if a file cannot be written
+   */
+  public List<Kept> keep(
+      List<Finding> findings,
+      Function<Finding, Duration> limit,
+      int threads,
+      TrialSimulator simulator)
+      throws TrialException, IOException, InterruptedException {
+    List<Callable<Kept>> tasks = new ArrayList<>();
+    for (Finding finding : findings) {
+      tasks.add(
+          () -> {
+            long until = System.nanoTime() + limit.apply(finding).toNanos();
+            return keep(finding, () -> System.nanoTime() > until, simulator);
+          });
+    }
+    // A random schedule is shrunk on all cores already.
+    boolean walks = findings.stream().allMatch(each -> each.path().walks());
+    ExecutorService pool = Executors.newFixedThreadPool(walks ? threads : 1);
+    try {
+      List<Kept> kept = new ArrayList<>();
+      for (Future<Kept> each : pool.invokeAll(tasks)) {
+        kept.add(each.get());
+      }
+      return kept;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof TrialException failed) {
+        throw failed;
+      }
+      if (e.getCause() instanceof IOException failed) {
+        throw failed;
+      }
+      throw new IllegalStateException("a finding could not be stored: " + e.getCause(), e);
+    } finally {
+      pool.shutdownNow();
+    }
+  }
+
   Kept keep(Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException, IOException {
     TrialPlan plan = plan(finding.path());
@@ -96,8 +147,12 @@ public final class FailureStore {
           }
         };
     try {
+      Optional<Scenario> shrunk =
+          finding.path().walks() ? shrinkWalk(plan, finding, enough, simulator) : Optional.empty();
       TrialResult result = simulator.store(plan, directory);
-      Optional<Scenario> shrunk = shrink(plan, result, finding, enough, simulator);
+      if (!finding.path().walks()) {
+        shrunk = shrink(plan, result, finding, enough, simulator);
+      }
       if (shrunk.isPresent()) {
         result.run().write(result.run().path().resolve(SCENARIO), text(shrunk.get(), finding));
       }
@@ -117,9 +172,6 @@ public final class FailureStore {
       BooleanSupplier enough,
       TrialSimulator simulator)
       throws TrialException {
-    if (finding.path().walks()) {
-      return shrinkWalk(plan, finding, enough, simulator);
-    }
     Scenario whole = Scenario.of(plan, result.history(), Optional.of(finding.failure().kind()));
     Scenario shrunk = Shrinking.of(whole, attempts, enough, quick(finding, simulator));
     // Make sure that the stored scenario fails as stated.
@@ -145,7 +197,15 @@ public final class FailureStore {
       TrialPlan plan, Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException {
     TrialSimulator quick = quick(finding, simulator);
-    SimulatedTrial failed = quick.run(plan);
+    SimulatedTrial failed;
+    try {
+      failed = quick.run(plan);
+    } catch (TrialException e) {
+      if (e.kind() != TrialException.Kind.NEVER_READY) {
+        throw e;
+      }
+      return Optional.empty();
+    }
     if (!shows(failed, finding)) {
       return Optional.empty();
     }

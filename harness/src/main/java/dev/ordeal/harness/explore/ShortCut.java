@@ -23,7 +23,7 @@ final class ShortCut {
 
   ShortCut(ExplorationSpace space, TrialSimulator simulator) {
     this.simulator = simulator;
-    this.isOfJavaPrograms = space.isOfPrograms() && !space.isOfMessagePrograms();
+    this.isOfJavaPrograms = space.isOfJavaPrograms();
   }
 
   /** Returns the trial whose two runs differed; all later ones load new classes. */

@@ -20,7 +20,7 @@ final class WalkParameters {
 
   static TrialPlan plan(ExplorationSpace space, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    int nodes = !space.target().replicates() ? 1 : random.nextInt(4) == 0 ? 5 : 3;
+    int nodes = !space.target().replicates() ? 1 : random.nextInt(3) == 0 ? 5 : 3;
     List<String> faults = faults(space.walkFaults(), random);
     String nemesis = WalkText.WALK + ":" + ROUNDS + "," + String.join(",", faults);
     // On a new key, no later write can hide that this one was lost.
@@ -56,7 +56,7 @@ final class WalkParameters {
   }
 
   private static SimEnvironment world(ExplorationSpace space, SplittableRandom random) {
-    if (!space.isOfPrograms() || space.isOfMessagePrograms()) {
+    if (!space.isOfJavaPrograms()) {
       return new SimEnvironment();
     }
     return new SimEnvironment(

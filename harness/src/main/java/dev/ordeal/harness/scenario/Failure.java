@@ -7,8 +7,13 @@ import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.target.Violation;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The failure of a trial.
@@ -55,7 +60,43 @@ public record Failure(String kind, String words, String cause) {
 
   /** Returns the failure of a trial; empty if it passed. */
   public static Optional<Failure> of(SimulatedTrial trial) {
-    return of(trial.violations(), trial.verdict());
+    return of(trial.violations(), trial.verdict()).map(failure -> failure.ifLost(trial));
+  }
+
+  /** A read that finds nothing where a write was confirmed shows a loss, if that never mends. */
+  private Failure ifLost(SimulatedTrial trial) {
+    if (!kind.equals(CLIENTS + "read")
+        || !(trial.verdict() instanceof Verdict.Invalid invalid)
+        || invalid.counterexample().unplaced().operation().value() != null) {
+      return this;
+    }
+    Map<String, Event> lastReads = new TreeMap<>();
+    for (Event event : trial.history().events()) {
+      if (event.type() == EventType.OK
+          && event.operation().f().equals("read")
+          && Objects.equals(event.operation().key(), invalid.counterexample().key())) {
+        lastReads.put(String.valueOf(event.node()), event);
+      }
+    }
+    long healedAt =
+        trial.history().events().stream()
+            .filter(Event::isNemesis)
+            .mapToLong(Event::time)
+            .reduce(0, Math::max);
+    lastReads.values().removeIf(read -> read.operation().value() != null || read.time() < healedAt);
+    return lastReads.isEmpty()
+        ? this
+        : new Failure(
+            kind,
+            "Lost write: the value of %s was still missing at %s after all faults had ended. %s"
+                .formatted(
+                    invalid.counterexample().key(), String.join(" ", lastReads.keySet()), words),
+            "lost");
+  }
+
+  /** Returns whether clients got a wrong answer. */
+  public boolean isWrongAnswer() {
+    return isOfClients(kind);
   }
 
   /** Returns the failure of a trial with these invariant violations and this verdict. */

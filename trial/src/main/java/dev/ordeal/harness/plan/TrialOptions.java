@@ -77,7 +77,7 @@ public final class TrialOptions {
               "nemesis",
               IDENTITY,
               ValueType.text("FAULTS"),
-              "Faults to inject, comma-separated, or none",
+              "Faults to inject, comma-separated, or walk, or none",
               plan -> plan.nemesis().text(),
               (trial, text, registry) -> trial.nemesis(NemesisText.parse(text, registry.faults()))),
           new TrialOption<>(

@@ -1,0 +1,133 @@
+package dev.ordeal.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.simulator.SimulatorJvm;
+import java.util.Map;
+import java.util.Optional;
+import org.example.fragile.FragileTarget;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Faults at events of Java programs, and the ways in which such programs stop for good. */
+@Tag("slow")
+class StandstillTests {
+  private static final TrialSimulator SIMULATOR = new TrialSimulator();
+
+  @BeforeAll
+  static void requireJdk() {
+    try {
+      SimulatorJvm.find();
+    } catch (IllegalStateException e) {
+      abort(e.getMessage());
+    }
+  }
+
+  @AfterAll
+  static void endWorker() {
+    SIMULATOR.close();
+  }
+
+  private static SimulatedTrial run(String... lines) throws Exception {
+    Registry registry = Registry.including(FragileTarget.class.getName());
+    String text = "target fragile\nnodes 3\n" + String.join("\n", lines);
+    return ScenarioTrial.run(ScenarioReader.read(text, registry, new SimEnvironment()), SIMULATOR);
+  }
+
+  private static Failure failure(String... lines) throws Exception {
+    return Failure.of(run(lines)).orElseThrow();
+  }
+
+  @Test
+  void a_node_that_is_killed_just_after_it_has_emptied_its_file_cannot_start() throws Exception {
+    Failure failure =
+        failure("kill n1", "after n1 truncate \"st*\": kill n1", "back n1", "read n1");
+
+    assertThat(failure.kind()).isEqualTo("cannot-start");
+    assertThat(failure.words()).contains("n1 exited again", "NumberFormatException");
+  }
+
+  @Test
+  void a_kill_just_before_that_does_no_harm() throws Exception {
+    SimulatedTrial run =
+        run("kill n1", "before n1 truncate \"st*\": kill n1", "back n1", "read n1");
+
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.course().struckKinds()).containsExactly("before truncate \"st*\"");
+  }
+
+  @Test
+  void an_event_that_never_comes_is_no_pass() throws Exception {
+    Verdict verdict = run("kill n1", "after n1 truncate #2: kill n1", "back n1").verdict();
+
+    assertThat(verdict.status()).isEqualTo(Verdict.Status.UNKNOWN);
+    assertThat(verdict.reason())
+        .startsWith("The fault of 'after n1 truncate \"*\" #2: kill n1' never landed: n1 had 1");
+  }
+
+  @Test
+  void a_node_that_runs_but_never_serves_again_is_left_behind() throws Exception {
+    Failure failure = failure("kill n2", "back n2", "read n2", "kill n2");
+
+    assertThat(failure.kind()).isEqualTo("left-behind");
+    assertThat(failure.words()).contains("n2 ran and was connected, but did not serve for 180 s");
+  }
+
+  @Test
+  void a_majority_must_answer_but_a_minority_need_not() throws Exception {
+    String twice = "kill n1 n2\nback n1 n2\nread n1 n2\nkill n1 n2 n3";
+
+    assertThat(failure(twice, "back n1 n2", "write n1 n2").words())
+        .contains("(no-answer)", "n1 n2 ran without a fault between them, but served no write");
+    assertThat(run("kill n1 n2 n3", "write n1", "read n2").verdict().status())
+        .isEqualTo(Verdict.Status.VALID);
+  }
+
+  @Test
+  void a_trial_by_the_clock_is_invalid_too_if_a_node_never_returns() throws Exception {
+    Failure failure =
+        failure(
+            "at 0s n1 write k 1",
+            "at 1s begin 1 kill n2",
+            "at 2s end 1",
+            "at 3s begin 2 kill n2",
+            "at 4s end 2");
+
+    assertThat(failure.kind()).isEqualTo("left-behind");
+  }
+
+  @Test
+  void the_steps_of_a_walk_with_faults_at_events_repeat_it_exactly() throws Exception {
+    TrialSimulator quick = SIMULATOR.keepingClasses();
+    int struck = 0;
+    for (long seed = 1; seed <= 4; seed++) {
+      TrialPlan plan =
+          Trial.named("walk")
+              .target(new PaxosTarget().with(Map.of("simulate", "program")))
+              .on(new SimEnvironment())
+              .nodes(3)
+              .nemesis("walk:6,kill,power,partition,pause,disk:slow,delay")
+              .seed(seed)
+              .plan();
+
+      SimulatedTrial walked = quick.run(plan);
+      Scenario steps = Scenario.ofWalk(plan, walked.course(), Optional.empty());
+
+      assertThat(walked.verdict().status()).isEqualTo(Verdict.Status.VALID);
+      assertThat(ScenarioTrial.run(steps, quick).trace()).isEqualTo(walked.trace());
+      struck += walked.course().struckKinds().size();
+    }
+    assertThat(struck).isPositive();
+  }
+}

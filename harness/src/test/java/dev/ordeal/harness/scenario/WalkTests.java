@@ -1,0 +1,166 @@
+package dev.ordeal.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialLifecycle;
+import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.report.Availability;
+import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.testing.Rounds;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Walks of the built-in store, and their steps as a scenario. */
+class WalkTests {
+  private static final Registry REGISTRY = Registry.load();
+  private static final String EVERY_FAULT = "walk:10,kill,power,partition,pause,disk:slow,delay";
+
+  private static Trial walk(long seed) {
+    return Trial.named("walk")
+        .target(new PaxosTarget())
+        .on(new SimEnvironment())
+        .nodes(seed % 2 == 0 ? 5 : 3)
+        .nemesis(EVERY_FAULT)
+        .timeLimit(Duration.ofHours(1))
+        .seed(seed);
+  }
+
+  private static Scenario read(String text) throws ScenarioException {
+    return ScenarioReader.read(text, REGISTRY, new SimEnvironment());
+  }
+
+  static Stream<String> workloads() {
+    return REGISTRY.workloads().stream()
+        .map(workload -> walk(1).workload(workload).plan())
+        .filter(plan -> TrialLifecycle.refusal(plan, TrialScript.of(plan)).isEmpty())
+        .map(plan -> plan.workload().name());
+  }
+
+  @ParameterizedTest
+  @MethodSource("workloads")
+  void a_correct_store_passes_with_every_workload(String workload) throws Exception {
+    for (long seed = 1; seed <= Rounds.of(2, 50); seed++) {
+      SimulatedTrial run =
+          SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
+
+      assertThat(run.verdict().status())
+          .as("seed %d: %s", seed, run.verdict().reason())
+          .isEqualTo(Verdict.Status.VALID);
+      assertThat(Availability.of(run.history()).faults())
+          .hasSizeGreaterThan(5)
+          .allMatch(each -> each.fault().installing().installed() && each.fault().healed());
+    }
+  }
+
+  @Test
+  void its_steps_as_text_give_the_same_history() throws Exception {
+    for (long seed = 1; seed <= Rounds.of(10, 200); seed++) {
+      TrialPlan plan = walk(seed).plan();
+      SimulatedTrial walked = SimulatedTrial.of(plan);
+
+      Scenario again =
+          read(
+              ScenarioText.of(Scenario.ofWalk(plan, walked.course(), Optional.empty()), List.of()));
+
+      assertThat(SimulatedTrial.of(again.plan(), again.script()).history().events())
+          .as("seed %d", seed)
+          .isEqualTo(walked.history().events());
+    }
+  }
+
+  @Test
+  void a_failure_shrinks_to_a_few_steps_that_still_show_it() throws Exception {
+    for (long seed = 1; seed <= 50; seed++) {
+      TrialPlan plan = walk(seed).target(new PaxosTarget().planted("M09")).plan();
+      SimulatedTrial run = SimulatedTrial.of(plan);
+      if (Failure.of(run).isPresent()) {
+        try (TrialSimulator simulator = new TrialSimulator()) {
+          List<Scenario> failing = StepShrinking.of(plan, run, () -> false, simulator);
+          Scenario shortest = failing.get(failing.size() - 1);
+
+          assertThat(run.course().steps()).hasSizeGreaterThan(30);
+          assertThat(shortest.steps()).hasSizeLessThan(8);
+          assertThat(Failure.of(ScenarioTrial.run(shortest, simulator)).map(Failure::kind))
+              .isEqualTo(Failure.of(run).map(Failure::kind));
+        }
+        return;
+      }
+    }
+    throw new AssertionError("no walk found the planted bug");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "kill | line 3: expected nodes after 'kill', such as n1",
+        "back n4 | line 3: unknown node 'n4' (available: n1 n2 n3)",
+        "wait | line 3: expected a time in seconds such as 0.512s, found ''",
+        "slow-disk n1 | line 3: expected a time in seconds such as 0.512s, found 'n1'",
+        "after n1 fsink: kill n1 | line 3: unknown event 'fsink'; did you mean fsync?",
+        "after n1 fsync: back n1 | line 3: expected a line such as 'after n2 fsync",
+        "after n1 fsync #0: kill n1 | line 3: expected a line such as",
+        "read n1;at 1s n1 write k 1 | line 3: this step cannot stand beside operations",
+        "cut n1;at 1s begin 1 kill n2 | line 3: this step cannot stand beside faults"
+      })
+  void says_what_is_wrong_with_a_step(String lines, String problem) {
+    assertThatThrownBy(() -> read("target paxos\nnodes 3\n" + lines.replace(';', '\n')))
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageStartingWith(problem);
+  }
+
+  @Test
+  void refuses_what_a_walk_cannot_do() throws Exception {
+    Scenario trap = read("target paxos\nafter n1 fsync: kill n1");
+    TrialPlan fewClients = walk(1).clients(2).plan();
+
+    assertThat(TrialLifecycle.refusal(trap.plan(), trap.script()))
+        .contains("'after n1 fsync \"*\" #1: kill n1' needs a Java program in the simulation");
+    assertThat(TrialLifecycle.refusal(fewClients, TrialScript.of(fewClients)))
+        .contains("a walk needs a client at each node: use --clients 3");
+    assertThatThrownBy(() -> walk(1).nemesis("walk,clock"))
+        .hasMessageStartingWith("a walk cannot use 'clock'; it can use kill, ");
+    assertThatThrownBy(() -> walk(1).nemesis("walk:0")).hasMessageContaining("'walk:12'");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "FSYNC | log.10000000a | log.* | log.a | snapshot.1",
+        "RENAME | 00000000000000000017.index | *.index | 3.index | 3.index.tmp",
+        "CREATE | currentEpoch | currentEpoch | currentEpoch | currentEpoch.tmp",
+        "SEND | Sender-3/10.0.0.2 | Sender-* | Sender-4 | LearnerSender-3",
+        "LOG | 12:00:01.5 [main] INFO a.B - Sent the ack to 17 | *Sent the ack to* | Sent the ack to n2"
+            + " | Sent nothing"
+      })
+  void the_kind_of_an_event_leaves_out_what_changes(
+      ProgramEvent.Kind action, String subject, String pattern, String alike, String other) {
+    ProgramEvent event = new ProgramEvent("n1", true, action, subject);
+
+    EventKind kind = EventKind.of(event).orElseThrow();
+
+    assertThat(kind.pattern()).isEqualTo(pattern);
+    assertThat(kind.matches(event)).isTrue();
+    assertThat(kind.matches(new ProgramEvent("n2", true, action, alike))).isTrue();
+    assertThat(kind.matches(new ProgramEvent("n1", true, action, other))).isFalse();
+    assertThat(kind.matches(new ProgramEvent("n1", false, action, subject))).isFalse();
+  }
+}
