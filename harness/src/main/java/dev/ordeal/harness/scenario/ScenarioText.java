@@ -73,6 +73,9 @@ public final class ScenarioText {
     }
     scenario.expected().ifPresent(kind -> line(text, "expect", kind));
     scenario.steps().forEach(step -> text.append(StepText.of(step)).append('\n'));
+    if (stepsOnly) {
+      text.append("# Then all nodes come back, and each reads what was written.\n");
+    }
     lines(scenario)
         .forEach(
             each ->

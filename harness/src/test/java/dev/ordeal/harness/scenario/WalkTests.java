@@ -59,9 +59,12 @@ class WalkTests {
       SimulatedTrial run =
           SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
 
+      // A dequeue that got no answer may have taken any element.
       assertThat(run.verdict().status())
           .as("seed %d: %s", seed, run.verdict().reason())
-          .isEqualTo(Verdict.Status.VALID);
+          .isIn(
+              Verdict.Status.VALID,
+              workload.equals("queue") ? Verdict.Status.UNKNOWN : Verdict.Status.VALID);
       assertThat(Availability.of(run.history()).faults())
           .hasSizeGreaterThan(5)
           .allMatch(each -> each.fault().installing().installed() && each.fault().healed());
@@ -114,7 +117,7 @@ class WalkTests {
         "back n4 | line 3: unknown node 'n4' (available: n1 n2 n3)",
         "wait | line 3: expected a time in seconds such as 0.512s, found ''",
         "slow-disk n1 | line 3: expected a time in seconds such as 0.512s, found 'n1'",
-        "after n1 fsink: kill n1 | line 3: unknown event 'fsink'; did you mean fsync?",
+        "after n1 fsyn: kill n1 | line 3: unknown event 'fsyn'; did you mean fsync?",
         "after n1 fsync: back n1 | line 3: expected a line such as 'after n2 fsync",
         "after n1 fsync #0: kill n1 | line 3: expected a line such as",
         "read n1;at 1s n1 write k 1 | line 3: this step cannot stand beside operations",

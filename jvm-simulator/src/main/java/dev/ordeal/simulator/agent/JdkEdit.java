@@ -122,6 +122,12 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           // The JVM keeps what ends these threads when nobody uses them any more.
           at("java/util/Timer", "<init>", "register", REPLACE, "ThreadHooks.whenUnused"),
           at(
+              "jdk/internal/net/http/HttpClientFacade",
+              "<init>",
+              "register",
+              REPLACE,
+              "ThreadHooks.whenUnused"),
+          at(
               CONCURRENT + "Executors$AutoShutdownDelegatedExecutorService",
               "<init>",
               "register",
