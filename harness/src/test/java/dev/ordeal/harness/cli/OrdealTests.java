@@ -53,6 +53,7 @@ class OrdealTests {
           test surplus                | unexpected argument 'surplus'
           test --node ./none --workload set | nodes on stdin and stdout need -w with one of echo, unique-ids,
           test --node ./none -w echo  | the program ./none does not exist
+          test --node no-such-node -w echo | the program no-such-node is neither a file here nor on the PATH
           test --node bash            | nodes on stdin and stdout need -w with one of echo, unique-ids,
           test --engines a:2376       | --engines: expected the address of a container engine, as in tcp://host:2376,
           clean --engines tcp://a     | --engines: expected the address of a container engine, as in tcp://host:2376,

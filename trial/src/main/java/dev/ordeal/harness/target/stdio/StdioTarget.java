@@ -130,7 +130,7 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
                 .formatted(String.join(", ", Protocol.workloads()), workload));
   }
 
-  /** Returns why the program cannot be started; empty if it can, or if the shell must find it. */
+  /** Returns why the program cannot be started; empty if it can. */
   private Optional<String> unusable() {
     Path program;
     try {
@@ -139,7 +139,10 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
       return Optional.of(e.getMessage());
     }
     if (program.getNameCount() == 1 && !program.isAbsolute()) {
-      return Optional.empty();
+      // On a simulated node, the shell's "not found" would count as a crash.
+      return isOnPath(program.toString())
+          ? Optional.empty()
+          : Optional.of("the program " + program + " is neither a file here nor on the PATH");
     }
     if (!Files.isRegularFile(program)) {
       return Optional.of("the program " + program + " does not exist");
@@ -147,6 +150,12 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
     return Files.isExecutable(program)
         ? Optional.empty()
         : Optional.of("the program %s is not executable: chmod +x %1$s".formatted(program));
+  }
+
+  private static boolean isOnPath(String program) {
+    String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+    return Stream.of(path.split(":", -1))
+        .anyMatch(each -> Files.isExecutable(Path.of(each, program)));
   }
 
   /** Returns the chosen names, and then n0, n1 and so on, as programs for Maelstrom expect. */
