@@ -79,7 +79,7 @@ record KeyValue(Map<String, Object> reply, Object key, Object value) {
     return new KeyValue(reply, null, null);
   }
 
-  private static Map<String, Object> error(int code, String text) {
+  private static Map<String, Object> error(long code, String text) {
     return MessageProgram.fields("type", "error", "code", code, "text", text);
   }
 }
