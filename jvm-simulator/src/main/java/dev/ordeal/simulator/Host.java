@@ -1,10 +1,13 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.process.Assertions;
 import dev.ordeal.simulator.process.HostClock;
 import dev.ordeal.simulator.process.HostDisk;
 import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.StuckThreads;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,8 +16,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.IntConsumer;
 
@@ -26,6 +31,11 @@ public final class Host {
   private final HostNetwork network;
   private final HostClock clock = new HostClock();
   private final HostDisk disk;
+
+  /** Those of its earlier processes, and the stuck threads of one that was killed. */
+  private final List<ProgramDefect> defects = new ArrayList<>();
+
+  private Assertions assertions = new Assertions(List.of());
   private SimulatedProcess process;
   private boolean poweredOff;
   private int starts;
@@ -76,6 +86,16 @@ public final class Host {
   }
 
   /**
+   * Says in which classes of the next programs {@code assert} is on.
+   *
+   * @param options those of {@code java}, such as {@code -ea} and {@code -da:org.example...}
+   * @throws IllegalArgumentException if one is no such option
+   */
+  public void setAssertions(List<String> options) {
+    assertions = new Assertions(options);
+  }
+
+  /**
    * Starts a program; its {@code main} begins with the next steps.
    *
    * @param whenEnded told the exit code when the program ends by itself or is killed
@@ -84,7 +104,11 @@ public final class Host {
    */
   public void start(Program program, IntConsumer whenEnded) throws IOException {
     Files.createDirectories(program.log().getParent());
-    TimedLines lines = new TimedLines(new OutputFile(program.log()), loop::now);
+    TimedLines lines =
+        new TimedLines(
+            new OutputFile(program.log()),
+            loop::now,
+            line -> process.lastException().printed(line));
     PrintStream output = new PrintStream(lines, true, StandardCharsets.UTF_8);
     begin(program.properties(), program.environment(), output, whenEnded);
     closeLog();
@@ -145,12 +169,17 @@ public final class Host {
       poweredOff = false;
       network.powerOn();
     }
+    disk.syncForeign();
     Properties all = new Properties();
     all.putAll(System.getProperties());
     all.keySet().removeIf(key -> key.toString().startsWith("ordeal."));
     all.setProperty("java.io.tmpdir", disk.temporary().toString());
     all.putAll(properties);
+    if (process != null) {
+      process.failedAssert().ifPresent(defects::add);
+    }
     process = new SimulatedProcess(loop, network, clock, disk, all, environment, output, whenEnded);
+    process.setAssertions(assertions);
   }
 
   /** Starts the thread {@code main}; the program's own threads inherit from it. */
@@ -246,6 +275,26 @@ public final class Host {
     return isRunning() ? loop.dump(process) : "";
   }
 
+  /**
+   * Returns the first line of the last exception that the present or last program has printed or
+   * left uncaught, with that of its root cause; empty if there was none.
+   */
+  public Optional<String> lastException() {
+    return process == null ? Optional.empty() : process.lastException().inWords();
+  }
+
+  /** Returns what has gone wrong within its programs so far. */
+  List<ProgramDefect> defects() {
+    List<ProgramDefect> all = new ArrayList<>(defects);
+    if (process != null) {
+      process.failedAssert().ifPresent(all::add);
+    }
+    if (isRunning()) {
+      all.addAll(StuckThreads.of(loop, process));
+    }
+    return all;
+  }
+
   /** Returns how many threads of a paused program wait to continue. */
   public int threadsWaiting() {
     return process == null ? 0 : loop.held(process);
@@ -254,8 +303,10 @@ public final class Host {
   /** Ends the program at once, as {@code kill -9}: what it wrote to files stays. */
   public void kill() {
     if (isRunning()) {
+      defects.addAll(StuckThreads.of(loop, process));
       process.end(SimulatedProcess.KILLED);
     }
+    disk.commit();
   }
 
   /**
@@ -266,6 +317,7 @@ public final class Host {
    */
   public List<String> powerOff() {
     if (isRunning()) {
+      defects.addAll(StuckThreads.of(loop, process));
       process.loseHost();
     } else {
       network.powerOff();

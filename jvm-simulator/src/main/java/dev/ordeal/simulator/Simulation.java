@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.net.Internet;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -166,6 +168,30 @@ public final class Simulation implements AutoCloseable {
     synchronized (problems) {
       return List.copyOf(problems);
     }
+  }
+
+  /**
+   * Sets the budget: after so many steps the simulation stops with a {@link #problems problem}. A
+   * step that computes for long or makes many system calls counts as several.
+   */
+  public void limitSteps(long steps) {
+    loop.budget().limit(steps);
+  }
+
+  /** Returns whether the simulation has stopped since its budget of steps is used up. */
+  public boolean isOverBudget() {
+    return loop.budget().isSpent();
+  }
+
+  /**
+   * Returns what has gone wrong within programs, the earliest first. Threads count as stuck if they
+   * are so now, or were when their process was killed. Call it between steps.
+   */
+  public List<ProgramDefect> defects() {
+    return hosts.stream()
+        .flatMap(host -> host.defects().stream())
+        .sorted(Comparator.comparingLong(ProgramDefect::atNanos))
+        .toList();
   }
 
   private void report(String problem) {

@@ -2,12 +2,14 @@ package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.thread.Events;
+import dev.ordeal.simulator.thread.Preemption;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,12 +22,14 @@ final class TimedLines extends FilterOutputStream {
   private static final int BUFFER = 1 << 16;
 
   private final LongSupplier now;
+  private final Consumer<String> reader;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private boolean lineBegins = true;
 
-  TimedLines(OutputStream out, LongSupplier now) {
+  TimedLines(OutputStream out, LongSupplier now, Consumer<String> reader) {
     super(new BufferedOutputStream(out, BUFFER));
     this.now = now;
+    this.reader = reader;
   }
 
   @Override
@@ -49,8 +53,11 @@ final class TimedLines extends FilterOutputStream {
       lineBegins = stop < end;
       out.write(data, begin, stop - begin + (lineBegins ? 1 : 0));
       line.write(data, begin, stop - begin);
-      if (lineBegins && Events.areWatched()) {
-        Events.after(ProgramEvent.Kind.LOG, line.toString(StandardCharsets.UTF_8));
+      if (lineBegins) {
+        String text = line.toString(StandardCharsets.UTF_8);
+        reader.accept(text);
+        Preemption.call();
+        Events.after(ProgramEvent.Kind.LOG, text);
       }
       begin = stop + 1;
     }

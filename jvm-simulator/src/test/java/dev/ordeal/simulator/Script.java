@@ -60,6 +60,10 @@ final class Script {
       System.out.println("trace " + simulation.trace().hash());
       return;
     }
+    if (words.get(0).equals("budget")) {
+      simulation.limitSteps(Long.parseLong(words.get(1)));
+      return;
+    }
     Host host = host(words.get(1));
     switch (words.get(0)) {
       case "host" -> {}
@@ -68,6 +72,11 @@ final class Script {
       case "print" -> host.run("task", () -> print(words.get(2)));
       case "watch" -> watch(host);
       case "power-off-at" -> powerOffAt(host, String.join(" ", words.subList(2, words.size())));
+      case "asserts" -> host.setAssertions(words.subList(2, words.size()));
+      case "exception" -> System.out.println("exception: " + host.lastException().orElse("none"));
+      case "ext4" -> host.disk().actAsExt4();
+      case "window" -> host.network().setWindow(Integer.parseInt(words.get(2)));
+      case "split" -> host.network().splitPackets();
       case "kill" -> host.kill();
       case "pause" -> host.pause();
       case "resume" -> host.resume();
@@ -140,6 +149,7 @@ final class Script {
             .forEach(line -> System.out.println(name + ": " + line.replaceFirst("^\\S+ ", "")));
       }
     }
+    simulation.defects().forEach(each -> System.out.println(each.kind() + ": " + each.sentence()));
     simulation.problems().forEach(problem -> System.out.println("problem: " + problem));
     simulation.close();
   }

@@ -79,6 +79,7 @@ public final class Agent {
             "java.lang",
             "java.net",
             "java.io",
+            "java.util.concurrent.locks",
             "sun.nio.ch",
             "sun.nio.fs",
             "jdk.internal.misc",

@@ -307,7 +307,29 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(OLDER_FILES, "delete", PASS_RETURN, "FolderHooks.deletedFile"),
           first(OLDER_FILES, "rename", PASS_RETURN, "FolderHooks.renamedFile"),
 
-          // Events of files. They come last, since the process may end at one.
+          // A disk knows which parts of its files have changed.
+          first(OUTPUT, "write(I)V", PASS_RETURN, "WriteHooks.streamedByte"),
+          first(OUTPUT, "write([B)V", PASS_RETURN, "WriteHooks.streamedAll"),
+          first(OUTPUT, "write([BII)V", PASS_RETURN, "WriteHooks.streamedPart"),
+          first(RANDOM_ACCESS, "write(I)V", PASS_RETURN, "WriteHooks.putByte"),
+          first(RANDOM_ACCESS, "writeBytes([BII)V", PASS_RETURN, "WriteHooks.putPart"),
+          first(FILE_WRITES, "write", PASS_RETURN, "WriteHooks.wrote"),
+          first(FILE_WRITES, "writev", PASS_RETURN, "WriteHooks.wroteMany"),
+          first(FILE_WRITES, "pwrite", PASS_RETURN, "WriteHooks.wroteAt"),
+          first(FILE_WRITES, "map", CALL_FIRST, "WriteHooks.mapping"),
+          first(FILE_CALLS, "openat", CALL_FIRST, "WriteHooks.openingWithin"),
+          first(FILE_CALLS, "unlinkat", CALL_FIRST, "WriteHooks.changingName"),
+          first(FILE_CALLS, "renameat", CALL_FIRST, "WriteHooks.changingName"),
+
+          // Changes of names and lengths. They come last, since the process may end at one.
+          first(FILE_CALLS, "mkdir", CALL_FIRST, "FileEventHooks.making"),
+          first(FILE_CALLS, "mkdir", PASS_RETURN, "FileEventHooks.done"),
+          first(OLDER_FILES, "createDirectory", CALL_FIRST, "FileEventHooks.makingFolder"),
+          first(OLDER_FILES, "createDirectory", PASS_RETURN, "FileEventHooks.doneIf"),
+          first(FILE_CALLS, "link", CALL_FIRST, "FileEventHooks.linking"),
+          first(FILE_CALLS, "link", PASS_RETURN, "FileEventHooks.done"),
+          first(FILE_CALLS, "symlink", CALL_FIRST, "FileEventHooks.linking"),
+          first(FILE_CALLS, "symlink", PASS_RETURN, "FileEventHooks.done"),
           first(FILE_CALLS, "open", CALL_FIRST, "FileEventHooks.opening"),
           first(FILE_CALLS, "open", PASS_RETURN, "FileEventHooks.doneWith"),
           first(OUTPUT, "open", CALL_FIRST, "FileEventHooks.openingStream"),

@@ -42,7 +42,7 @@ final class ProgramRewriter {
     private final Set<Label> passed = new HashSet<>();
 
     Body(MethodVisitor next) {
-      super(ASM9, next);
+      super(ASM9, new WatchedCode(next));
     }
 
     @Override

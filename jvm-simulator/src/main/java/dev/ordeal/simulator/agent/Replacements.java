@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.agent;
 
+import dev.ordeal.simulator.hook.AssertHooks;
 import dev.ordeal.simulator.hook.FileHooks;
 import dev.ordeal.simulator.hook.NetworkHooks;
 import dev.ordeal.simulator.hook.RandomHooks;
@@ -21,6 +22,7 @@ import org.objectweb.asm.Type;
 final class Replacements {
   private static final List<Class<?>> HOOKS =
       List.of(
+          AssertHooks.class,
           TimeHooks.class,
           RandomHooks.class,
           ThreadHooks.class,

@@ -114,6 +114,7 @@ public final class FileHooks {
       throws IOException {
     SimulatedProcess process = Running.process();
     if (process != null && sync) {
+      process.disk().commit();
       process.disk().writeThrough(OpenFile.of(descriptor).name());
     }
   }
@@ -148,7 +149,10 @@ public final class FileHooks {
   /** Learns of a file that {@link java.io.RandomAccessFile} has opened. */
   public static void openedFile(FileDescriptor descriptor) throws IOException {
     SimulatedProcess process = Running.process();
-    if (process != null && OpenFile.of(descriptor).isWrittenThrough()) {
+    if (process != null
+        && process.disk().canLosePower()
+        && OpenFile.of(descriptor).isWrittenThrough()) {
+      process.disk().commit();
       process.disk().writeThrough(OpenFile.of(descriptor).name());
     }
   }

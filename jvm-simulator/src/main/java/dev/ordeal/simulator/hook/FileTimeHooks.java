@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 
 /** Time stamps of files: they show when a program changed a file, by the clock of its host. */
 public final class FileTimeHooks {
-  private static final int O_ACCMODE = 3;
+  static final int O_ACCMODE = 3;
   private static final int O_TRUNC = 0x200;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -48,7 +48,8 @@ public final class FileTimeHooks {
   /** Learns that a file is written or cut off. */
   public static void changing(Object writer, FileDescriptor file) throws IOException {
     if (Running.process() != null && file.valid()) {
-      changed(OpenFile.of(file).link());
+      SimulatedProcess process = Running.process();
+      process.disk().times().change(WrittenFile.of(file).identity(), process.wallNanos());
     }
   }
 
@@ -57,12 +58,14 @@ public final class FileTimeHooks {
       Object writer, FileDescriptor from, long position, long count, FileDescriptor to)
       throws IOException {
     changing(writer, to);
+    WriteHooks.copying(to);
   }
 
   /** Learns that one file receives bytes from another. */
   public static void copyingFrom(Object writer, FileDescriptor from, FileDescriptor to)
       throws IOException {
     changing(writer, to);
+    WriteHooks.copying(to);
   }
 
   /** Learns that a file gets another length. */

@@ -36,6 +36,7 @@ public final class ThreadHooks {
     try {
       thread.run();
     } catch (Throwable e) {
+      process.lastException().uncaught(e);
       Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
       Thread.UncaughtExceptionHandler general = process.exceptionHandler();
       boolean isOwn = handler != null && handler.getClass() != ThreadGroup.class;
@@ -201,6 +202,13 @@ public final class ThreadHooks {
    */
   public static Cleaner.Cleanable whenUnused(Cleaner cleaner, Object owner, Runnable action) {
     return Running.process() == null ? cleaner.register(owner, action) : new Cleanup(action);
+  }
+
+  /** A program is about to make a system call. */
+  public static void systemCall() {
+    if (Running.loop() != null) {
+      Preemption.call();
+    }
   }
 
   // ---- called in place of methods

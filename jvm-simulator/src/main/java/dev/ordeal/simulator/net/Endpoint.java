@@ -3,6 +3,8 @@ package dev.ordeal.simulator.net;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.Events;
+import dev.ordeal.simulator.thread.Preemption;
+import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -26,8 +28,8 @@ final class Endpoint extends Waiters {
     REFUSED
   }
 
-  /** How much may be sent before the other side reads it, in bytes. */
-  private static final int WINDOW = 1 << 20;
+  /** How often TCP asks whether a full window has opened. */
+  private static final long PROBE_NANOS = 1_000_000_000L;
 
   /** After this time Linux gives up to connect. */
   private static final long CONNECT_NANOS = 127_000_000_000L;
@@ -54,6 +56,11 @@ final class Endpoint extends Waiters {
   /** Whether the program has begun to connect, and does not know yet that it is connected. */
   private boolean unfinished;
 
+  /** The threads within a write that may block, and whether one of them has its turn. */
+  private int writers;
+
+  private boolean writing;
+  private boolean probing;
   private boolean ended;
   private boolean reset;
   private boolean closed;
@@ -194,6 +201,7 @@ final class Endpoint extends Waiters {
    */
   int read(byte[] into, int from, int length, boolean block, long timeoutMillis)
       throws IOException {
+    Preemption.call();
     long deadline = timeoutMillis > 0 ? CurrentLoop.get().now() + timeoutMillis * 1_000_000 : 0;
     while (true) {
       if (closed) {
@@ -243,7 +251,7 @@ final class Endpoint extends Waiters {
   }
 
   private void wasRead(int bytes) {
-    boolean full = unread >= WINDOW;
+    boolean full = unread >= host.window();
     unread -= bytes;
     if (full) {
       changed();
@@ -252,31 +260,79 @@ final class Endpoint extends Waiters {
 
   /** Writes; returns how much, which is all unless it must not block. */
   int write(byte[] data, int from, int length, boolean block) throws IOException {
-    boolean watched = length > 0 && (block || unread < WINDOW) && Events.areWatched();
+    Preemption.call();
+    if (length == 0) {
+      return 0;
+    }
+    checkWritable();
+    boolean watched = (block || unread < host.window()) && Events.areWatched();
     if (watched) {
-      checkWritable();
       Events.before(ProgramEvent.Kind.SEND, sender());
     }
+    int written = block ? writeAlone(data, from, length) : put(data, from, length, false);
+    if (watched && written > 0) {
+      Events.after(ProgramEvent.Kind.SEND, sender());
+    }
+    return written;
+  }
+
+  /** The JDK lets no other thread write while one waits for the window. */
+  private int writeAlone(byte[] data, int from, int length) throws IOException {
+    writers++;
+    try {
+      while (writing) {
+        await(0);
+      }
+      writing = true;
+      try {
+        return put(data, from, length, true);
+      } finally {
+        writing = false;
+      }
+    } finally {
+      if (--writers > 0) {
+        changed();
+      }
+    }
+  }
+
+  private int put(byte[] data, int from, int length, boolean block) throws IOException {
     int written = 0;
     while (written < length) {
       checkWritable();
-      int count = Math.min(length - written, WINDOW - unread);
+      int count = Math.min(length - written, host.window() - unread);
+      if (count > 1 && host.splitsPackets()) {
+        count = host.to(remoteHost).firstPart(count);
+      }
       if (count > 0) {
         byte[] packet = Arrays.copyOfRange(data, from + written, from + written + count);
         written += count;
         unread += count;
         Endpoint to = peer;
         send(() -> to.receive(packet));
+        if (!probing) {
+          probeWhileFull();
+        }
       } else if (block) {
         await(0);
       } else {
         break;
       }
     }
-    if (watched && written > 0) {
-      Events.after(ProgramEvent.Kind.SEND, sender());
-    }
     return written;
+  }
+
+  /** Otherwise a writer with a full window would never learn that its peer has lost power. */
+  private void probeWhileFull() {
+    probing = unread >= host.window() && !closed && !reset;
+    if (probing) {
+      Endpoint to = peer;
+      if (to.closed) {
+        send(() -> to.receive(new byte[0]));
+      }
+      ThreadLoop loop = CurrentLoop.get();
+      loop.at(loop.later(PROBE_NANOS), this::probeWhileFull);
+    }
   }
 
   private static String sender() {
@@ -380,7 +436,7 @@ final class Endpoint extends Waiters {
     if (available > 0 || ended || reset || closed) {
       ready |= SelectionKey.OP_READ;
     }
-    if ((isConnected() && unread < WINDOW) || reset) {
+    if ((isConnected() && unread < host.window()) || reset) {
       ready |= SelectionKey.OP_WRITE;
     }
     if (isConnected() || state == State.REFUSED) {

@@ -12,6 +12,9 @@ import java.util.TreeMap;
 
 /** The network of one host, as its kernel has it: ports, connections and links to other hosts. */
 public final class HostNetwork {
+  /** How many bytes may be sent before the other side reads them, unless that is set. */
+  public static final int USUAL_WINDOW = 1 << 20;
+
   private static final int FIRST_FREE_PORT = 40_000;
   private static final int LAST_PORT = 65_535;
 
@@ -30,6 +33,8 @@ public final class HostNetwork {
   private final List<Endpoint> endpoints = new ArrayList<>();
   private int nextPort = FIRST_FREE_PORT;
   private boolean down;
+  private int window = USUAL_WINDOW;
+  private boolean splitsPackets;
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
     this.internet = internet;
@@ -80,6 +85,24 @@ public final class HostNetwork {
   /** Returns the number of connections that are open or half open. */
   public int connections() {
     return endpoints.size();
+  }
+
+  /** Sets how many bytes its programs may send before the other side reads them. */
+  public void setWindow(int bytes) {
+    window = bytes;
+  }
+
+  int window() {
+    return window;
+  }
+
+  /** Lets some writes of its programs travel in several packets, so that reads are short. */
+  public void splitPackets() {
+    splitsPackets = true;
+  }
+
+  boolean splitsPackets() {
+    return splitsPackets;
   }
 
   Listener listen(InetAddress at, int port) throws BindException {

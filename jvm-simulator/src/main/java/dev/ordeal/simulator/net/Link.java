@@ -19,6 +19,7 @@ final class Link {
   private static final long RETRANSMISSION_NANOS = 200_000_000;
 
   private static final int MOST_RETRANSMISSIONS = 8;
+  private static final int SPLIT_ONE_IN = 4;
 
   private final ThreadLoop loop;
   private final SplittableRandom random;
@@ -55,6 +56,11 @@ final class Link {
           }
         });
     return at;
+  }
+
+  /** Returns how many of at least two bytes travel in the first packet; mostly all. */
+  int firstPart(int bytes) {
+    return random.nextInt(SPLIT_ONE_IN) == 0 ? random.nextInt(1, bytes) : bytes;
   }
 
   private long latency() {

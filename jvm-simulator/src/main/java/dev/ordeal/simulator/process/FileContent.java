@@ -1,12 +1,15 @@
 package dev.ordeal.simulator.process;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * What a file held at some moment, in blocks. Blocks that did not change are shared with an earlier
@@ -15,7 +18,11 @@ import java.util.List;
 final class FileContent {
   static final FileContent NOTHING = new FileContent(List.of());
 
-  private static final int BLOCK = 64 * 1024;
+  static final int BLOCK = 64 * 1024;
+
+  private static final int PAGE = 4096;
+  private static final int SECTOR = 512;
+  private static final byte[] ZEROS = new byte[BLOCK];
 
   /** All have the same size, except for the last one. */
   private final List<byte[]> blocks;
@@ -24,41 +31,53 @@ final class FileContent {
     this.blocks = blocks;
   }
 
-  /** Reads a file, whose content is probably similar to an earlier one. */
-  static FileContent read(Path file, FileContent earlier) throws IOException {
-    List<byte[]> blocks = new ArrayList<>(earlier.blocks.size() + 1);
-    byte[] next = new byte[BLOCK];
-    try (InputStream in = Files.newInputStream(file)) {
-      int size = in.readNBytes(next, 0, BLOCK);
-      while (size > 0) {
-        byte[] same =
-            blocks.size() < earlier.blocks.size() ? earlier.blocks.get(blocks.size()) : null;
-        boolean isSame = same != null && Arrays.equals(same, 0, same.length, next, 0, size);
-        blocks.add(isSame ? same : Arrays.copyOf(next, size));
-        size = in.readNBytes(next, 0, BLOCK);
+  long size() {
+    int last = blocks.size() - 1;
+    return last < 0 ? 0 : (long) last * BLOCK + blocks.get(last).length;
+  }
+
+  /**
+   * Returns what a file holds now that once held this.
+   *
+   * @param changed the blocks to read; the others are as they were, or holes
+   */
+  FileContent updated(Path file, long size, BitSet changed) throws IOException {
+    int count = Math.toIntExact((size + BLOCK - 1) / BLOCK);
+    List<byte[]> updated = new ArrayList<>(count);
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      long position = 0;
+      for (int i = 0; i < count; i++) {
+        long from = (long) i * BLOCK;
+        int length = (int) Math.min(BLOCK, size - from);
+        byte[] block = block(i);
+        if (changed.get(i) || block.length != length) {
+          byte[] read = new byte[length];
+          in.skipNBytes(from - position);
+          position = from + in.readNBytes(read, 0, length);
+          block = Arrays.equals(read, block) ? block : read;
+        }
+        updated.add(block);
       }
     }
-    return new FileContent(blocks);
+    return new FileContent(updated);
   }
 
-  /** Holds these bytes. */
-  static FileContent of(byte[] bytes) {
-    List<byte[]> blocks = new ArrayList<>();
-    for (int from = 0; from < bytes.length; from += BLOCK) {
-      blocks.add(Arrays.copyOfRange(bytes, from, Math.min(from + BLOCK, bytes.length)));
-    }
-    return new FileContent(blocks);
+  /** Returns zeros beyond the end. */
+  private byte[] block(int index) {
+    return index < blocks.size() ? blocks.get(index) : ZEROS;
   }
 
-  /** Returns all bytes. */
-  byte[] bytes() {
-    byte[] all = new byte[blocks.stream().mapToInt(block -> block.length).sum()];
-    int from = 0;
-    for (byte[] block : blocks) {
-      System.arraycopy(block, 0, all, from, block.length);
-      from += block.length;
+  /** Writes this to a file that holds another content. */
+  void writeOver(Path file, FileContent present) throws IOException {
+    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+      out.setLength(size());
+      for (int i = 0; i < blocks.size(); i++) {
+        if (!Arrays.equals(blocks.get(i), present.block(i))) {
+          out.seek((long) i * BLOCK);
+          out.write(blocks.get(i));
+        }
+      }
     }
-    return all;
   }
 
   /** Returns whether both hold the same bytes. */
@@ -73,5 +92,87 @@ final class FileContent {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns what reaches the disk when this is forced after a failure. Linux regards the pages that
+   * it could not write as written, so they are lost unless the program writes them again.
+   *
+   * @param failed what the file held at the failure
+   * @param old what is on the disk
+   */
+  FileContent without(FileContent failed, FileContent old) {
+    List<byte[]> written = new ArrayList<>(blocks);
+    for (int i = 0; i < Math.min(blocks.size(), failed.blocks.size()); i++) {
+      byte[] before = i < old.blocks.size() ? old.blocks.get(i) : new byte[0];
+      if (Arrays.equals(failed.blocks.get(i), before)) {
+        continue;
+      }
+      byte[] block = blocks.get(i).clone();
+      for (int from = 0; from < block.length; from += PAGE) {
+        int to = Math.min(from + PAGE, block.length);
+        if (!isSame(failed.blocks.get(i), before, from, to)
+            && isSame(failed.blocks.get(i), block, from, to)) {
+          System.arraycopy(Arrays.copyOf(before, to), from, block, from, to - from);
+        }
+      }
+      written.set(i, block);
+    }
+    return new FileContent(written);
+  }
+
+  private static boolean isSame(byte[] one, byte[] other, int from, int to) {
+    return Arrays.equals(
+        one,
+        Math.min(from, one.length),
+        Math.min(to, one.length),
+        other,
+        Math.min(from, other.length),
+        Math.min(to, other.length));
+  }
+
+  /**
+   * Returns what is on a disk that held this, and whose power failed while it got a later content
+   * from front to back. It stops at a sector. Space that is new to the file shows only when a whole
+   * page is written, so there it stops at a page.
+   */
+  FileContent tornTowards(FileContent later, SplittableRandom random) {
+    List<Long> sectors = later.size() < size() ? List.of() : sectorsThatDiffer(later);
+    if (sectors.isEmpty()) {
+      return this;
+    }
+    long sector = sectors.get(random.nextInt(sectors.size()));
+    long page = sector - sector % PAGE;
+    int inBlock = (int) (page % BLOCK);
+    byte[] old = Arrays.copyOf(block((int) (page / BLOCK)), BLOCK);
+    boolean isNew = sector >= size() || isSame(old, ZEROS, inBlock, inBlock + PAGE);
+    long cut = isNew ? page : sector;
+
+    int whole = (int) (cut / BLOCK);
+    int rest = (int) (cut % BLOCK);
+    List<byte[]> torn = new ArrayList<>(later.blocks.subList(0, whole));
+    int length = Math.max(rest, whole < blocks.size() ? blocks.get(whole).length : 0);
+    if (length > 0) {
+      System.arraycopy(later.blocks.get(whole), 0, old, 0, rest);
+      torn.add(Arrays.copyOf(old, length));
+    }
+    torn.addAll(blocks.subList(Math.min(whole + 1, blocks.size()), blocks.size()));
+    return new FileContent(torn);
+  }
+
+  /** Returns where the sectors begin in which a content of at least this size differs. */
+  private List<Long> sectorsThatDiffer(FileContent later) {
+    List<Long> sectors = new ArrayList<>();
+    for (int i = 0; i < later.blocks.size(); i++) {
+      byte[] block = later.blocks.get(i);
+      if (!Arrays.equals(block, block(i))) {
+        for (int from = 0; from < block.length; from += SECTOR) {
+          if (!isSame(block, block(i), from, Math.min(from + SECTOR, block.length))) {
+            sectors.add((long) i * BLOCK + from);
+          }
+        }
+      }
+    }
+    return sectors;
   }
 }

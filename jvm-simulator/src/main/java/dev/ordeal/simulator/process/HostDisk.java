@@ -8,46 +8,32 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * The disk of a host. It knows what programs have forced to it (fsync), since only that outlives a
- * power failure. Names and deletions of files outlive it at once, as in a journaling file system.
+ * power failure. Names and deletions of files outlive it at once, unless it {@link #actAsExt4 acts
+ * as ext4}.
  */
 public final class HostDisk {
-  private static final int PAGE = 4096;
-
-  /** The content of a file when it was forced last. */
-  private static final class Forced {
-    private final FileContent content;
-
-    /** Another name of the file, which keeps its number from being given to a new file. */
-    private final Path link;
-
-    private Forced(FileContent content, Path link) {
-      this.content = content;
-      this.link = link;
-    }
-  }
+  /** How often ext4 commits its journal by itself. */
+  private static final long COMMIT_NANOS = 5_000_000_000L;
 
   private final Path directory;
   private final Path links;
+  private final SplittableRandom random;
   private final DiskTrouble trouble;
   private final FileTimes times = new FileTimes();
-  private final Map<Object, Forced> forced = new HashMap<>();
-
-  /** The content of files when they could not be forced. */
-  private final Map<Object, FileContent> failed = new HashMap<>();
+  private final DiskFiles files;
+  private final DiskChanges changes;
 
   /** What the files held when they were last looked at for {@link #writeBack}. */
   private Map<Path, FileContent> seen = Map.of();
@@ -55,8 +41,8 @@ public final class HostDisk {
   /** Names under which files were forced. */
   private final Set<Path> forcedNames = new HashSet<>();
 
-  /** The keys of files whose writes are all forced at once. */
-  private final Set<Object> writtenThrough = new HashSet<>();
+  /** Null unless it acts as ext4. */
+  private Journal journal;
 
   /** Whether it keeps track of forced data. That is slow, and only power failures need it. */
   private boolean remembers = true;
@@ -72,12 +58,47 @@ public final class HostDisk {
   public HostDisk(Path directory, Path links, SplittableRandom random) {
     this.directory = directory;
     this.links = links;
+    this.random = random;
     this.trouble = new DiskTrouble(random);
+    this.files = new DiskFiles(directory, links);
+    this.changes = new DiskChanges(directory, files);
   }
 
   /** Stops keeping track of forced data. Call this before any program starts. */
   public void neverLosesPower() {
     remembers = false;
+  }
+
+  /** Returns whether it keeps track of forced data. */
+  public boolean canLosePower() {
+    return remembers;
+  }
+
+  /**
+   * Lets a power failure keep some of what was not forced, and forget the last changes of names, as
+   * ext4 does with its default options. Call this once, before any program starts.
+   */
+  public void actAsExt4() {
+    if (remembers) {
+      journal = new Journal(files, random.split());
+      changes.setJournal(journal);
+      commitNowAndThen(CurrentLoop.get());
+    }
+  }
+
+  private void commitNowAndThen(ThreadLoop loop) {
+    commit();
+    loop.at(loop.later(COMMIT_NANOS), () -> commitNowAndThen(loop));
+  }
+
+  /** Puts all changes of names on the disk. Call it before others than programs change files. */
+  public void commit() {
+    unchecked(changes::commit);
+  }
+
+  /** Returns what is told of the changes that programs make. */
+  public DiskChanges changes() {
+    return changes;
   }
 
   /** Returns the folder for temporary files; the disk creates it when it is asked for. */
@@ -124,8 +145,8 @@ public final class HostDisk {
   public void force(Path file) throws IOException {
     String name = String.valueOf(file.getFileName());
     Events.before(ProgramEvent.Kind.FSYNC, name);
-    boolean isData = remembers && Files.isRegularFile(file);
-    FileContent content = isData ? read(file) : null;
+    Optional<DiskFile> data = remembers ? files.at(file) : Optional.empty();
+    DiskFile.State state = data.isPresent() ? data.get().read() : null;
     ThreadLoop loop = CurrentLoop.get();
     long end = loop.later(trouble.forceNanos());
     boolean interrupted = false;
@@ -136,14 +157,13 @@ public final class HostDisk {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+    changes.commit();
     if (trouble.forceFails()) {
-      if (isData && Files.exists(file)) {
-        failed.put(keyOf(file), content);
-      }
+      data.ifPresent(each -> each.failedToKeep(state));
       throw new IOException("Input/output error");
     }
-    if (isData && Files.exists(file)) {
-      keep(file, content);
+    if (state != null) {
+      keep(file, state);
     }
     Events.after(ProgramEvent.Kind.FSYNC, name);
   }
@@ -151,20 +171,37 @@ public final class HostDisk {
   /** Regards all writes to a file as forced, since a program has opened it so. */
   public void writeThrough(Path file) throws IOException {
     if (remembers && Files.isRegularFile(file)) {
-      keep(file, read(file));
-      writtenThrough.add(keyOf(file));
+      Path real = file.toRealPath();
+      Optional<DiskFile> data = files.at(real);
+      if (data.isPresent()) {
+        keep(real, data.get().read());
+        data.get().setWrittenThrough(true);
+      }
     }
   }
 
   /** Forces all files at once and in no time, as a machine does that is shut down in order. */
   public void sync() {
-    try {
-      for (Path file : files()) {
-        keep(file, read(file));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the files of a simulated disk", e);
-    }
+    unchecked(
+        () -> {
+          changes.commit();
+          for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+            keep(file.getKey(), file.getValue().read());
+          }
+        });
+  }
+
+  /** Forces what was put there from outside, such as the files that a program needs to start. */
+  public void syncForeign() {
+    unchecked(
+        () -> {
+          changes.commit();
+          for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+            if (file.getValue().isForeign()) {
+              keep(file.getKey(), file.getValue().read());
+            }
+          }
+        });
   }
 
   /**
@@ -172,80 +209,51 @@ public final class HostDisk {
    * now and then.
    */
   public void writeBack() {
+    unchecked(
+        () -> {
+          changes.commit();
+          Map<Path, FileContent> contents = new HashMap<>();
+          for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+            Path name = file.getKey();
+            DiskFile.State state = file.getValue().read();
+            contents.put(name, state.content());
+            if (seen.containsKey(name) && state.content().isSame(seen.get(name))) {
+              keep(name, state);
+            }
+          }
+          seen = contents;
+          files.dropDeleted().forEach(this::settled);
+        });
+  }
+
+  private Map<Path, DiskFile> all() throws IOException {
+    return remembers ? files.all() : Map.of();
+  }
+
+  private void keep(Path name, DiskFile.State state) {
+    state.keep();
+    forcedNames.add(name);
+    settled(state.file());
+  }
+
+  private void settled(DiskFile file) {
+    if (journal != null) {
+      journal.settled(file);
+    }
+  }
+
+  private static void unchecked(DiskAction action) {
     try {
-      Map<Path, FileContent> contents = new HashMap<>();
-      for (Path file : files()) {
-        FileContent content = read(file);
-        contents.put(file, content);
-        if (seen.containsKey(file) && content.isSame(seen.get(file))) {
-          keep(file, content);
-        }
-      }
-      seen = contents;
+      action.run();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the files of a simulated disk", e);
     }
   }
 
-  private FileContent read(Path file) throws IOException {
-    Forced last = forced.get(keyOf(file));
-    return FileContent.read(file, last == null ? FileContent.NOTHING : last.content);
-  }
-
-  private void keep(Path file, FileContent content) throws IOException {
-    Object key = keyOf(file);
-    Forced before = forced.get(key);
-    Path link = before == null ? links.resolve("forced-" + count++) : before.link;
-    if (before == null) {
-      Files.createDirectories(links);
-      Files.createLink(link, file);
-    }
-    FileContent old = before == null ? FileContent.NOTHING : before.content;
-    forced.put(key, new Forced(withoutFailed(content, failed.get(key), old), link));
-    forcedNames.add(file);
-  }
-
-  /**
-   * Returns what reaches the disk when a file is forced after a failure. Linux regards the pages
-   * that it could not write as written, so they are lost unless the program writes them again.
-   */
-  private static FileContent withoutFailed(
-      FileContent content, FileContent failed, FileContent old) {
-    return failed == null
-        ? content
-        : FileContent.of(withoutFailed(content.bytes(), failed.bytes(), old.bytes()));
-  }
-
-  private static byte[] withoutFailed(byte[] content, byte[] failed, byte[] old) {
-    byte[] written = content.clone();
-    for (int from = 0; from < content.length; from += PAGE) {
-      int to = Math.min(from + PAGE, content.length);
-      if (!isSame(failed, old, from, to) && isSame(failed, content, from, to)) {
-        byte[] before = Arrays.copyOf(old, Math.max(to, old.length));
-        System.arraycopy(before, from, written, from, to - from);
-      }
-    }
-    return written;
-  }
-
-  private static boolean isSame(byte[] one, byte[] other, int from, int to) {
-    return Arrays.equals(
-        one,
-        Math.min(from, one.length),
-        Math.min(to, one.length),
-        other,
-        Math.min(from, other.length),
-        Math.min(to, other.length));
-  }
-
-  private static Object keyOf(Path file) throws IOException {
-    return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-  }
-
   /**
    * Takes back what was not forced: files get the content of their last force, and those that never
    * were forced are gone. But they are empty if they have replaced a file that was forced, since
-   * its name stays.
+   * its name stays. If it acts as ext4, the journal decides which names and writes stay.
    *
    * @return the names of the files that lost something
    * @throws IllegalStateException after {@link #neverLosesPower}
@@ -256,43 +264,34 @@ public final class HostDisk {
           "this disk does not keep track of forced data, so its power cannot fail");
     }
     try {
-      Map<String, FileContent> changed = new TreeMap<>();
-      for (Path file : files()) {
-        if (writtenThrough.contains(keyOf(file))) {
-          keep(file, read(file));
-        }
-        Forced last = forced.get(keyOf(file));
-        FileContent content = last == null ? null : last.content;
-        if (content == null && forcedNames.contains(file)) {
-          content = FileContent.NOTHING;
-        }
-        if (content == null || !content.isSame(read(file))) {
-          changed.put(file.toString(), content);
+      for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+        if (file.getValue().isWrittenThrough()) {
+          keep(file.getKey(), file.getValue().read());
+          file.getValue().setWrittenThrough(false);
         }
       }
-      for (Map.Entry<String, FileContent> change : changed.entrySet()) {
-        Path file = Path.of(change.getKey());
-        if (change.getValue() == null) {
-          Files.delete(file);
-        } else {
-          Files.write(file, change.getValue().bytes());
+      List<Path> lost = new ArrayList<>(journal == null ? List.of() : journal.losePower());
+      for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
+        if (takeBack(file.getKey(), file.getValue())) {
+          lost.add(file.getKey());
         }
       }
-      writtenThrough.clear();
-      return changed.keySet().stream()
-          .map(file -> directory.relativize(Path.of(file)).toString())
+      return lost.stream()
+          .map(file -> directory.relativize(file).toString())
+          .distinct()
+          .sorted()
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot undo what was not forced", e);
     }
   }
 
-  private List<Path> files() throws IOException {
-    if (!remembers || !Files.exists(directory)) {
-      return List.of();
+  /** Returns whether the file has lost something. */
+  private boolean takeBack(Path name, DiskFile file) throws IOException {
+    if (file.onDisk().isEmpty() && journal == null && !forcedNames.contains(name)) {
+      Files.delete(name);
+      return true;
     }
-    try (Stream<Path> walk = Files.walk(directory)) {
-      return walk.filter(Files::isRegularFile).sorted().toList();
-    }
+    return file.restore(file.onDisk().orElse(FileContent.NOTHING));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.process;
 
+import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import dev.ordeal.simulator.thread.ThreadOwner;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -41,6 +43,9 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private final List<FileLock> locks = new ArrayList<>();
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Path> libraries = new HashMap<>();
+  private final LastException lastException = new LastException();
+  private Assertions assertions = new Assertions(List.of());
+  private ProgramDefect failedAssert;
   private PrintStream out;
   private PrintStream err;
   private ForkJoinPool commonPool;
@@ -195,6 +200,31 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Sets what handles exceptions that end a thread. */
   public void setExceptionHandler(Thread.UncaughtExceptionHandler handler) {
     exceptionHandler = handler;
+  }
+
+  /** Returns the last exception that it printed or left uncaught. */
+  public LastException lastException() {
+    return lastException;
+  }
+
+  /** Returns in which of its classes {@code assert} is on. */
+  public Assertions assertions() {
+    return assertions;
+  }
+
+  /** Sets that, before its first step. */
+  public void setAssertions(Assertions newAssertions) {
+    assertions = newAssertions;
+  }
+
+  /** Returns the first {@code assert} that has failed. */
+  public Optional<ProgramDefect> failedAssert() {
+    return Optional.ofNullable(failedAssert);
+  }
+
+  /** Remembers it. */
+  public void setFailedAssert(ProgramDefect failed) {
+    failedAssert = failed;
   }
 
   /** Remembers a file lock, which ends with the process. */

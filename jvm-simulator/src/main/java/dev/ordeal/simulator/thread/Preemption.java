@@ -6,7 +6,13 @@ package dev.ordeal.simulator.thread;
  */
 public final class Preemption {
   /** What a backward jump costs in virtual time. */
-  private static final long NANOS_PER_TICK = 5;
+  static final long NANOS_PER_TICK = 5;
+
+  /** A system call counts as so many backward jumps, but does not shorten the thread's turn. */
+  private static final int TICKS_PER_CALL = 400;
+
+  /** That of a busy thread does, by so many. */
+  private static final int TICKS_PER_BUSY_CALL = 4_000;
 
   /** After so many backward jumps a thread that cannot be interrupted works without end. */
   private static final long MOST_ALONE = 1_000_000_000;
@@ -24,13 +30,39 @@ public final class Preemption {
   private static long alone;
   private static int spins;
 
+  /** How many system calls the thread has made in this step, and may make before it is busy. */
+  private static long calls;
+
+  private static long freeCalls;
+  private static boolean interrupted;
+
   private Preemption() {}
 
-  static void begin(int ticks) {
+  static void begin(int ticks, long ticksUntilBusy) {
     slice = ticks;
     left = ticks;
     alone = 0;
     spins = 0;
+    freeCalls = ticksUntilBusy / TICKS_PER_CALL;
+    calls = 0;
+    interrupted = false;
+  }
+
+  /** Counts a system call of the running thread. */
+  public static void call() {
+    if (++calls > freeCalls && left >= 0) {
+      left -= TICKS_PER_BUSY_CALL;
+    }
+  }
+
+  /** Returns how much the thread has worked in this step, in ticks. */
+  static long worked() {
+    return alone + slice - left + Math.min(calls, freeCalls) * TICKS_PER_CALL;
+  }
+
+  /** Returns whether it has made no system call in this step, and would have gone on. */
+  static boolean onlyComputed() {
+    return interrupted && calls == 0;
   }
 
   /**
@@ -59,7 +91,9 @@ public final class Preemption {
     if (loop != null && loop.current() != null && loop.isInside()) {
       loop.pass(ticks * NANOS_PER_TICK);
       alone += ticks;
+      interrupted = true;
       Thread.yield();
+      interrupted = false;
       if (alone > MOST_ALONE) {
         alone = 0;
         String problem =

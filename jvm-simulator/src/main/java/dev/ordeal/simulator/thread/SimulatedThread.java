@@ -11,6 +11,7 @@ public final class SimulatedThread implements Runnable {
   private final ThreadOwner owner;
   private final boolean daemon;
   private final Map<Draw, Integer> draws = new EnumMap<>(Draw.class);
+  private final Load load = new Load();
   private double priority;
   private long waitBegun;
   private boolean discarded;
@@ -52,6 +53,10 @@ public final class SimulatedThread implements Runnable {
       discarded = true;
       VirtualThreads.discard(virtual);
     }
+  }
+
+  Load load() {
+    return load;
   }
 
   int number() {

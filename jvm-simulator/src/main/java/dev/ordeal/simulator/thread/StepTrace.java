@@ -41,6 +41,12 @@ public final class StepTrace {
     return steps;
   }
 
+  /** Returns the number of steps that began until a time. */
+  public int stepsUntil(long nanos) {
+    int index = Arrays.binarySearch(times, 0, steps, nanos);
+    return index < 0 ? -index - 1 : index + 1;
+  }
+
   /** Returns a number that depends on which threads ran, in which order and when. */
   public long hash() {
     return hash;

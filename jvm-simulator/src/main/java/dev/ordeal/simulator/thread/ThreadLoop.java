@@ -72,6 +72,7 @@ public final class ThreadLoop {
 
   private final Queue<Runnable> arrived = new ConcurrentLinkedQueue<>();
   private final Consumer<String> problems;
+  private final Budget budget = new Budget(this::report);
   private final StepTrace trace = new StepTrace();
   private Thread runner;
   private SimulatedThread current;
@@ -263,6 +264,9 @@ public final class ThreadLoop {
 
   private void submitted(SimulatedThread thread) {
     if (isInside()) {
+      if (thread != current) {
+        thread.load().woke(now);
+      }
       if (event == null || thread != current) {
         makeReady(thread);
       }
@@ -329,7 +333,7 @@ public final class ThreadLoop {
   public void beginVisit(ThreadOwner owner) {
     beforeVisit = now;
     current = new SimulatedThread(VISITOR, null, Thread.currentThread(), owner, true);
-    Preemption.begin(Integer.MAX_VALUE);
+    Preemption.begin(Integer.MAX_VALUE, Long.MAX_VALUE);
   }
 
   /** Ends what {@link #beginVisit} began. */
@@ -376,19 +380,28 @@ public final class ThreadLoop {
   /** Returns what each thread of an owner does, as {@code jstack} shows it. */
   public String dump(ThreadOwner owner) {
     StringBuilder text = new StringBuilder();
+    for (SimulatedThread thread : threads(owner)) {
+      text.append('"').append(thread.visible().getName()).append("\" ");
+      text.append(thread.virtual().getState()).append('\n');
+      for (StackTraceElement frame : thread.virtual().getStackTrace()) {
+        text.append("    at ").append(frame).append('\n');
+      }
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  /** Returns the threads of an owner that have not ended. */
+  List<SimulatedThread> threads(ThreadOwner owner) {
+    List<SimulatedThread> living = new ArrayList<>();
     for (int i = 0; i < byId.size(); i++) {
       SimulatedThread thread = byId.get(i);
       boolean once = thread != null && VirtualThreads.id(thread.virtual()) == FIRST_THREAD_ID + i;
       if (once && thread.owner() == owner && !VirtualThreads.isTerminated(thread.virtual())) {
-        text.append('"').append(thread.visible().getName()).append("\" ");
-        text.append(thread.virtual().getState()).append('\n');
-        for (StackTraceElement frame : thread.virtual().getStackTrace()) {
-          text.append("    at ").append(frame).append('\n');
-        }
-        text.append('\n');
+        living.add(thread);
       }
     }
-    return text.toString();
+    return living;
   }
 
   // ---- the loop
@@ -396,6 +409,11 @@ public final class ThreadLoop {
   /** Returns the record of all steps so far. */
   public StepTrace trace() {
     return trace;
+  }
+
+  /** Returns how much work the threads may do. */
+  public Budget budget() {
+    return budget;
   }
 
   /** Makes {@link #run} return after the current step; may be called from any thread. */
@@ -446,10 +464,18 @@ public final class ThreadLoop {
     if (thread.owner().isEnded()) {
       return;
     }
+    Load load = thread.load();
+    if (load.restsUntil() > now) {
+      at(load.restsUntil(), () -> makeReady(thread));
+      return;
+    }
     trace.step(now, thread);
     thread.owner().countStep();
-    Preemption.begin(interleaving.slice());
+    Preemption.begin(interleaving.slice(), load.ticksUntilBusy());
     step(thread);
+    long ticks = Load.STEP_TICKS + Preemption.worked();
+    load.worked(ticks, Preemption.onlyComputed(), now);
+    budget.spend(ticks, thread, now);
     if (VirtualThreads.isTerminated(thread.virtual())) {
       thread.owner().threadEnded(thread.isDaemon());
     } else if (thread.owner().isEnded()) {

@@ -7,7 +7,11 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** The settings of the simulation, some for models of nodes and some for Java programs. */
@@ -24,6 +28,46 @@ class SimEnvironmentTests {
         .isEqualTo(priorities.settings());
     assertThat(priorities.refusal(program)).isEmpty();
     assertThat(priorities.refusal(model)).get().asString().contains("no interleaving");
+  }
+
+  @Test
+  void drawn_worlds_vary_in_all_settings_and_each_setting_can_be_stored_and_taken_back() {
+    Set<String> names = new TreeSet<>();
+    for (int seed = 0; seed < 100; seed++) {
+      SimEnvironment drawn = SimEnvironment.drawnForPrograms(new SplittableRandom(seed));
+      Map<String, Object> settings = drawn.settings();
+      names.addAll(settings.keySet());
+
+      assertThat(new SimEnvironment().with(settings).settings()).isEqualTo(settings);
+      assertThat(drawn.refusal(program)).isEmpty();
+      assertThat(drawn.refusal(model)).isPresent();
+      List<Set<String>> left =
+          drawn.quieter(program).stream().map(each -> each.settings().keySet()).toList();
+      assertThat(left.get(0)).isEmpty();
+      for (String name : settings.keySet()) {
+        assertThat(left)
+            .anyMatch(each -> each.size() == settings.size() - 1 && !each.contains(name));
+      }
+    }
+    assertThat(names)
+        .containsExactly("asserts", "disk", "interleaving", "shortReads", "steps", "window");
+    assertThat(new SimEnvironment().quieter(program)).isEmpty();
+  }
+
+  @Test
+  void wrong_settings_for_programs_are_refused() {
+    Map.of(
+            Map.<String, Object>of("disk", "xfs"),
+            "unknown disk 'xfs'; available: forced, ext4",
+            Map.<String, Object>of("window", 1),
+            "the setting 'window' must be a whole number from 4096 to 1073741824, not 1",
+            Map.<String, Object>of("steps", "many"),
+            "the setting 'steps' must be a whole number of at least 1, not many",
+            Map.<String, Object>of("asserts", 1),
+            "the setting 'asserts' must be true or false, not 1")
+        .forEach(
+            (settings, message) ->
+                assertThatThrownBy(() -> new SimEnvironment().with(settings)).hasMessage(message));
   }
 
   @Test

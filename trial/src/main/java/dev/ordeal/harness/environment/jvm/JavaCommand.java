@@ -21,12 +21,14 @@ import java.util.stream.Stream;
  * @param classPath jars and folders
  * @param mainClass the class whose {@code main} is called
  * @param properties the properties given with {@code -D}
+ * @param assertions the options that turn {@code assert} on and off
  * @param arguments what follows the main class
  */
 record JavaCommand(
     List<Path> classPath,
     String mainClass,
     Map<String, String> properties,
+    List<String> assertions,
     List<String> arguments) {
 
   private static final List<String> CLASS_PATH_OPTIONS =
@@ -36,13 +38,17 @@ record JavaCommand(
   private static final List<String> MODULE_OPTIONS =
       List.of("--add-opens", "--add-exports", "--add-modules", "--add-reads");
 
+  private static final List<String> ASSERTION_OPTIONS =
+      List.of("-ea", "-da", "-enableassertions", "-disableassertions");
+
   private static final List<String> TUNING =
-      List.of("-X", "-ea", "-da", "-esa", "-dsa", "-server", "-client", "--enable-native-access");
+      List.of("-X", "-esa", "-dsa", "-server", "-client", "--enable-native-access");
 
   /** Copies the collections. */
   JavaCommand {
     classPath = List.copyOf(classPath);
     properties = Map.copyOf(properties);
+    assertions = List.copyOf(assertions);
     arguments = List.copyOf(arguments);
   }
 
@@ -63,6 +69,7 @@ record JavaCommand(
     Deque<String> rest = new ArrayDeque<>(command.subList(1, command.size()));
     List<Path> classPath = new ArrayList<>();
     Map<String, String> properties = new LinkedHashMap<>();
+    List<String> assertions = new ArrayList<>();
     while (!rest.isEmpty()) {
       String option = rest.remove();
       String name = option.startsWith("--") ? option.split("=", 2)[0] : option;
@@ -71,13 +78,16 @@ record JavaCommand(
       } else if (option.startsWith("-D")) {
         String[] property = option.substring(2).split("=", 2);
         properties.put(property[0], property.length == 1 ? "" : property[1]);
+      } else if (ASSERTION_OPTIONS.contains(option.split(":", 2)[0])) {
+        assertions.add(option);
       } else if (MODULE_OPTIONS.contains(name)) {
         value(option, rest);
       } else if (option.equals("-jar")) {
         Path jar = Path.of(rest.remove());
-        return new JavaCommand(List.of(jar), mainClass(jar), properties, List.copyOf(rest));
+        return new JavaCommand(
+            List.of(jar), mainClass(jar), properties, assertions, List.copyOf(rest));
       } else if (!option.startsWith("-") && !option.startsWith("@")) {
-        return new JavaCommand(classPath, option, properties, List.copyOf(rest));
+        return new JavaCommand(classPath, option, properties, assertions, List.copyOf(rest));
       } else if (TUNING.stream().noneMatch(option::startsWith)) {
         throw new IllegalArgumentException(
             "its nodes are started by java with " + option + ", which cannot be simulated");

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.NodeLaunch;
+import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
@@ -49,10 +50,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
   private boolean closed;
 
   private JvmDeployment(
-      Target target, ClusterPlan plan, InterleavingKind interleaving, WorkDirectory directory)
+      Target target, ClusterPlan plan, ProgramWorld world, WorkDirectory directory)
       throws EnvironmentException, IOException {
     this.directory = directory;
-    this.simulation = Simulation.begin(plan.seed(), interleaving.draw(plan.seed()));
+    this.simulation = Simulation.begin(plan.seed(), world.interleaving().draw(plan.seed()));
+    simulation.limitSteps(world.steps());
     try {
       this.loop = new SimulationLoop(simulation);
       Map<String, Host> hosts = new LinkedHashMap<>();
@@ -62,11 +64,13 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
         if (!plan.losesPower()) {
           host.disk().neverLosesPower();
         }
+        world.prepare(host);
         hosts.put(node, host);
         addresses.put(node, host.address().getHostAddress());
       }
       Host clientHost = simulation.addHost("clients", directory.nodeDirectory("clients"));
       clientHost.disk().neverLosesPower();
+      world.prepare(clientHost);
       clientHost.start(System.out);
       Target fresh = clientHost.load(() -> FreshTarget.of(target));
       this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
@@ -75,6 +79,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
         Path home = directory.nodeDirectory(node);
         Launch launch = target.launch(new SimulatedView(node, addresses, target.ports(), home));
         directory.makeNode(node, launch.files());
+        host.getValue().setAssertions(world.assertions(JavaCommand.parse(launch.command())));
         machines.put(
             node, new JvmMachine(loop, host.getValue(), launch, home, target.ports(), clients));
       }
@@ -142,12 +147,18 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
    */
   public static JvmDeployment launch(Target target, ClusterPlan plan, InterleavingKind interleaving)
       throws EnvironmentException {
+    return launch(target, plan, ProgramWorld.DEFAULT.with(interleaving));
+  }
+
+  /** The same in any world. */
+  public static JvmDeployment launch(Target target, ClusterPlan plan, ProgramWorld world)
+      throws EnvironmentException {
     check(target);
     WorkDirectory directory = null;
     TURN.acquireUninterruptibly();
     try {
       directory = WorkDirectory.create("simulated", HarnessId.own()).withAlikePaths();
-      return new JvmDeployment(target, plan, interleaving, directory);
+      return new JvmDeployment(target, plan, world, directory);
     } catch (IOException | RuntimeException e) {
       TURN.release();
       WorkDirectory.deleteIfPresent(directory);
@@ -204,6 +215,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
   @Override
   public Optional<String> lastException(String node) {
     return machines.get(node).lastException();
+  }
+
+  @Override
+  public List<ObservedViolation> violations() {
+    return ProgramDefects.of(simulation, machines.keySet());
   }
 
   @Override

@@ -109,7 +109,7 @@ final class JvmMachine implements Machine {
 
   /** Returns the last exception of the present or last process, in one line. */
   Optional<String> lastException() {
-    return Optional.empty();
+    return host.lastException();
   }
 
   /** Returns how its processes ended by themselves, in words. */

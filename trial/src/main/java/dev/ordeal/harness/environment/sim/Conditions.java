@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -237,8 +238,11 @@ public record Conditions(
   private static void set(Map<String, Object> fields, String name, Object value) {
     if (!fields.containsKey(name)) {
       throw new IllegalArgumentException(
-          "unknown condition '%s' of the simulated world; available: %s"
-              .formatted(name, String.join(", ", fields.keySet())));
+          "unknown condition '%s' of the simulated world; available: %s; for Java programs: %s"
+              .formatted(
+                  name,
+                  String.join(", ", fields.keySet()),
+                  String.join(", ", ProgramWorld.SETTINGS)));
     }
     if (!(value instanceof Integer || value instanceof Long)) {
       throw new IllegalArgumentException(

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.stdio.StdioDeployment;
 import dev.ordeal.harness.environment.traced.TracedHost;
 import dev.ordeal.harness.target.MessageProgram;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 
 /**
  * Simulates a cluster in one thread and in virtual time, from the plan's seed.
@@ -26,13 +28,11 @@ import java.util.Set;
  * <p>This type is API.
  */
 public final class SimEnvironment implements Environment {
-  private static final String INTERLEAVING = "interleaving";
-
   /** For models of nodes. */
   private final Conditions conditions;
 
   /** For Java programs. */
-  private final InterleavingKind interleaving;
+  private final ProgramWorld world;
 
   /** Creates an environment with the default conditions. */
   public SimEnvironment() {
@@ -41,17 +41,25 @@ public final class SimEnvironment implements Environment {
 
   /** Creates an environment with these conditions. */
   public SimEnvironment(Conditions conditions) {
-    this(conditions, InterleavingKind.RANDOM);
+    this(conditions, ProgramWorld.DEFAULT);
   }
 
   /** Creates an environment for Java programs whose threads take turns in this way. */
   public SimEnvironment(InterleavingKind interleaving) {
-    this(Conditions.DEFAULT, interleaving);
+    this(Conditions.DEFAULT, ProgramWorld.DEFAULT.with(interleaving));
   }
 
-  private SimEnvironment(Conditions conditions, InterleavingKind interleaving) {
+  private SimEnvironment(Conditions conditions, ProgramWorld world) {
     this.conditions = conditions;
-    this.interleaving = interleaving;
+    this.world = world;
+  }
+
+  /**
+   * Draws a world for one trial of Java programs: how threads take turns, the network, what a power
+   * failure leaves, and whether asserts are on. It has a smaller budget of steps than the default.
+   */
+  public static SimEnvironment drawnForPrograms(SplittableRandom random) {
+    return new SimEnvironment(Conditions.DEFAULT, ProgramWorld.drawn(random));
   }
 
   @Override
@@ -62,18 +70,15 @@ public final class SimEnvironment implements Environment {
   @Override
   public Map<String, Object> settings() {
     Map<String, Object> settings = new LinkedHashMap<>(conditions.settings());
-    if (interleaving != InterleavingKind.RANDOM) {
-      settings.put(INTERLEAVING, interleaving.toString());
-    }
+    settings.putAll(world.settings());
     return settings;
   }
 
   @Override
   public Environment with(Map<String, Object> settings) {
     Map<String, Object> ofModels = new LinkedHashMap<>(settings);
-    Object kind = ofModels.remove(INTERLEAVING);
-    return new SimEnvironment(
-        conditions.with(ofModels), kind == null ? interleaving : InterleavingKind.named(kind));
+    ProgramWorld.SETTINGS.forEach(ofModels::remove);
+    return new SimEnvironment(conditions.with(ofModels), world.with(settings));
   }
 
   /** Returns environments with less random trouble for this target. */
@@ -81,7 +86,7 @@ public final class SimEnvironment implements Environment {
     if (target.simulated().isPresent()) {
       return conditions.quieter().stream().map(SimEnvironment::new).toList();
     }
-    return interleaving == InterleavingKind.RANDOM ? List.of() : List.of(new SimEnvironment());
+    return world.quieter().stream().map(each -> new SimEnvironment(conditions, each)).toList();
   }
 
   @Override
@@ -98,19 +103,24 @@ public final class SimEnvironment implements Environment {
   }
 
   /**
-   * Refuses conditions for programs, whose network and disks have none, and an interleaving for
-   * models, which have no threads.
+   * Refuses conditions for programs, whose network and disks have none, and the settings of Java
+   * programs for other targets.
    */
   @Override
   public Optional<String> refusal(Target target) {
-    if (target.simulated().isPresent()) {
-      return interleaving == InterleavingKind.RANDOM
-          ? Optional.empty()
-          : Optional.of(
-              "the simulation of target %s runs no threads, so it has no interleaving"
-                  .formatted(target.name()));
+    if (target.simulated().isPresent() && world.interleaving() != InterleavingKind.RANDOM) {
+      return Optional.of(
+          "the simulation of target %s runs no threads, so it has no interleaving"
+              .formatted(target.name()));
     }
-    return conditions.settings().isEmpty()
+    Set<String> ofJava = world.with(InterleavingKind.RANDOM).settings().keySet();
+    if (!ofJava.isEmpty()
+        && (target.simulated().isPresent() || target.messageProgram().isPresent())) {
+      return Optional.of(
+          "the simulation of target %s has no settings %s, which are for Java programs"
+              .formatted(target.name(), ofJava));
+    }
+    return target.simulated().isPresent() || conditions.settings().isEmpty()
         ? Optional.empty()
         : Optional.of(
             "the simulation of programs, such as target %s, has no conditions %s"
@@ -152,7 +162,7 @@ public final class SimEnvironment implements Environment {
     Optional<SimulatedTarget> simulated = target.simulated();
     return simulated.isPresent()
         ? new SimDeployment(simulated.get(), plan.nodes(), plan.seed(), conditions)
-        : JvmDeployment.launch(target, plan, interleaving);
+        : JvmDeployment.launch(target, plan, world);
   }
 
   /** Returns an empty list, since simulated clusters end with the harness. */

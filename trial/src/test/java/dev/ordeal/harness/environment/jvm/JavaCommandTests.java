@@ -25,6 +25,8 @@ class JavaCommandTests {
                 "-XX:+UseSerialGC",
                 "-Dport=1",
                 "-Dflag",
+                "-ea",
+                "-da:org.example...",
                 "--add-opens",
                 "java.base/java.lang=ALL-UNNAMED",
                 "-cp",
@@ -38,6 +40,7 @@ class JavaCommandTests {
                 List.of(Path.of("a.jar"), Path.of("b")),
                 "org.example.Main",
                 Map.of("port", "1", "flag", ""),
+                List.of("-ea", "-da:org.example..."),
                 List.of("--data", "-Dnot.an.option")));
   }
 

@@ -1,0 +1,78 @@
+package dev.ordeal.simulator.process;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The regular files of a disk, each known by the key that the real file system has for it. */
+final class DiskFiles {
+  private final Path directory;
+  private final Path links;
+  private final Map<Object, DiskFile> byKey = new HashMap<>();
+  private int count;
+
+  DiskFiles(Path directory, Path links) {
+    this.directory = directory;
+    this.links = links;
+  }
+
+  /** Returns the file with this key; null if nobody has asked for it by its name yet. */
+  DiskFile withKey(Object key) {
+    return byKey.get(key);
+  }
+
+  /** Returns the file with this real path; empty if it is no regular file of this disk. */
+  Optional<DiskFile> at(Path path) throws IOException {
+    if (!path.startsWith(directory) || !Files.isRegularFile(path, NOFOLLOW_LINKS)) {
+      return Optional.empty();
+    }
+    BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+    DiskFile file = byKey.get(attributes.fileKey());
+    if (file == null) {
+      Files.createDirectories(links);
+      file = new DiskFile(Files.createLink(links.resolve("file-" + count++), path));
+      byKey.put(attributes.fileKey(), file);
+    }
+    file.hasSize(attributes.size());
+    return Optional.of(file);
+  }
+
+  /** Returns all files by their paths. */
+  SortedMap<Path, DiskFile> all() throws IOException {
+    SortedMap<Path, DiskFile> all = new TreeMap<>();
+    if (Files.exists(directory)) {
+      try (Stream<Path> walk = Files.walk(directory)) {
+        for (Path path : walk.toList()) {
+          at(path).ifPresent(file -> all.put(path, file));
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Frees the files that have lost their last name, and returns them. */
+  List<DiskFile> dropDeleted() throws IOException {
+    List<DiskFile> dropped = new ArrayList<>();
+    for (Iterator<DiskFile> files = byKey.values().iterator(); files.hasNext(); ) {
+      DiskFile file = files.next();
+      if (Files.getAttribute(file.link(), "unix:nlink").equals(1)) {
+        Files.delete(file.link());
+        files.remove();
+        dropped.add(file);
+      }
+    }
+    return dropped;
+  }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.simulator.process;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * The changes of names and lengths that ext4 has not committed yet. They reach the disk in their
+ * order. What this class cannot undo counts as committed, with all before it.
+ */
+final class Journal {
+  /**
+   * A change.
+   *
+   * @param name the name that it concerns
+   * @param data what is on the disk if the change is
+   */
+  private record Entry(Path name, DiskAction undo, List<DiskFile.State> data) {}
+
+  private final DiskFiles files;
+  private final SplittableRandom random;
+  private final List<Entry> entries = new ArrayList<>();
+
+  /**
+   * Files that were emptied and not forced since. When such a file is closed, ext4 writes it before
+   * the next commit (auto_da_alloc). Here it need not even be closed.
+   */
+  private final List<DiskFile> emptied = new ArrayList<>();
+
+  Journal(DiskFiles files, SplittableRandom random) {
+    this.files = files;
+    this.random = random;
+  }
+
+  // ---- each is called before a change, and returns what to do when that has succeeded
+
+  DiskAction creating(Path name) {
+    return () -> add(name, () -> Files.delete(name), Optional.empty());
+  }
+
+  DiskAction deleting(Path name) throws IOException {
+    Optional<DiskAction> back = restoring(name);
+    return back.isEmpty() ? this::commit : () -> add(name, back.get(), Optional.empty());
+  }
+
+  DiskAction renaming(Path from, Path to) throws IOException {
+    if (!Files.exists(to, NOFOLLOW_LINKS)) {
+      return () -> add(to, () -> move(to, from), Optional.empty());
+    }
+    Optional<DiskAction> back = restoring(to);
+    Optional<DiskFile> file = files.at(from);
+    if (back.isEmpty() || file.isEmpty() || file.equals(files.at(to))) {
+      return this::commit;
+    }
+    DiskAction undo =
+        () -> {
+          move(to, from);
+          back.get().run();
+        };
+    // ext4 writes a file before it lets it replace another one (auto_da_alloc).
+    return () -> add(to, undo, file);
+  }
+
+  private static void move(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private Optional<DiskAction> restoring(Path name) throws IOException {
+    return Files.isDirectory(name, NOFOLLOW_LINKS)
+        ? Optional.of(() -> Files.createDirectory(name))
+        : files.at(name).map(file -> () -> Files.createLink(name, file.link()));
+  }
+
+  // ---- called after a change
+
+  void resized(Path name, DiskFile file, long size) throws IOException {
+    add(name, () -> {}, Optional.of(file));
+    if (size == 0 && !emptied.contains(file)) {
+      emptied.add(file);
+    }
+  }
+
+  void wrote(DiskFile file) throws IOException {
+    if (file.isWrittenThrough()) {
+      commit();
+    } else {
+      file.sample(random);
+    }
+  }
+
+  private void add(Path name, DiskAction undo, Optional<DiskFile> written) throws IOException {
+    List<DiskFile.State> data = new ArrayList<>();
+    for (DiskFile file : emptied) {
+      data.add(file.read());
+    }
+    if (written.isPresent()) {
+      data.add(written.get().read());
+    }
+    entries.add(new Entry(name, undo, data));
+  }
+
+  // ---- the disk
+
+  /** Puts all changes on the disk. */
+  void commit() throws IOException {
+    keep(entries.size());
+    for (DiskFile file : emptied) {
+      file.read().keep();
+    }
+  }
+
+  /** Learns that a file is on the disk or deleted. */
+  void settled(DiskFile file) {
+    emptied.remove(file);
+  }
+
+  private void keep(int count) {
+    entries.subList(0, count).forEach(entry -> entry.data().forEach(DiskFile.State::keep));
+    entries.clear();
+  }
+
+  /**
+   * Keeps the first changes, and undoes the others. Files keep some of their writes only if all
+   * changes are kept, since a write can change a length, which is in the journal too.
+   *
+   * @return the names whose changes were undone
+   */
+  List<Path> losePower() throws IOException {
+    int kept = random.nextBoolean() ? entries.size() : random.nextInt(entries.size() + 1);
+    List<Path> undone = new ArrayList<>();
+    for (int i = entries.size() - 1; i >= kept; i--) {
+      entries.get(i).undo().run();
+      undone.add(entries.get(i).name());
+    }
+    keep(kept);
+    emptied.clear();
+    if (undone.isEmpty()) {
+      for (DiskFile file : files.all().values()) {
+        file.keepSome(random);
+      }
+    }
+    return undone;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.ordeal.simulator.process;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The last exception of a process. Logging libraries format stack traces themselves, so it is read
+ * from the output: the name of a class and a message, and then frames.
+ */
+public final class LastException {
+  private static final String CAUSE = "Caused by: ";
+  private static final Pattern FRAME = Pattern.compile("\\s+at \\S+\\(.*");
+  private static final Pattern HEAD =
+      Pattern.compile("(?:Exception in thread \".*?\" )?((?:[\\w$]++\\.)++[\\w$]++(?::.*)?)");
+
+  /** A message may have so many lines, and a chain so many causes. */
+  private static final int MOST = 50;
+
+  /** The lines since the last frame. */
+  private final Deque<String> lines = new ArrayDeque<>();
+
+  private String head;
+  private String cause;
+
+  LastException() {}
+
+  /** Reads a line of the output. */
+  public void printed(String line) {
+    if (head != null && line.startsWith(CAUSE)) {
+      cause = line.substring(CAUSE.length());
+      lines.clear();
+    } else if (line.isEmpty() || line.charAt(0) > ' ' || !FRAME.matcher(line).matches()) {
+      if (lines.size() == MOST) {
+        lines.removeFirst();
+      }
+      lines.add(line);
+    } else {
+      findHead();
+    }
+  }
+
+  private void findHead() {
+    while (!lines.isEmpty()) {
+      Matcher found = HEAD.matcher(lines.removeLast());
+      if (found.matches()) {
+        head = found.group(1);
+        cause = null;
+        lines.clear();
+      }
+    }
+  }
+
+  /** Learns of an exception that ends a thread, and that the program may not print. */
+  public void uncaught(Throwable thrown) {
+    Throwable root = thrown;
+    for (int i = 0; i < MOST && root.getCause() != null; i++) {
+      root = root.getCause();
+    }
+    head = firstLine(thrown);
+    cause = root == thrown ? null : firstLine(root);
+  }
+
+  private static String firstLine(Throwable thrown) {
+    return String.valueOf(thrown).lines().findFirst().orElse("");
+  }
+
+  /** Returns its first line, with that of its root cause; empty if there was none. */
+  public Optional<String> inWords() {
+    return Optional.ofNullable(head)
+        .map(
+            first ->
+                cause == null || first.endsWith(cause) ? first : first + ", caused by " + cause);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.ordeal.simulator.thread;
+
+import java.util.function.Consumer;
+
+/**
+ * Limits the work of a simulation, in the same way on every machine. A step in which a thread
+ * computes for long or makes many system calls counts as several.
+ */
+public final class Budget {
+  /** So many steps need a good part of an hour. */
+  public static final long USUAL_STEPS = 200_000_000;
+
+  private final Consumer<String> problems;
+  private long steps = USUAL_STEPS;
+  private long spent;
+
+  Budget(Consumer<String> problems) {
+    this.problems = problems;
+  }
+
+  /** Sets how many steps there may be, from the beginning of the simulation. */
+  public void limit(long mostSteps) {
+    steps = mostSteps;
+  }
+
+  /** Returns whether there were more. */
+  public boolean isSpent() {
+    return spent / Load.STEP_TICKS > steps;
+  }
+
+  void spend(long ticks, SimulatedThread thread, long now) {
+    spent += ticks;
+    if (isSpent()) {
+      problems.accept(
+          "the simulation has used up its budget of %s steps after %s ms, the last in thread %s"
+              .formatted(steps, now / 1_000_000, thread));
+    }
+  }
+}

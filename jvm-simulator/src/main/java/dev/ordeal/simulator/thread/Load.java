@@ -1,0 +1,67 @@
+package dev.ordeal.simulator.thread;
+
+/**
+ * How much a thread has worked lately, in ticks of {@link Preemption}; its waits make up for that.
+ * A thread that has worked much more than it has waited is busy, and must rest after each step. So
+ * a busy loop needs few steps for a long time, and the other threads go on meanwhile.
+ */
+final class Load {
+  /** What a step counts besides its loops and calls, since a thread may spin by yielding. */
+  static final int STEP_TICKS = 1_000;
+
+  /** More than servers work without a wait, even when they start. */
+  private static final long BUSY_TICKS = 20_000_000;
+
+  /** After each so many further ticks, the rests get twice as long. */
+  private static final long DOUBLING_TICKS = 500_000;
+
+  private static final int MOST_DOUBLINGS = 7;
+  private static final long MOST_TICKS = BUSY_TICKS + MOST_DOUBLINGS * DOUBLING_TICKS;
+  private static final long LONGEST_REST_NANOS = 50_000_000;
+
+  private long ticks;
+  private long stoppedAt;
+  private long restsUntil;
+  private long spunNanos;
+
+  long ticksUntilBusy() {
+    return Math.max(0, BUSY_TICKS - ticks);
+  }
+
+  /**
+   * Counts a step that has just ended.
+   *
+   * @param onlyComputed whether it made no system call, and ended since its turn was over
+   */
+  void worked(long stepTicks, boolean onlyComputed, long now) {
+    ticks = Math.min(ticks + stepTicks, MOST_TICKS);
+    long nanos = stepTicks * Preemption.NANOS_PER_TICK;
+    long rest =
+        ticks > BUSY_TICKS
+            ? Math.min(nanos << ((ticks - BUSY_TICKS) / DOUBLING_TICKS), LONGEST_REST_NANOS)
+            : 0;
+    stoppedAt = now;
+    restsUntil = now + rest;
+    spunNanos = onlyComputed ? spunNanos + nanos + rest : 0;
+  }
+
+  /** Counts the wait since its last step. */
+  void woke(long now) {
+    ticks = Math.max(0, ticks - (now - stoppedAt) / Preemption.NANOS_PER_TICK);
+  }
+
+  /** Returns when its last step ended. */
+  long stoppedAt() {
+    return stoppedAt;
+  }
+
+  /** Returns when it may run again. */
+  long restsUntil() {
+    return restsUntil;
+  }
+
+  /** Returns for how long it has only computed; pauses of its process do not count. */
+  long spunNanos() {
+    return spunNanos;
+  }
+}

@@ -1,0 +1,37 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.target.Violation;
+import dev.ordeal.simulator.Simulation;
+import dev.ordeal.simulator.event.ProgramDefect;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** What has gone wrong within simulated nodes, as violations of invariants of any Java program. */
+final class ProgramDefects {
+  private ProgramDefects() {}
+
+  /** Returns the first of each kind, in order. Those of the clients say nothing of the system. */
+  static List<ObservedViolation> of(Simulation simulation, Set<String> nodes) {
+    Set<ProgramDefect.Kind> seen = EnumSet.noneOf(ProgramDefect.Kind.class);
+    return simulation.defects().stream()
+        .filter(defect -> nodes.contains(defect.host()) && seen.add(defect.kind()))
+        .map(
+            defect ->
+                new ObservedViolation(
+                    violation(defect),
+                    defect.atNanos(),
+                    simulation.trace().stepsUntil(defect.atNanos())))
+        .toList();
+  }
+
+  private static Violation violation(ProgramDefect defect) {
+    String observed = defect.sentence();
+    return switch (defect.kind()) {
+      case DEADLOCK -> new Violation("deadlock", "No threads wait for each other.", observed);
+      case SPIN -> new Violation("spin", "No thread spins without end.", observed);
+      case ASSERT -> new Violation("assert", "No assert of the program fails.", observed);
+    };
+  }
+}

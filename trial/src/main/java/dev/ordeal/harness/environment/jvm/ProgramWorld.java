@@ -1,0 +1,156 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.thread.Budget;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * How the simulated world of Java programs behaves without faults.
+ *
+ * @param interleaving how threads take turns
+ * @param window how many bytes a connection takes before the other side reads them
+ * @param shortReads whether some writes travel in several packets
+ * @param ext4 whether a power failure leaves what it may on ext4, instead of what was forced
+ * @param asserts whether {@code assert} is on in all nodes
+ * @param steps the budget, after which a trial is given up
+ */
+public record ProgramWorld(
+    InterleavingKind interleaving,
+    int window,
+    boolean shortReads,
+    boolean ext4,
+    boolean asserts,
+    long steps) {
+
+  /** The world of a trial that says nothing else. */
+  public static final ProgramWorld DEFAULT =
+      new ProgramWorld(
+          InterleavingKind.RANDOM,
+          HostNetwork.USUAL_WINDOW,
+          false,
+          false,
+          false,
+          Budget.USUAL_STEPS);
+
+  /** The names of its settings. */
+  public static final List<String> SETTINGS = List.copyOf(DEFAULT.all().keySet());
+
+  /** Linux gives no connection less. */
+  private static final int SMALLEST_WINDOW = 4096;
+
+  private static final int LARGEST_WINDOW = 1 << 30;
+  private static final List<Integer> SMALL_WINDOWS = List.of(8 << 10, 64 << 10);
+  private static final long STEPS_OF_SEARCH = 3_000_000;
+
+  /** Returns a world for one trial of a search. */
+  public static ProgramWorld drawn(SplittableRandom random) {
+    return new ProgramWorld(
+        random.nextBoolean() ? InterleavingKind.PRIORITIES : InterleavingKind.RANDOM,
+        random.nextInt(4) == 0
+            ? SMALL_WINDOWS.get(random.nextInt(SMALL_WINDOWS.size()))
+            : DEFAULT.window,
+        random.nextInt(4) == 0,
+        random.nextBoolean(),
+        random.nextInt(4) == 0,
+        STEPS_OF_SEARCH);
+  }
+
+  private Map<String, Object> all() {
+    Map<String, Object> all = new LinkedHashMap<>();
+    all.put("interleaving", interleaving.toString());
+    all.put("window", (long) window);
+    all.put("shortReads", shortReads);
+    all.put("disk", ext4 ? "ext4" : "forced");
+    all.put("asserts", asserts);
+    all.put("steps", steps);
+    return all;
+  }
+
+  /** Returns the differences from {@link #DEFAULT} by name. */
+  public Map<String, Object> settings() {
+    Map<String, Object> settings = all();
+    settings.entrySet().removeAll(DEFAULT.all().entrySet());
+    return settings;
+  }
+
+  /**
+   * Returns a copy with those settings changed that are among {@link #SETTINGS}.
+   *
+   * @throws IllegalArgumentException if a value is wrong
+   */
+  public ProgramWorld with(Map<String, Object> settings) {
+    Map<String, Object> all = all();
+    all.putAll(settings);
+    Object disk = all.get("disk");
+    if (!"ext4".equals(disk) && !"forced".equals(disk)) {
+      throw new IllegalArgumentException(
+          "unknown disk '%s'; available: forced, ext4".formatted(disk));
+    }
+    return new ProgramWorld(
+        InterleavingKind.named(all.get("interleaving")),
+        (int) number(all, "window", SMALLEST_WINDOW, LARGEST_WINDOW),
+        flag(all, "shortReads"),
+        disk.equals("ext4"),
+        flag(all, "asserts"),
+        number(all, "steps", 1, Long.MAX_VALUE));
+  }
+
+  /** Returns a copy with another interleaving. */
+  public ProgramWorld with(InterleavingKind other) {
+    return new ProgramWorld(other, window, shortReads, ext4, asserts, steps);
+  }
+
+  private static long number(Map<String, Object> all, String name, long least, long most) {
+    Object value = all.get(name);
+    if (value instanceof Integer || value instanceof Long) {
+      long number = ((Number) value).longValue();
+      if (least <= number && number <= most) {
+        return number;
+      }
+    }
+    throw new IllegalArgumentException(
+        "the setting '%s' must be a whole number %s, not %s"
+            .formatted(
+                name,
+                most == Long.MAX_VALUE ? "of at least " + least : "from " + least + " to " + most,
+                value));
+  }
+
+  private static boolean flag(Map<String, Object> all, String name) {
+    if (all.get(name) instanceof Boolean flag) {
+      return flag;
+    }
+    throw new IllegalArgumentException(
+        "the setting '%s' must be true or false, not %s".formatted(name, all.get(name)));
+  }
+
+  /** Returns the default world, and then this one with each setting taken back. */
+  public List<ProgramWorld> quieter() {
+    List<ProgramWorld> quieter = new ArrayList<>(List.of(DEFAULT));
+    settings().keySet().forEach(name -> quieter.add(with(Map.of(name, DEFAULT.all().get(name)))));
+    return quieter.stream().filter(world -> !world.equals(this)).distinct().toList();
+  }
+
+  /** Gives a host its network and disk. */
+  void prepare(Host host) {
+    host.network().setWindow(window);
+    if (shortReads) {
+      host.network().splitPackets();
+    }
+    if (ext4) {
+      host.disk().actAsExt4();
+    }
+  }
+
+  /** Returns the options for {@code assert} of a node; a command's own come last and so win. */
+  List<String> assertions(JavaCommand command) {
+    List<String> options = new ArrayList<>(asserts ? List.of("-ea") : List.of());
+    options.addAll(command.assertions());
+    return options;
+  }
+}
