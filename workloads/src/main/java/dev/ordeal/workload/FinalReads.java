@@ -59,7 +59,9 @@ record FinalReads(
   @Override
   public Step next(Context context) {
     if (until == NOT_BEGUN) {
-      return new FinalReads(ask, context.now() + PATIENCE_NANOS, noted, todo, hidden, seed)
+      Map<String, Long> still = new HashMap<>(hidden);
+      still.values().removeIf(shown -> shown <= context.now());
+      return new FinalReads(ask, context.now() + PATIENCE_NANOS, noted, todo, still, seed)
           .next(context);
     }
     if (todo.isEmpty() && context.isAllFree()) {
@@ -83,27 +85,36 @@ record FinalReads(
     String key = event.operation().key();
     if (until == NOT_BEGUN) {
       if (noted.contains(key)) {
-        return this;
+        return new FinalReads(ask, until, noted, todo, hiddenAfter(event), seed);
       }
       Set<String> more = new LinkedHashSet<>(noted);
       more.add(key);
-      return new FinalReads(ask, until, more, with(new Due(key, 0)), hidden, seed);
+      return new FinalReads(ask, until, more, with(new Due(key, 0)), hiddenAfter(event), seed);
     }
     if (!event.type().completes()) {
       return this;
     }
-    Map<String, Long> still = new HashMap<>(hidden);
     if (event.type() != EventType.OK) {
-      if (ask.untilEmpty()) {
-        still.put(key, event.time() + HIDDEN_NANOS);
-      }
-      return event.time() < until ? again(new Due(key, event.time() + PAUSE_NANOS), still) : this;
+      return event.time() < until
+          ? again(new Due(key, event.time() + PAUSE_NANOS), hiddenAfter(event))
+          : this;
     }
     if (ask.untilEmpty() && event.operation().value() != null) {
       return again(new Due(key, event.time()), hidden);
     }
+    Map<String, Long> still = new HashMap<>(hidden);
     Long shown = still.remove(key);
     return shown == null ? this : again(new Due(key, shown), still);
+  }
+
+  private Map<String, Long> hiddenAfter(Event event) {
+    boolean takes = ask.untilEmpty() && event.operation().f().equals(ask.f());
+    if (!takes || !event.type().completes() || event.type() == EventType.OK) {
+      return hidden;
+    }
+    Map<String, Long> more = new HashMap<>(hidden);
+    more.put(event.operation().key(), event.time() + HIDDEN_NANOS);
+    return more;
   }
 
   private Generator again(Due due, Map<String, Long> still) {

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 class DrainTests {
   /** Drains one queue, and returns the results of the dequeues that succeeded. */
-  private static List<Object> drain(Function<Event, Completion> queue) {
-    Event used = new Event(0, 0, 0, EventType.OK, new Operation("enqueue", "q", 1L), null, null);
+  private static List<Object> drain(EventType before, Function<Event, Completion> queue) {
+    Event used = new Event(0, 0, 0, before, new Operation("dequeue", "q", null), null, null);
     Generator drain =
         Generators.drain("dequeue", 1).update(new Context(0, new int[0], new BitSet()), used);
     return Play.run(3, 1, drain, 999, (event, random) -> queue.apply(event)).stream()
@@ -30,6 +30,7 @@ class DrainTests {
 
     List<Object> results =
         drain(
+            EventType.OK,
             event ->
                 failed.getAndSet(true)
                     ? Completion.ok(
@@ -41,6 +42,11 @@ class DrainTests {
 
   @Test
   void without_a_failure_it_ends_when_the_queue_is_empty() {
-    assertThat(drain(event -> Completion.ok(null))).containsExactly((Object) null);
+    assertThat(drain(EventType.OK, event -> Completion.ok(null))).containsExactly((Object) null);
+  }
+
+  @Test
+  void a_failure_just_before_the_drain_counts_too() {
+    assertThat(drain(EventType.FAIL, event -> Completion.ok(null))).containsExactly(null, null);
   }
 }

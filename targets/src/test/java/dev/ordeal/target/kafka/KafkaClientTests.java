@@ -72,7 +72,7 @@ class KafkaClientTests {
           RequestUtils.serialize(
               header.data(), header.headerVersion(), answer, request.apiVersion());
       out.writeInt(bytes.remaining());
-      out.write(bytes.array(), 0, bytes.remaining());
+      out.write(bytes.array(), bytes.arrayOffset(), bytes.remaining());
     }
   }
 
