@@ -2,7 +2,6 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.walk.WalkText;
@@ -56,10 +55,8 @@ final class WalkParameters {
   }
 
   private static SimEnvironment world(ExplorationSpace space, SplittableRandom random) {
-    if (!space.isOfJavaPrograms()) {
-      return new SimEnvironment();
-    }
-    return new SimEnvironment(
-        random.nextBoolean() ? InterleavingKind.PRIORITIES : InterleavingKind.RANDOM);
+    return space.isOfJavaPrograms()
+        ? SimEnvironment.drawnForPrograms(random)
+        : new SimEnvironment();
   }
 }

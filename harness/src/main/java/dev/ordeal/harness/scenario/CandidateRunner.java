@@ -145,8 +145,11 @@ final class CandidateRunner implements AutoCloseable {
     }
   }
 
-  /** Returns when a client saw the failure of a run; else its end. */
+  /** Returns when a client saw the failure of a run; else when it was seen inside, or its end. */
   static long failedAt(SimulatedTrial run) {
+    if (run.clientsSaw() != Verdict.Status.INVALID && !run.violations().isEmpty()) {
+      return run.violations().get(0).timeNanos();
+    }
     return run.verdict() instanceof Verdict.Invalid invalid && invalid.counterexample() != null
         ? invalid.counterexample().unplaced().returnTime()
         : run.endedAtNanos();

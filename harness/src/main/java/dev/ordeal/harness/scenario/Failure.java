@@ -105,8 +105,10 @@ public record Failure(String kind, String words, String cause) {
       Violation first = violations.get(0).violation();
       List<Verdict> parts = verdict.findings().parts();
       Verdict clients = parts.isEmpty() ? verdict : parts.get(parts.size() - 1);
-      // A wrong answer is worse than a later standstill, and often has the same cause.
-      if (Standstill.isOne(first.invariant()) && clients.status() == Verdict.Status.INVALID) {
+      // A wrong answer is worse than a standstill, and must not hide behind one.
+      boolean ofProgram =
+          Standstill.isOne(first.invariant()) || QUOTING.contains(first.invariant());
+      if (ofProgram && clients.status() == Verdict.Status.INVALID) {
         return of(List.of(), clients);
       }
       String cause =

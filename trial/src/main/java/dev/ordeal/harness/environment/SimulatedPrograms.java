@@ -12,6 +12,9 @@ public interface SimulatedPrograms {
    */
   void watch(Predicate<ProgramEvent> listener);
 
+  /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
+  boolean isOverBudget();
+
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.history.HistoryWriter;
 import java.util.Optional;
@@ -58,7 +59,11 @@ final class RunLoop {
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
     }
     Optional<String> failure = deployment.failure();
-    if (failure.isPresent()) {
+    if (run.isBegun()
+        && deployment instanceof SimulatedPrograms programs
+        && programs.isOverBudget()) {
+      run.cutShort(failure.orElseThrow());
+    } else if (failure.isPresent()) {
       throw new TrialException(TrialException.Kind.FAILED, failure.get());
     }
     if (why.get() != null) {

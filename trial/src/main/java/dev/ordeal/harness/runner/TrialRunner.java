@@ -152,6 +152,11 @@ final class TrialRunner {
     finish(new TrialException(TrialException.Kind.INTERRUPTED, "interrupted"));
   }
 
+  /** Notes that the loop has ended early. What was seen until then still counts. */
+  void cutShort(String why) {
+    doubts.add(0, "The trial was given up: " + why + ".");
+  }
+
   /** Ends the trial as it is, with all faults in force, because its history is invalid already. */
   void stopAtViolation() {
     if (!over) {
@@ -200,19 +205,20 @@ final class TrialRunner {
             new WalkFaults(nemesis, cluster),
             new WalkClients(clients, script.workload()),
             traps);
-    walker =
-        Optional.of(
-            new Walker(
-                parts,
-                walk,
-                standstill -> {
-                  stopped(standstill);
-                  finish(null);
-                }));
+    walker = Optional.of(new Walker(parts, walk, this::stopped));
     if (!walk.drivesClients()) {
       clients.begin(() -> {});
     }
-    walker.get().begin(limits.timeLimitNanos(), this::heal);
+    walker.get().begin(limits.timeLimitNanos(), this::walked);
+  }
+
+  /** A cluster that has stopped for good would only let the final phase wait once more. */
+  private void walked() {
+    if (standstills.isEmpty()) {
+      heal();
+    } else {
+      finish(null);
+    }
   }
 
   /** In real time, a cluster that has stopped for good cannot be told from a slow machine. */
@@ -229,10 +235,10 @@ final class TrialRunner {
   Course course() {
     Course walked = walker.map(Walker::course).orElse(Course.of(List.of()));
     return new Course(
-        Stream.concat(deployment.violations().stream(), standstills.stream())
+        Stream.concat(deployment.violations().stream(), standstills.stream().limit(1))
             .map(each -> each.since(begunAtNanos()))
             .toList(),
-        Stream.concat(walked.doubts().stream(), doubts.stream()).toList(),
+        Stream.concat(doubts.stream(), walked.doubts().stream()).toList(),
         walked.steps(),
         walked.eventKinds(),
         walked.struckKinds());

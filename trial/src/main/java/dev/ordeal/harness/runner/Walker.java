@@ -47,7 +47,8 @@ final class Walker implements Walk.Position {
   private final WalkClients clients;
   private final Walk walk;
   private final Walk.Steps steps;
-  private final Serving serving;
+  private final Patience patience;
+  private final Consumer<Violation> stopped;
   private final List<String> nodes;
   private final List<List<String>> groups;
   private final List<Taken> taken = new ArrayList<>();
@@ -58,6 +59,7 @@ final class Walker implements Walk.Position {
   private boolean everyNodeServes = true;
   private boolean sprung;
   private boolean ending;
+  private boolean hasStalled;
 
   /** The number of the step whose end lets the walk go on. */
   private int turn;
@@ -65,7 +67,7 @@ final class Walker implements Walk.Position {
   /**
    * Prepares a walk.
    *
-   * @param stopped told how the cluster has stopped for good; the walk does not end then
+   * @param stopped told how the cluster has stopped for good
    */
   Walker(Parts trial, Walk walk, Consumer<Violation> stopped) {
     this.trial = trial;
@@ -75,8 +77,17 @@ final class Walker implements Walk.Position {
     this.steps = walk.begin();
     this.nodes = trial.deployment().cluster().nodes();
     this.groups = trial.target().groups(nodes);
-    this.serving =
-        new Serving(trial.scheduler(), trial.deployment(), faults, clients.canRead(), stopped);
+    this.stopped = stopped;
+    this.patience =
+        new Patience(
+            trial.scheduler(),
+            trial.deployment(),
+            faults,
+            clients.canRead(),
+            standstill -> {
+              stopped.accept(standstill);
+              done.run();
+            });
   }
 
   /** Returns why a plan cannot take this walk. */
@@ -114,7 +125,7 @@ final class Walker implements Walk.Position {
       return;
     }
     Runnable goOn = goOn();
-    serving.attempt(
+    patience.attempt(
         nodes,
         clients.change(),
         served -> {
@@ -134,11 +145,11 @@ final class Walker implements Walk.Position {
       return;
     }
     Request write = clients.change();
-    serving.attempt(
+    patience.attempt(
         List.of(node),
         clients.lastReads().stream().findFirst().orElse(write),
         read ->
-            serving.attempt(
+            patience.attempt(
                 List.of(node),
                 write,
                 written -> {
@@ -150,7 +161,7 @@ final class Walker implements Walk.Position {
   /** Stops the walk where it is. */
   void close() {
     turn++;
-    serving.cancel();
+    patience.cancel();
     trial.traps().onSpring(trap -> {});
   }
 
@@ -209,7 +220,7 @@ final class Walker implements Walk.Position {
 
   private void spring(Traps.Trap trap) {
     sprung = true;
-    serving.cancel();
+    patience.cancel();
     if (walk.guesses()) {
       removeTraps();
     }
@@ -239,10 +250,23 @@ final class Walker implements Walk.Position {
       in().stream().filter(node -> !some.contains(node)).forEach(asked::add);
     }
     if (isPromised()) {
-      serving.demand(asked, request, what, then);
+      patience.demand(
+          asked,
+          request,
+          what,
+          standstill -> {
+            if (standstill.isPresent()) {
+              // Later faults may get it going again, and show a wrong answer.
+              hasStalled = true;
+              stopped.accept(standstill.get());
+              giveUpStep(asked, what);
+            } else {
+              then.run();
+            }
+          });
       return;
     }
-    serving.attempt(
+    patience.attempt(
         asked,
         request,
         served -> {
@@ -257,6 +281,7 @@ final class Walker implements Walk.Position {
   /** Only a simulation can tell a cluster that has stopped from a machine that is slow. */
   private boolean isPromised() {
     return trial.deployment().trace().isPresent()
+        && !hasStalled
         && (Standstill.servesWithMajority(trial.target()) || in().equals(nodes));
   }
 

@@ -208,6 +208,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
   }
 
   @Override
+  public boolean isOverBudget() {
+    return simulation.isOverBudget() && simulation.problems().size() == 1;
+  }
+
+  @Override
   public void watch(Predicate<ProgramEvent> listener) {
     simulation.watch(listener);
   }

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.Scheduler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
  * Repeats a request of a walk until a node serves it. Meanwhile it starts nodes that have exited,
  * and it notices when the cluster has stopped for good.
  */
-final class Serving {
+final class Patience {
   private static final long SECOND = 1_000_000_000L;
   private static final long FIRST_PAUSE_NANOS = SECOND / 10;
   private static final long RESTART_NANOS = 5 * SECOND;
@@ -41,9 +42,9 @@ final class Serving {
    * Prepares to wait.
    *
    * @param canRead whether the workload has requests that a working system never refuses
-   * @param stopped told how the cluster has stopped for good; the wait does not end then
+   * @param stopped told of a node that cannot start; the wait does not end then
    */
-  Serving(
+  Patience(
       Scheduler scheduler,
       Deployment deployment,
       WalkFaults faults,
@@ -70,34 +71,36 @@ final class Serving {
    * Asks these nodes in turn until one serves, which the system has promised.
    *
    * @param what the request in a word
+   * @param then told how the cluster has stopped for good; empty if it has served
    */
-  void demand(List<String> nodes, Request request, String what, Runnable then) {
+  void demand(
+      List<String> nodes, Request request, String what, Consumer<Optional<Violation>> then) {
     new Wait(
             nodes,
             request,
             Standstill.PATIENCE_NANOS,
             served -> {
               if (served) {
-                then.run();
+                then.accept(Optional.empty());
               } else {
-                blame(nodes, request, what);
+                blame(nodes, request, what, standstill -> then.accept(Optional.of(standstill)));
               }
             })
         .ask();
   }
 
-  private void blame(List<String> silent, Request request, String what) {
+  private void blame(List<String> silent, Request request, String what, Consumer<Violation> then) {
     List<String> in = faults.in();
     List<String> others = in.stream().filter(node -> !silent.contains(node)).toList();
     if (others.isEmpty()) {
-      stopped.accept(Standstill.noAnswer(in, what));
+      then.accept(Standstill.noAnswer(in, what));
       return;
     }
     attempt(
         others,
         request,
         served ->
-            stopped.accept(served ? Standstill.leftBehind(silent) : Standstill.noAnswer(in, what)));
+            then.accept(served ? Standstill.leftBehind(silent) : Standstill.noAnswer(in, what)));
   }
 
   private final class Wait {
