@@ -20,7 +20,6 @@ import java.util.function.Supplier;
  */
 public final class ProgramClasses extends URLClassLoader {
   private static final String ASM = "org.objectweb.asm.";
-  private static final Predicate<String> NONE = className -> false;
 
   private final ClassFiles files;
   private final ClassLoader outside;
@@ -71,7 +70,8 @@ public final class ProgramClasses extends URLClassLoader {
 
   /** Returns the loader for a program, which sees the JDK and itself; see {@link #begin}. */
   static ProgramClasses of(String host, List<Path> classPath) {
-    return new Source(classPath, null, NONE).loader(host);
+    // A lambda that captures nothing is the same object each time.
+    return new Source(classPath, null, className -> false).loader(host);
   }
 
   /**

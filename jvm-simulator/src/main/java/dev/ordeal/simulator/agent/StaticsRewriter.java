@@ -165,7 +165,9 @@ final class StaticsRewriter extends ClassVisitor {
     }
 
     private void use(String through, ClassShape shape) {
-      if (!isEntry || !shape.name().equals(self.name())) {
+      // An object shows that its class is initialised, but a proxy not that its interface is.
+      boolean isReady = shape.name().equals(self.name()) && (isEntry || !self.isInterface());
+      if (!isReady) {
         ensure(through, shape);
       }
     }

@@ -130,6 +130,7 @@ public final class Statics {
   }
 
   /** Prints, and then holds the monitors of two classes until it is killed. */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
   public static void main(String[] arguments) throws Throwable {
     say("start " + ++starts);
     byInstructions();
