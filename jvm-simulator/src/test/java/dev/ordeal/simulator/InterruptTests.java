@@ -13,6 +13,12 @@ class InterruptTests {
   }
 
   @Test
+  void a_thread_that_was_interrupted_before_can_still_wait_and_exit() throws Exception {
+    assertThat(Script.run("start n1 Sockets interrupted", "wait 1000"))
+        .containsExactly("n1 ended with 3", "n1: true true");
+  }
+
+  @Test
   void an_interrupt_ends_waits_of_channels_and_virtual_threads_only() throws Exception {
     assertThat(Script.run("start n1 Sockets interrupt", "wait 1000")).contains("n1: 5 true");
     assertThat(Script.run("start n1 Sockets virtual", "wait 1000"))

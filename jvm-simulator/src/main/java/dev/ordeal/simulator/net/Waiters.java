@@ -28,6 +28,11 @@ class Waiters {
     Thread thread = Thread.currentThread();
     threads.add(thread);
     boolean interrupted = Thread.interrupted();
+    if (interrupted && loop.current().visible() != thread) {
+      // The interrupt has left a permit, with which every wait would end at once.
+      LockSupport.unpark(thread);
+      LockSupport.park();
+    }
     if (deadline == 0) {
       LockSupport.park(this);
     } else {

@@ -307,6 +307,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Waits for good, since the threads of an ended process do not continue. */
   private static void stay() {
     while (true) {
+      Thread.interrupted();
       LockSupport.park();
     }
   }

@@ -10,6 +10,9 @@ public final class Budget {
   /** So many steps need a good part of an hour. */
   public static final long USUAL_STEPS = 200_000_000;
 
+  /** Begins the problem that is reported. */
+  public static final String USED_UP = "the simulation has used up its budget";
+
   private final Consumer<String> problems;
   private long steps = USUAL_STEPS;
   private long spent;
@@ -32,8 +35,8 @@ public final class Budget {
     spent += ticks;
     if (isSpent()) {
       problems.accept(
-          "the simulation has used up its budget of %s steps after %s ms, the last in thread %s"
-              .formatted(steps, now / 1_000_000, thread));
+          "%s of %s steps after %s ms, the last in thread %s"
+              .formatted(USED_UP, steps, now / 1_000_000, thread));
     }
   }
 }

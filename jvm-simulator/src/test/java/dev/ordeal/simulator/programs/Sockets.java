@@ -49,6 +49,14 @@ public final class Sockets {
       case "hasty" -> leaveAtOnce(arguments[1]);
       case "half" -> closeHalf(arguments[1]);
       case "interrupt" -> interruptRead();
+      case "interrupted" -> {
+        Thread.currentThread().interrupt();
+        try (ServerSocket server = new ServerSocket(PORT);
+            Socket socket = new Socket("localhost", server.getLocalPort())) {
+          System.out.println(socket.isConnected() + " " + Thread.currentThread().isInterrupted());
+        }
+        System.exit(3);
+      }
       case "channels" -> {
         endRead(true);
         endRead(false);
