@@ -1,6 +1,7 @@
 package dev.ordeal.history;
 
 import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.TextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ final class ByteLines {
    * Goes to the next line.
    *
    * @return whether there is one
-   * @throws IllegalArgumentException if it is longer than {@link Limits#RECORD_BYTES}
+   * @throws TextException if it is longer than {@link Limits#RECORD_BYTES}
    */
   boolean next() throws IOException {
     length = 0;
@@ -81,9 +82,10 @@ final class ByteLines {
     return limit > 0;
   }
 
-  private void take(int count) {
+  private void take(int count) throws TextException {
     if (length + count > Limits.RECORD_BYTES) {
-      throw new IllegalArgumentException(
+      throw new TextException(
+          number,
           "the line is longer than "
               + (Limits.RECORD_BYTES >> 20)
               + " MiB; an event is one short line");

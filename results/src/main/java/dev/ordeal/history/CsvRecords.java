@@ -6,9 +6,11 @@ import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the rows of a table as records. A cell is a JSON value, or else a string. */
@@ -31,6 +33,8 @@ final class CsvRecords implements Records {
   /** The names of the columns, each with no value. */
   private final Map<String, Object> columns = new LinkedHashMap<>();
 
+  private final Set<String> timeColumns = new HashSet<>();
+  private final ThousandsPoints points = new ThousandsPoints();
   private CsvRows.Row ahead;
   private long line;
   private boolean rounded;
@@ -59,6 +63,9 @@ final class CsvRecords implements Records {
             line, "the column \"" + name + "\" is there twice; each may be there once");
       }
       columns.put(name, null);
+      if (TimeName.of(RecordFields.plain(name)) != null) {
+        timeColumns.add(name);
+      }
     }
     RecordFields names = new RecordFields(columns);
     if (!names.mayBeEvent()) {
@@ -106,6 +113,7 @@ final class CsvRecords implements Records {
         return record(cells);
       }
     }
+    points.end();
     return null;
   }
 
@@ -122,6 +130,9 @@ final class CsvRecords implements Records {
     Map<String, Object> record = new LinkedHashMap<>();
     for (String name : columns.keySet()) {
       int column = record.size();
+      if (column < cells.size() && timeColumns.contains(name)) {
+        points.see(cells.get(column), line);
+      }
       record.put(name, column < cells.size() ? value(cells.get(column)) : null);
     }
     return record;

@@ -64,9 +64,7 @@ final class IntervalRecords {
       throw new IllegalArgumentException("the operation has no " + role);
     }
     if (field.isNoTime()) {
-      throw new IllegalArgumentException(
-          "\"%s\" is \"%s\"; it must be %s"
-              .formatted(field.name, field.value, RecordTime.EXAMPLES));
+      throw new IllegalArgumentException(field.whyNoTime());
     }
     return field.time() == null ? null : field.time().value();
   }

@@ -48,6 +48,9 @@ final class JepsenLogLines {
    * @throws IllegalArgumentException if it looks like an operation
    */
   void skip(String line, long number) {
+    if (line.isBlank()) {
+      return;
+    }
     if (looksLikeOperation(line)) {
       throw new IllegalArgumentException(
           (line.indexOf('\u00a0') >= 0 ? "the line has no-break spaces: it" : "the line")
@@ -56,7 +59,7 @@ final class JepsenLogLines {
               + ", with blanks or tabs between its parts");
     }
     if (firstLine == 0) {
-      firstLine = line.isBlank() ? 0 : number;
+      firstLine = number;
       beginsWithRow = CsvHeader.mayBeRow(line);
     } else if (firstRecord == 0
         && (RECORD.matcher(line).matches() || SessionsParser.isStep(line))) {

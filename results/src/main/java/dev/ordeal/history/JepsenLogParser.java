@@ -51,7 +51,8 @@ final class JepsenLogParser implements EventParser {
 
   @Override
   public Event next() throws IOException {
-    while (nextLine()) {
+    while (lines.next()) {
+      line = lines.number();
       bytes = lines.bytes();
       at = lines.begin();
       end = at + lines.length();
@@ -71,14 +72,6 @@ final class JepsenLogParser implements EventParser {
     }
     converter.end();
     return null;
-  }
-
-  private boolean nextLine() throws IOException {
-    // Set first, for the error that the line is too long.
-    line++;
-    boolean more = lines.next();
-    line -= more ? 0 : 1;
-    return more;
   }
 
   private void removeColours() {

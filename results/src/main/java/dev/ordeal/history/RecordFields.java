@@ -71,6 +71,11 @@ final class RecordFields {
       return value != null && !value.equals("") && time() == null;
     }
 
+    String whyNoTime() {
+      return "\"%s\" is \"%s\"; it must be a number such as 1250.5, or a date such as 2024-01-31T10:00:00.5Z"
+          .formatted(name, value);
+    }
+
     private Object read() {
       if (twin != null) {
         throw new IllegalArgumentException(
@@ -96,7 +101,7 @@ final class RecordFields {
         });
   }
 
-  private static String plain(String name) {
+  static String plain(String name) {
     StringBuilder plain = new StringBuilder(name.length());
     for (int i = 0; i < name.length(); i++) {
       if (Character.isLetterOrDigit(name.charAt(i))) {

@@ -1,10 +1,13 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.text.TextException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Parses histories of other tools that consist of records with named fields, as JSON or as a table:
@@ -22,7 +25,15 @@ final class RecordParser implements EventParser {
   private Iterator<Intervals.Moment> moments;
 
   private long line;
-  private boolean unreadTime;
+
+  /** The first time that could not be read. */
+  private TextException unreadTime;
+
+  private final Set<Object> clients = new HashSet<>();
+  private Object lastClient;
+
+  /** Whether a client has come back after another; if not, the file may be grouped by client. */
+  private boolean interleaved;
 
   RecordParser(Records records, TimeScale times, ReadOptions options, ReadingNotes notes) {
     this.records = records;
@@ -51,6 +62,7 @@ final class RecordParser implements EventParser {
     if (moments == null) {
       RecordFields fields = nextRecord();
       if (fields == null) {
+        checkOrderIsKnown();
         converter.end();
         return null;
       }
@@ -58,6 +70,10 @@ final class RecordParser implements EventParser {
       if (!operations && !times.reorders()) {
         BigDecimal time = timeOfEvent(fields);
         ForeignEvent event = event(fields);
+        if (!interleaved && !event.isNemesis() && !event.process().equals(lastClient)) {
+          lastClient = event.process();
+          interleaved = !clients.add(lastClient);
+        }
         return converter.event(time == null ? event : event.at(times.nanos(time)), records.line());
       }
       moments = (operations ? operations(fields) : byTime(fields)).iterator();
@@ -69,6 +85,16 @@ final class RecordParser implements EventParser {
     Intervals.Moment moment = moments.next();
     line = moment.line();
     return converter.event(moment.event().at(times.nanos(moment.time())), line);
+  }
+
+  private void checkOrderIsKnown() throws TextException {
+    if (unreadTime == null) {
+      return;
+    }
+    if (!interleaved && clients.size() > 1) {
+      throw unreadTime;
+    }
+    notes.add(unreadTime.line(), unreadTime.problem() + "; only the order of the file counts");
   }
 
   private RecordFields nextRecord() throws IOException {
@@ -85,12 +111,8 @@ final class RecordParser implements EventParser {
   /** Returns null if the event has no time that can be read. */
   private BigDecimal timeOfEvent(RecordFields fields) {
     RecordFields.Field field = fields.take(TimeName.Role.EVENT);
-    if (field != null && field.isNoTime() && !unreadTime) {
-      unreadTime = true;
-      notes.add(
-          records.line(),
-          "\"%s\" is \"%s\", not %s; only the order of the file counts"
-              .formatted(field.name, field.value, RecordTime.EXAMPLES));
+    if (field != null && field.isNoTime() && unreadTime == null) {
+      unreadTime = new TextException(records.line(), field.whyNoTime());
     }
     return field == null || field.time() == null ? null : field.time().value();
   }
@@ -108,6 +130,9 @@ final class RecordParser implements EventParser {
     EventsByTime all = new EventsByTime();
     for (RecordFields each = first; each != null; each = nextRecord()) {
       BigDecimal time = timeOfEvent(each);
+      if (unreadTime != null) {
+        throw unreadTime;
+      }
       all.add(event(each), time, records.line());
     }
     return all.moments();

@@ -29,8 +29,6 @@ record RecordTime(BigDecimal value, Kind kind) {
   }
 
   static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
-  static final String EXAMPLES =
-      "a number such as 1250.5, or a date such as 2024-01-31T10:00:00.5Z";
 
   private static final Pattern NUMBER =
       Pattern.compile(

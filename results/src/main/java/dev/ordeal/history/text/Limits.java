@@ -31,7 +31,7 @@ public final class Limits {
   /** How many times its size a gzipped file may unpack to, beyond {@link #UNPACKED_BYTES}. */
   static final int UNPACKED_RATIO = 200;
 
-  static final int UNPACKED_BYTES = 16 << 20;
+  static final int UNPACKED_BYTES = 4 << 20;
 
   /** Says that {@link #DEPTH} is exceeded. */
   public static final String TOO_DEEP = "values are nested more than " + DEPTH + " deep";

@@ -49,12 +49,24 @@ public final class Value {
 
   /** Returns an error at the position of this value. */
   public FileException wrong(String message) {
-    return new FileException(Yaml.place(file, node.getStartMark()) + message);
+    return new FileException(Yaml.place(file, node.getStartMark()) + message + quotes(message));
   }
 
   /** Returns an error at the position of this value, with its cause. */
   public FileException wrong(String message, Throwable cause) {
-    return new FileException(Yaml.place(file, node.getStartMark()) + message, cause);
+    return new FileException(
+        Yaml.place(file, node.getStartMark()) + message + quotes(message), cause);
+  }
+
+  /** Names the quotes, if a number or a flag was expected and they make this one a text. */
+  private String quotes(String message) {
+    boolean quoted =
+        node instanceof ScalarNode scalar
+            && !scalar.isPlain()
+            && NO_TEXT.matcher(scalar()).matches();
+    return quoted && message.matches("(?s).*(number|true or false).*")
+        ? "; write it without quotes"
+        : "";
   }
 
   /** Returns the fields of a mapping with only these keys. */
@@ -253,7 +265,6 @@ public final class Value {
     }
     String shown =
         text.length() <= SHOWN_LENGTH_MAX ? text : text.substring(0, SHOWN_LENGTH_MAX) + "…";
-    boolean quoted = !((ScalarNode) node).isPlain() && NO_TEXT.matcher(text).matches();
-    return "'" + shown + "'" + (quoted ? " in quotes, which make it a text" : "");
+    return "'" + shown + "'";
   }
 }

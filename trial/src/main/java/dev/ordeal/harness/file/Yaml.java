@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -15,6 +16,7 @@ import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -23,6 +25,9 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads YAML 1.2 into values that know their position in the file. */
 public final class Yaml {
+  private static final Pattern LONG_NUMBER =
+      Pattern.compile("[-+.\\d]{" + (Limits.DIGITS + 1) + ",}");
+
   private Yaml() {}
 
   /**
@@ -58,7 +63,7 @@ public final class Yaml {
             .setAllowNonScalarKeys(true)
             .build();
     try {
-      checkNesting(name, new Parse(settings).parseString(text));
+      checkLimits(name, new Parse(settings).parseString(text));
       Optional<Node> root = new Compose(settings).composeString(text);
       return new Value(
           name, root.orElseThrow(() -> new FileException(name + ":1:1: the file is empty")));
@@ -78,7 +83,7 @@ public final class Yaml {
   }
 
   /** Refuses what the library would follow without end, or until the stack ends. */
-  private static void checkNesting(String name, Iterable<Event> events) {
+  private static void checkLimits(String name, Iterable<Event> events) {
     Deque<Optional<Anchor>> open = new ArrayDeque<>();
     for (Event event : events) {
       if (event instanceof CollectionStartEvent start) {
@@ -91,6 +96,9 @@ public final class Yaml {
                 + "*"
                 + alias.getAlias().getValue()
                 + " refers to a value that it is part of");
+      } else if (event instanceof ScalarEvent scalar
+          && LONG_NUMBER.matcher(scalar.getValue()).matches()) {
+        throw new FileException(place(name, event.getStartMark()) + Limits.TOO_MANY_DIGITS);
       }
       if (open.size() > Limits.DEPTH) {
         throw new FileException(place(name, event.getStartMark()) + Limits.TOO_DEEP);
