@@ -156,6 +156,28 @@ jobs:
           mvn -B -ntp test -pl target-node -am -Dtest=ExhaustiveSearchTests
           -Dsurefire.failIfNoSpecifiedTests=false -Dordeal.exhaustive=true
 
+  # Damaged files must be read or refused; a build tries a thousand of each kind.
+  fuzz:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Fuzz the parsers of histories, scenarios and YAML
+        env:
+          SEED: ${{ github.run_id }}000000
+        run: >-
+          mvn -B -ntp test -pl harness -am -Dtest=FuzzTests -Dsurefire.failIfNoSpecifiedTests=false
+          -Dordeal.fuzz.files=300000 -Dordeal.fuzz.seed="$SEED"
+
   # Knossos is not on Maven Central, so only this job compares our verdicts with it.
   knossos:
     runs-on: ubuntu-24.04

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param separator what separates its cells
  */
 record CsvHeader(int linesAbove, char separator) {
-  private static final String SEPARATORS = ",;\t|";
+  private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
   private static final int MOST_LINES_ABOVE = 100;
   private static final int LEAST_COLUMNS = 3;
 
@@ -29,7 +29,7 @@ record CsvHeader(int linesAbove, char separator) {
       if (JepsenLogLines.looksLikeOperation(lines.get(i))) {
         return Optional.empty();
       }
-      for (char separator : SEPARATORS.toCharArray()) {
+      for (char separator : SEPARATORS) {
         String[] cells = cells(lines.get(i), separator);
         if (cells.length < LEAST_COLUMNS) {
           continue;
@@ -48,7 +48,7 @@ record CsvHeader(int linesAbove, char separator) {
 
   /** Returns whether a line has enough cells to be a row of a table. */
   static boolean mayBeRow(String line) {
-    return SEPARATORS.chars().anyMatch(each -> cells(line, (char) each).length >= LEAST_COLUMNS);
+    return SEPARATORS.stream().anyMatch(each -> cells(line, each).length >= LEAST_COLUMNS);
   }
 
   /** Splits a line without regard to quotes, which is enough to tell what it is. */

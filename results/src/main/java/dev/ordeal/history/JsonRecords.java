@@ -8,14 +8,13 @@ import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Reads records that are JSON objects in any layout: one after the other, in a list, or in the only
@@ -23,17 +22,12 @@ import java.util.regex.Pattern;
  */
 final class JsonRecords implements Records {
   private static final JsonMapper JSON =
-      JsonMapper.builder(Limits.json())
+      JsonMapper.builder(LimitedJson.factory())
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();
   private static final ObjectReader OBJECT = JSON.readerForMapOf(Object.class);
   private static final ObjectReader VALUE = JSON.readerFor(Object.class);
-
-  /** Where Jackson's messages go on about its own settings and positions. */
-  private static final Pattern DETAILS =
-      Pattern.compile(
-          "(?s)[:;,]? ?\\(?(start marker|for |at \\[|enable `|not recognized|from `).*");
 
   private final TextFile text;
   private final JsonParser json;
@@ -144,9 +138,10 @@ final class JsonRecords implements Records {
   private IllegalArgumentException malformed(JsonProcessingException e) {
     line = e.getLocation() == null ? line : Math.max(1, e.getLocation().getLineNr());
     int column = e.getLocation() == null ? 1 : e.getLocation().getColumnNr();
-    String problem = DETAILS.matcher(e.getOriginalMessage()).replaceFirst("");
     return new IllegalArgumentException(
-        Limits.exceeded(e).orElse("invalid JSON at column " + column + ": " + problem), e);
+        LimitedJson.exceeded(e)
+            .orElse("invalid JSON at column " + column + ": " + LimitedJson.problem(e)),
+        e);
   }
 
   @Override

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.plan.NemesisText;
-import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * deaf to n1}, or the family with the details in JSON for all others.
  */
 final class InjectionText {
-  private static final JsonMapper JSON = JsonMapper.builder(Limits.json()).build();
+  private static final JsonMapper JSON = JsonMapper.builder(LimitedJson.factory()).build();
   private static final TypeReference<LinkedHashMap<String, Object>> OBJECT =
       new TypeReference<>() {};
   private static final String DEAF = "deaf";
@@ -66,7 +66,7 @@ final class InjectionText {
       try {
         details = JSON.readValue(rest, OBJECT);
       } catch (JsonProcessingException e) {
-        throw new IllegalArgumentException("invalid JSON object: " + e.getOriginalMessage(), e);
+        throw new IllegalArgumentException("invalid JSON object: " + LimitedJson.problem(e), e);
       }
     } else if (rest.contains(DEAF_TO) || family.equals("partition")) {
       Map<String, List<String>> deaf = new LinkedHashMap<>();

@@ -13,7 +13,7 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Operation;
-import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.nemesis.FaultInjection;
@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 
 /** Reads the text of a scenario, as {@link ScenarioText} writes it. Only steps have an order. */
 public final class ScenarioReader {
-  private static final JsonMapper JSON = JsonMapper.builder(Limits.json()).build();
+  private static final JsonMapper JSON = JsonMapper.builder(LimitedJson.factory()).build();
   private static final String NODES = "nodes";
 
   /** Blanks separate settings, except within a quoted value. */
@@ -399,7 +399,7 @@ public final class ScenarioReader {
       return JSON.readValue(text, Object.class);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
-          Limits.exceeded(e).orElse("expected a JSON value, found '" + text + "'"), e);
+          LimitedJson.exceeded(e).orElse("expected a JSON value, found '" + text + "'"), e);
     }
   }
 

@@ -1,9 +1,5 @@
 package dev.ordeal.history.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import java.util.Optional;
 
 /** The limits on files that users give; {@code docs/files.md} lists them. */
 public final class Limits {
@@ -52,24 +48,6 @@ public final class Limits {
     public Exceeded(String problem) {
       super(problem);
     }
-  }
-
-  /** Returns a factory for parsers of UTF-8 that keep these limits. */
-  public static JsonFactory json() {
-    return JsonFactory.builder()
-        .disable(JsonFactory.Feature.CHARSET_DETECTION)
-        .streamReadConstraints(
-            StreamReadConstraints.builder().maxNestingDepth(DEPTH).maxNumberLength(DIGITS).build())
-        .build();
-  }
-
-  /** Returns the limit that such a parser has met, in words. */
-  public static Optional<String> exceeded(JsonProcessingException e) {
-    String problem = String.valueOf(e.getOriginalMessage());
-    if (problem.startsWith("Document nesting depth")) {
-      return Optional.of(TOO_DEEP);
-    }
-    return Optional.of(TOO_MANY_DIGITS).filter(any -> problem.startsWith("Number value length"));
   }
 
   /** Returns a message in one line, without its middle if it quotes a long text. */
