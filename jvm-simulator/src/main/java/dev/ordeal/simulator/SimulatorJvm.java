@@ -52,6 +52,8 @@ public record SimulatorJvm(Path java) {
           "-Dhttp.keepAlive=false",
           "-Dsun.net.inetaddr.ttl=0",
           "-Dsun.net.inetaddr.negative.ttl=0",
+          // Libraries from before the module system read private fields of collections.
+          "--add-opens=java.base/java.util=ALL-UNNAMED",
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 

@@ -138,7 +138,10 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
 
   @Override
   public Launch launch(NodeView view) {
-    JavaProgram server = server("dev.ordeal.target.jraft.node.JRaftServer", HEAP_MEGABYTES);
+    // Version 1.4.0 reads a private field of ArrayList.
+    JavaProgram server =
+        server("dev.ordeal.target.jraft.node.JRaftServer", HEAP_MEGABYTES)
+            .options("--add-opens=java.base/java.util=ALL-UNNAMED");
     return NamedNodes.launch(view, server, settings);
   }
 }

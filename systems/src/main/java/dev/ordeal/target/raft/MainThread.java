@@ -4,16 +4,22 @@ package dev.ordeal.target.raft;
 public final class MainThread {
   private MainThread() {}
 
+  /** What a node does until its process ends. */
+  public interface Body {
+    /** Starts the node and serves clients. */
+    void run() throws Exception;
+  }
+
   /**
-   * Lets the process end if the calling thread fails. The library's threads would keep it alive,
-   * and a node that cannot start would look like one that hangs.
+   * Runs a node, and ends the process if that fails. The library's threads would keep it alive, and
+   * a node that cannot start would look like one that hangs.
    */
-  public static void exitOnFailure() {
-    Thread.currentThread()
-        .setUncaughtExceptionHandler(
-            (thread, problem) -> {
-              thread.getThreadGroup().uncaughtException(thread, problem);
-              System.exit(1);
-            });
+  public static void run(Body node) {
+    try {
+      node.run();
+    } catch (Exception | Error e) {
+      e.printStackTrace(System.err);
+      System.exit(1);
+    }
   }
 }

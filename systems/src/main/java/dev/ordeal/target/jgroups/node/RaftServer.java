@@ -26,8 +26,11 @@ public final class RaftServer {
    *     {@code HOST:PORT}, and optionally a file with a line {@code ANNOUNCED=ADDRESS} for each
    *     peer
    */
-  public static void main(String[] args) throws Exception {
-    MainThread.exitOnFailure();
+  public static void main(String[] args) {
+    MainThread.run(() -> serve(args));
+  }
+
+  private static void serve(String[] args) throws Exception {
     Map<InetSocketAddress, InetSocketAddress> links =
         args.length > 3 ? links(Path.of(args[3])) : Map.of();
     new ClientPort(join(args[0], args[1], links)::answer).serve(NodeConfig.address(args[2]));

@@ -27,8 +27,11 @@ public final class JRaftServer {
    *
    * @param args the file of its {@link NodeConfig}, with the settings of the target
    */
-  public static void main(String[] args) throws Exception {
-    MainThread.exitOnFailure();
+  public static void main(String[] args) {
+    MainThread.run(() -> serve(args));
+  }
+
+  private static void serve(String[] args) throws Exception {
     NodeConfig config = new NodeConfig(Path.of(args[0]));
     String reads = config.setting("reads");
     ReplicatedMap map = new ReplicatedMap();

@@ -28,8 +28,11 @@ public final class MicroRaftServer {
    *     the file of its journal, how reads are executed, the time-out of heartbeats in seconds, the
    *     commits between snapshots, the chunks of a snapshot, and the entries in a request
    */
-  public static void main(String[] args) throws Exception {
-    MainThread.exitOnFailure();
+  public static void main(String[] args) {
+    MainThread.run(() -> serve(args));
+  }
+
+  private static void serve(String[] args) throws Exception {
     Map<RaftEndpoint, InetSocketAddress> members = new LinkedHashMap<>();
     for (String member : args[1].split(",", -1)) {
       String[] parts = member.split("=", 2);

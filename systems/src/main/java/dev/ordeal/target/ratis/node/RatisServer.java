@@ -44,8 +44,11 @@ public final class RatisServer {
    *
    * @param args the file of its {@link NodeConfig}, with the settings of the target
    */
-  public static void main(String[] args) throws Exception {
-    MainThread.exitOnFailure();
+  public static void main(String[] args) {
+    MainThread.run(() -> serve(args));
+  }
+
+  private static void serve(String[] args) throws Exception {
     GRPC.setLevel(Level.WARNING);
     NodeConfig config = new NodeConfig(Path.of(args[0]));
     String reads = config.setting("reads");
