@@ -47,7 +47,7 @@ final class IntervalRecords {
     List<Intervals.Moment> moments = intervals.moments();
     int times = 1;
     for (int i = 1; i < moments.size(); i++) {
-      times += moments.get(i).time().equals(moments.get(i - 1).time()) ? 0 : 1;
+      times += moments.get(i).time().compareTo(moments.get(i - 1).time()) == 0 ? 0 : 1;
     }
     if (times < moments.size() / 2) {
       String note =

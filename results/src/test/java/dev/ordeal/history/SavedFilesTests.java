@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file as people save it has the events of the clean file, or is refused with the cause. */
+@Tag("slow")
 class SavedFilesTests {
   private static final String TABLE = "client,start,end,op,value\n";
   private static final String CLEAN = TABLE + "0,1,2,write,1\n1,3,4,read,1\n";

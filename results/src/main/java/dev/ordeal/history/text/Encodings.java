@@ -20,7 +20,7 @@ final class Encodings {
    * @throws TextException if the bytes are those of a known binary format
    */
   static Charset of(ByteBuffer head) throws TextException {
-    String first = new String(head.array(), 0, Math.min(MARK_BYTES, head.limit()), ISO_8859_1);
+    String first = ISO_8859_1.decode(head.slice(0, Math.min(MARK_BYTES, head.limit()))).toString();
     if (first.startsWith("PK\3\4") || first.startsWith("\u00d0\u00cf\u0011\u00e0")) {
       throw new TextException(
           1, "the file is a workbook or a zip archive; save it as CSV UTF-8, or unpack it");

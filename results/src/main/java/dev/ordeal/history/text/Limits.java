@@ -1,6 +1,5 @@
 package dev.ordeal.history.text;
 
-
 /** The limits on files that users give; {@code docs/files.md} lists them. */
 public final class Limits {
   /** The length of a line or record of a history. */
@@ -19,7 +18,7 @@ public final class Limits {
   public static final int COLUMNS = 16_384;
 
   /** The size of a YAML file. */
-  public static final int YAML_BYTES = 1 << 20;
+  public static final int YAML_BYTES = 3 << 20;
 
   /** The size of a scenario. */
   public static final int SCENARIO_BYTES = 16 << 20;
