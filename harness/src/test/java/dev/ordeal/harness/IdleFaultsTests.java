@@ -49,6 +49,13 @@ class IdleFaultsTests {
   }
 
   @Test
+  void by_default_a_fault_begins_also_in_a_very_short_trial() throws Exception {
+    for (long seed = 1; seed <= 8; seed++) {
+      assertThat(faults(trial().timeLimit(Duration.ofMillis(800)).seed(seed))).isNotEmpty();
+    }
+  }
+
+  @Test
   void a_trial_whose_faults_all_fail_is_unknown() throws Exception {
     Verdict verdict = trial().nemesis("none", new KillOfNobody()).run().verdict();
 

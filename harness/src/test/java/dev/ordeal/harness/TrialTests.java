@@ -113,7 +113,8 @@ class TrialTests {
         Trial.run(plan(new LocalEnvironment(), "none", 3).change().nodes(3).plan(), killer);
 
     assertThat(killed).hasSize(1);
-    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.UNKNOWN);
+    assertThat(result.verdict().reason()).startsWith("The cluster did not recover");
     assertThat(result.remarks().get(0)).startsWith("n2 exited by itself with exit code 137");
     assertThat(result.remarks().get(1)).isEqualTo("not running after the last heal: n2");
     assertThat(result.run().path().resolve("report.html"))

@@ -6,7 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.nightly.NightFile;
+import dev.ordeal.harness.nightly.Nightly;
+import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.registry.Registry;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +30,19 @@ class WrongChoicesTests {
   void a_target_with_one_workload_uses_it() {
     assertThat(trial("kafka").plan().workload().name()).isEqualTo("set");
     assertThat(trial("etcd").plan().workload().name()).isEqualTo("register");
+  }
+
+  @Test
+  void so_does_a_nightly_file_that_names_no_workload() throws IOException {
+    Path night =
+        Files.writeString(
+            store.resolve("n.yml"),
+            "{budget: 1m, matrix: [{targets: [kafka, paxos], environments: [sim]}]}");
+    Nightly.Options options = new Nightly.Options(store, null, 1, Shard.WHOLE, null, "");
+
+    assertThat(Nightly.plan(NightFile.read(night), Registry.load(), options).trials())
+        .extracting(each -> each.words().split(" ", -1)[1])
+        .containsExactlyInAnyOrder("set", "register");
   }
 
   @Test

@@ -338,6 +338,10 @@ public final class Trial implements Cloneable {
 
   /** Short trials have short faults, so that each kind occurs. */
   private static Duration intervalFor(Duration timeLimit) {
+    // The first fault begins after up to one and a half intervals.
+    if (timeLimit.toMillis() <= SHORTEST_INTERVAL_MILLIS * 3 / 2) {
+      return Duration.ofMillis(Math.max(1, timeLimit.toMillis() / 2));
+    }
     long millis = timeLimit.toMillis() / INTERVALS;
     return Duration.ofMillis(
         Math.max(SHORTEST_INTERVAL_MILLIS, Math.min(LONGEST_INTERVAL_MILLIS, millis)));

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.History;
 import dev.ordeal.report.page.HistoryReport;
 import java.io.IOException;
@@ -67,7 +68,9 @@ record Drawing(Kind kind, Path output) {
               + target
               + ": "
               + Reason.of(e)
-              + "; ordeal report --output FILE writes it elsewhere",
+              + "; "
+              + Shell.ordeal("report")
+              + " --output FILE writes it elsewhere",
           e);
     }
   }

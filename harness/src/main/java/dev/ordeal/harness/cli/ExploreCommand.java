@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
       "",
       "Each failure is stored as a run with a report, and shrunk to a scenario of a few lines.",
       "That takes up to a minute more than --time-limit, or five for a program's random schedule.",
-      "Exit codes: 0 nothing found, 1 failure found, 2 no trial ran, 254 bad arguments, 255 harness error.",
+      "Exit codes: 0 nothing found, 1 failure found, 2 no trial had a verdict, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
       "  ordeal explore --time-limit 5m",
@@ -230,7 +230,11 @@ final class ExploreCommand implements Callable<Integer> {
     if (!progress.findings().isEmpty()) {
       return ExitCode.INVALID;
     }
-    return progress.seeds() == 0 ? ExitCode.UNKNOWN : ExitCode.VALID;
+    return isDecided(progress) ? ExitCode.VALID : ExitCode.UNKNOWN;
+  }
+
+  private static boolean isDecided(ExplorationProgress progress) {
+    return progress.seeds() > progress.coverage().undecided();
   }
 
   /** Keeps what this exploration learned; other machines decide about their share. */
@@ -326,8 +330,11 @@ final class ExploreCommand implements Callable<Integer> {
     if (!json) {
       summary(out, rows);
     }
-    boolean found = rows.stream().anyMatch(BugMatrix.Row::isCaught);
-    return found ? ExitCode.INVALID : ExitCode.VALID;
+    if (rows.stream().anyMatch(BugMatrix.Row::isCaught)) {
+      return ExitCode.INVALID;
+    }
+    boolean decided = rows.stream().anyMatch(row -> isDecided(row.progress()));
+    return decided ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
   private static String json(BugMatrix.Row row) {

@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ final class TrialArguments {
   private static String standard(TrialOption<?> option, TrialPlan defaults) {
     return switch (option.name()) {
       case "on" -> " (default: docker if it is running, else local)";
-      case "plant" -> "; `ordeal list bugs` has them";
+      case "plant" -> "; `" + Shell.ordeal("list", "bugs") + "` has them";
       case "node" -> "";
       case "engines" -> " (default: the one of this machine)";
       case "latency" -> " (default: 0)";

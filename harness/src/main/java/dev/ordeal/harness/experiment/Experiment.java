@@ -8,6 +8,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.OkLatency;
 import dev.ordeal.report.RecordedHistory;
@@ -228,7 +229,7 @@ public final class Experiment {
             ? "no repetition has a verdict"
             : ConditionResult.proportion(valid, ran.size(), confidence) + control(ran),
         ran.isEmpty()
-            ? "Run ordeal test with the same options to see what fails."
+            ? "Run " + Shell.ordeal("test") + " with the same options to see what fails."
             : "The report of each unknown repetition says why.");
   }
 

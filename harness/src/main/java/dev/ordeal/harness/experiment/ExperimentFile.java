@@ -87,7 +87,8 @@ public record ExperimentFile(
                 fields.optional("workload").orElse(root.withText("register")).checkedText(),
                 root.withText("none"),
                 fields.required("environment").checkedText(),
-                fields.optional("trial").map(TrialGroup::details).orElse(TrialDetails.NONE)),
+                fields.optional("trial").map(TrialGroup::details).orElse(TrialDetails.NONE),
+                fields.optional("workload").isPresent()),
             TrialGroup.schedule(fields.required("schedule")));
     Optional<TrialGroup> control =
         fields.optional("control").map(value -> control(value.fields(CONTROL_KEYS), trials));
@@ -118,7 +119,8 @@ public record ExperimentFile(
             fields
                 .optional("trial")
                 .map(trial -> TrialGroup.details(trial).over(other.details()))
-                .orElse(other.details())),
+                .orElse(other.details()),
+            other.namesWorkload()),
         fields.optional("schedule").map(TrialGroup::schedule).orElse(trials.schedule()));
   }
 

@@ -86,7 +86,12 @@ record TrialGroup(FileTrial trial, List<ScheduledFault> schedule) {
 
   private TrialPlan planned(Value nemesis, Registry registry, Path store, String name) {
     return new FileTrial(
-            trial.target(), trial.workload(), nemesis, trial.environment(), trial.details())
+            trial.target(),
+            trial.workload(),
+            nemesis,
+            trial.environment(),
+            trial.details(),
+            trial.namesWorkload())
         .plan(registry, builder -> builder.name(name).store(store));
   }
 }

@@ -47,6 +47,7 @@ public record NightFile(
    * @param environments names of environments
    * @param seeds the seeds of each configuration
    * @param flags the options of each trial
+   * @param namesWorkloads whether the file names them; if not, each target runs its usual one
    */
   record Block(
       List<Value> targets,
@@ -54,7 +55,8 @@ public record NightFile(
       List<Value> nemeses,
       List<Value> environments,
       Seeds seeds,
-      TrialDetails flags) {}
+      TrialDetails flags,
+      boolean namesWorkloads) {}
 
   /**
    * The seeds of a block's trials.
@@ -121,7 +123,8 @@ public record NightFile(
         words(fields, "nemeses", value.withText("partition,kill,pause")),
         words(fields.required("environments")),
         fields.optional("seeds").map(NightFile::seeds).orElse(new Seeds(1, List.of())),
-        flags(fields.optional("trial")).over(flags));
+        flags(fields.optional("trial")).over(flags),
+        fields.optional("workloads").isPresent());
   }
 
   private static List<Value> words(Fields fields, String key, Value otherwise) {

@@ -107,7 +107,13 @@ public record NightPlan(NightFile file, long seed, Shard shard, List<NightTrial>
           for (Value nemesis : block.nemeses()) {
             for (Value environment : block.environments()) {
               FileTrial named =
-                  new FileTrial(target, workload, nemesis, environment, block.flags());
+                  new FileTrial(
+                      target,
+                      workload,
+                      nemesis,
+                      environment,
+                      block.flags(),
+                      block.namesWorkloads());
               TrialPlan plan = plan(named, file, registry, store);
               String label = Configuration.label(plan);
               int before = labels.merge(label, 1, Integer::sum);

@@ -55,10 +55,7 @@ public record NightResult(
     return outcomes.stream().filter(outcome -> outcome.kind() == kind).count();
   }
 
-  /**
-   * Returns the overall outcome: that of the worst trial. If there were trials but none of them
-   * ran, the outcome is unknown.
-   */
+  /** Returns the overall outcome: that of the worst trial, or unknown if none ran. */
   public TrialOutcome.Kind kind() {
     for (TrialOutcome.Kind kind :
         List.of(TrialOutcome.Kind.INVALID, TrialOutcome.Kind.ERROR, TrialOutcome.Kind.UNKNOWN)) {
@@ -69,9 +66,7 @@ public record NightResult(
     if (interrupted) {
       return TrialOutcome.Kind.INTERRUPTED;
     }
-    return outcomes.isEmpty() || count(TrialOutcome.Kind.VALID) > 0
-        ? TrialOutcome.Kind.VALID
-        : TrialOutcome.Kind.UNKNOWN;
+    return count(TrialOutcome.Kind.VALID) > 0 ? TrialOutcome.Kind.VALID : TrialOutcome.Kind.UNKNOWN;
   }
 
   /** Returns whether there are performance regressions and the file makes them failures. */
@@ -95,7 +90,7 @@ public record NightResult(
   /** Counts the trials by outcome: {@code 1 invalid, 22 valid of 23 trials}. */
   public String summary() {
     if (outcomes.isEmpty()) {
-      return "no trials in this shard";
+      return "no trials in this shard, so nothing was tested: use fewer shards or more seeds";
     }
     Map<TrialOutcome.Kind, Long> counts = new LinkedHashMap<>();
     for (TrialOutcome.Kind kind : TrialOutcome.Kind.values()) {

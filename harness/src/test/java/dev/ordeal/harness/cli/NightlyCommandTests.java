@@ -150,6 +150,19 @@ class NightlyCommandTests {
   }
 
   @Test
+  void a_shard_without_trials_is_unknown_and_the_merged_night_is_not() throws Exception {
+    Path file =
+        file("{budget: 1m, matrix: [{environments: [sim], trial: {time-limit: 2s, nodes: 3}}]}");
+
+    Result empty = shard(file, 2, 2);
+
+    assertThat(empty.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(empty.out()).contains("no trials in this shard, so nothing was tested");
+    assertThat(shard(file, 1, 2).exitCode()).isZero();
+    assertThat(merge(file).exitCode()).isZero();
+  }
+
+  @Test
   void shards_that_share_a_store_lose_no_regression() throws Exception {
     Path file = file(PLANTED);
 

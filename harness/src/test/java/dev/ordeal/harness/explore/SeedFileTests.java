@@ -42,7 +42,7 @@ class SeedFileTests {
         .isInstanceOf(IOException.class)
         .hasMessage(
             file.path()
-                + ":3: 'twelve' is not a seed of an exploration: expected e.g. 4711 or 4711.3.1");
+                + ":3: 'twelve' is not a seed of an exploration: expected e.g. 4711, 4711.3.1 or w4711");
   }
 
   private SeedFile file(String nemesis) {

@@ -286,6 +286,35 @@ class TrialRunnerTests {
         .asString()
         .startsWith(deployment.unanswered.size() + " final reads had no answer")
         .contains(deployment.unanswered.get(0));
+    assertThat(run.course().doubts())
+        .last()
+        .asString()
+        .startsWith(
+            "The cluster did not recover: " + deployment.unanswered.size() + " final reads");
+  }
+
+  @Test
+  void a_cluster_that_recovers_from_its_faults_leaves_no_doubt() {
+    TrialRunner run = run(writer, faults(1));
+
+    scheduler.runUntil(600 * SECOND);
+
+    assertThat(ended).containsExactly((String) null);
+    assertThat(run.course().doubts()).isEmpty();
+  }
+
+  @Test
+  void a_trial_that_was_given_up_says_that_before_its_other_doubts() {
+    TrialRunner run = run(writer, Schedule.NONE);
+    scheduler.runUntil(30 * SECOND);
+    deployment.ready = false;
+    scheduler.runUntil(600 * SECOND);
+
+    run.cutShort("no time was left");
+
+    assertThat(run.course().doubts())
+        .hasSize(2)
+        .startsWith("The trial was given up: no time was left.");
   }
 
   @Test
@@ -408,6 +437,8 @@ class TrialRunnerTests {
         .asString()
         .isEqualTo(run.remarks().get(0) + "; the final phase continues with the others");
     assertThat(run.remarks()).containsExactly("not ready 30 s after the last heal: n1 n2 n3 n4 n5");
+    assertThat(run.course().doubts())
+        .containsExactly("The cluster did not recover; " + run.remarks().get(0) + ".");
     assertThat(ended).containsExactly((String) null);
   }
 

@@ -3,9 +3,11 @@ package dev.ordeal.check.invariant;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Call;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Counts how often each element was put into one queue and taken out of it. */
 final class QueueElements {
@@ -21,6 +23,10 @@ final class QueueElements {
   private long empty = -1;
 
   private int unknownTakes;
+
+  /** How many failed dequeues may still hide an element from a drain that was given up. */
+  private final long hiding;
+
   private boolean drainUnknown;
   private boolean lookedInto;
 
@@ -36,6 +42,7 @@ final class QueueElements {
   QueueElements(List<Call> calls) {
     calls.forEach(this::look);
     calls.forEach(this::count);
+    hiding = hiding(calls);
     elements.forEach(
         (value, element) -> {
           enqueued += element.enqueued;
@@ -55,11 +62,38 @@ final class QueueElements {
     return call.operation().f().equals("drain");
   }
 
+  /**
+   * A broker keeps what a failed dequeue took from others for a while, so the queue may only have
+   * seemed empty. That is ruled out by asking again, unless the last dequeue has no answer either.
+   */
+  private static long hiding(List<Call> calls) {
+    List<Call> takes = calls.stream().filter(call -> dequeues(call) || drains(call)).toList();
+    Optional<Call> last = takes.stream().max(Comparator.comparingLong(Call::callIndex));
+    if (last.isEmpty() || last.get().outcome() == Call.Outcome.OK) {
+      return 0;
+    }
+    long seemedEmpty =
+        takes.stream()
+            .filter(QueueElements::findsEmpty)
+            .mapToLong(Call::returnIndex)
+            .max()
+            .orElse(0);
+    return takes.stream()
+        .filter(call -> dequeues(call) && call.outcome() == Call.Outcome.FAIL)
+        .filter(call -> call.callIndex() < seemedEmpty)
+        .count();
+  }
+
+  private static boolean findsEmpty(Call call) {
+    return call.outcome() == Call.Outcome.OK
+        && (drains(call) || (dequeues(call) && call.result() == null));
+  }
+
   private void look(Call call) {
     boolean ok = call.outcome() == Call.Outcome.OK;
     lookedInto |= ok && (drains(call) || dequeues(call));
     drainUnknown |= drains(call) && call.indeterminate();
-    if (ok && (drains(call) || (dequeues(call) && call.result() == null))) {
+    if (findsEmpty(call)) {
       empty = Math.max(empty, call.callIndex());
     }
     unknownTakes += dequeues(call) && call.indeterminate() ? 1 : 0;
@@ -115,7 +149,7 @@ final class QueueElements {
 
   /** Returns whether more is missing than dequeues of unknown result can have taken. */
   boolean isAnySurelyLost() {
-    return !drainUnknown && lookedInto && missing.size() > unknownTakes;
+    return !drainUnknown && lookedInto && missing.size() > unknownTakes + hiding;
   }
 
   /** Returns why nothing can be said about the queue, or null. */
@@ -127,6 +161,11 @@ final class QueueElements {
       return "No dequeue succeeded.";
     }
     int count = missing.size();
+    if (count > unknownTakes) {
+      return "The last dequeue has no answer, and a failed one may still hide the "
+          + Phrases.count(count, "missing element")
+          + ".";
+    }
     return count == 0
         ? null
         : Phrases.count(count, "acknowledged element")

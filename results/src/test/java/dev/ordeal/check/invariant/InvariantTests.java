@@ -215,6 +215,21 @@ class InvariantTests {
   }
 
   @Test
+  void a_drain_that_was_given_up_does_not_prove_that_a_hidden_element_is_lost() {
+    Told hidden = enqueued(1).fail(1, "dequeue", null).ok(2, "dequeue", null, null);
+    String doubt =
+        "The last dequeue has no answer, and a failed one may still hide the 1 missing element.";
+    String lost =
+        "Lost element: 1 was enqueued at 0.100 s, but the queue was found empty and no dequeue had"
+            + " returned it.";
+
+    assertUnknown("total-queue", doubt, hidden.copy().fail(1, "dequeue", null));
+    assertInvalid("total-queue", lost, hidden.copy().ok(1, "dequeue", null, null));
+    assertInvalid(
+        "total-queue", lost, enqueued(1).ok(2, "dequeue", null, null).fail(1, "dequeue", null));
+  }
+
+  @Test
   void what_goes_beyond_64_bits_later_does_not_hide_a_read_that_is_wrong() {
     assertInvalid(
         "counter",

@@ -7,7 +7,6 @@ import dev.ordeal.workload.Generators;
 import dev.ordeal.workload.Step;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
-import java.util.List;
 import java.util.Set;
 
 /** One client writes 1, 2, 3 and so on; the others read. No reader may see the number fall. */
@@ -42,7 +41,7 @@ public final class IncreasingWorkload implements WorkloadPlan {
         Set.of("read", "write"),
         Generators.reserve(
             1, new Writes(1), Generators.repeat(random -> new Operation("read", KEY, null), seed)),
-        Generators.each(List.of(new Operation("read", KEY, null))),
+        Generators.finalReads(seed),
         new NoStepBack());
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -18,9 +19,21 @@ import java.util.function.UnaryOperator;
  * @param nemesis what goes wrong, as after {@code --nemesis}
  * @param environment where the nodes run
  * @param details all other options
+ * @param namesWorkload whether the file names the workload; if not, the target's usual one runs
  */
 public record FileTrial(
-    Value target, Value workload, Value nemesis, Value environment, TrialDetails details) {
+    Value target,
+    Value workload,
+    Value nemesis,
+    Value environment,
+    TrialDetails details,
+    boolean namesWorkload) {
+
+  /** Describes a trial whose file names its workload. */
+  public FileTrial(
+      Value target, Value workload, Value nemesis, Value environment, TrialDetails details) {
+    this(target, workload, nemesis, environment, details, true);
+  }
 
   /**
    * Returns the plan of the trial.
@@ -30,12 +43,14 @@ public record FileTrial(
    */
   public TrialPlan plan(Registry registry, UnaryOperator<Trial> more) {
     Trial trial = Trial.named(workload.text()).seed(0);
-    for (var choice :
-        List.of(
-            new Choice("target", target),
-            new Choice("on", environment),
-            new Choice("workload", workload),
-            new Choice("nemesis", nemesis))) {
+    List<Choice> choices = new ArrayList<>();
+    choices.add(new Choice("target", target));
+    choices.add(new Choice("on", environment));
+    if (namesWorkload) {
+      choices.add(new Choice("workload", workload));
+    }
+    choices.add(new Choice("nemesis", nemesis));
+    for (Choice choice : choices) {
       Trial before = trial;
       trial =
           at(

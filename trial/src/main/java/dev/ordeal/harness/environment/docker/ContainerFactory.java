@@ -16,6 +16,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.OtherUser;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
@@ -274,7 +275,7 @@ final class ContainerFactory {
   private EnvironmentException refused(String what, DockerException e) {
     String hint =
         e.getMessage() != null && e.getMessage().contains("address pool")
-            ? " (too many networks: 'ordeal clean' removes those of dead trials)"
+            ? " (too many networks: `" + Shell.ordeal("clean") + "` removes those of dead trials)"
             : "";
     return new EnvironmentException(
         "cannot create %s of %s: %s%s".formatted(what, plan.cluster(), EngineError.of(e), hint), e);
