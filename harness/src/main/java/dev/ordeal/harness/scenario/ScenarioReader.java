@@ -129,8 +129,7 @@ public final class ScenarioReader {
     for (Option line : steps) {
       number = line.line();
       WalkStep step = StepText.read(line.value(), timed.plan().nodeNames());
-      boolean ofClients = step instanceof WalkStep.Read || step instanceof WalkStep.Write;
-      if (!timed.injections().isEmpty() || (ofClients && !timed.operations().isEmpty())) {
+      if (!timed.injections().isEmpty() || (step.isOfClients() && !timed.operations().isEmpty())) {
         throw new IllegalArgumentException(
             "this step cannot stand beside %s with 'at': write them as steps too"
                 .formatted(timed.injections().isEmpty() ? "operations" : "faults"));

@@ -104,6 +104,7 @@ public final class StepShrinking {
         List.of(
             List.of(WalkStep.Slow.class, WalkStep.Fast.class),
             List.of(WalkStep.Read.class),
+            List.of(WalkStep.Send.class),
             List.of(WalkStep.Wait.class));
     for (List<Class<? extends WalkStep>> kind : kinds) {
       fails(best.steps().stream().filter(step -> !kind.contains(step.getClass())).toList());

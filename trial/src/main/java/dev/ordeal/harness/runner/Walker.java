@@ -207,6 +207,10 @@ final class Walker implements Walk.Position {
       trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", then);
+    } else if (step instanceof WalkStep.Send send) {
+      List<Request> requests = send.writes() ? List.of(clients.change()) : clients.lastReads();
+      requests.stream().limit(1).forEach(request -> send(step.nodes(), request));
+      then.run();
     } else if (step instanceof WalkStep.Read) {
       each(step.nodes(), (node, rest) -> read(node, clients.lastReads(), rest), then);
     } else {
@@ -239,9 +243,13 @@ final class Walker implements Walk.Position {
     return RandomWalk.isMajority(in(), groups) && some.stream().anyMatch(in()::contains);
   }
 
+  private void send(List<String> some, Request request) {
+    some.stream().filter(faults::lives).forEach(node -> request.send(node, succeeded -> {}));
+  }
+
   private void ask(List<String> some, Request request, String what, Runnable then) {
     if (!isServed(some)) {
-      some.stream().filter(faults::lives).forEach(node -> request.send(node, succeeded -> {}));
+      send(some, request);
       then.run();
       return;
     }

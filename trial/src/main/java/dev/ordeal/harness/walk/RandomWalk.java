@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 public record RandomWalk(
     List<String> nodes, List<List<String>> groups, WalkText text, long untilNanos, long seed)
     implements Walk {
+  private static final long MICRO = 1_000;
   private static final long MILLI = 1_000_000;
 
   @Override
@@ -77,7 +78,12 @@ public record RandomWalk(
 
     private void draw(Position position) {
       List<String> in = position.in();
-      List<String> next = nextIn(in);
+      if (position.sprung() && random.nextBoolean()) {
+        round.add(new WalkStep.Wait((50L << random.nextInt(7)) * MILLI));
+      }
+      // The victims of a trap may stay out, so that the others go on without them.
+      boolean stays = position.sprung() && isMajority(in, groups) && random.nextBoolean();
+      List<String> next = stays ? in : nextIn(in);
       List<String> leaving = in.stream().filter(node -> !next.contains(node)).toList();
       List<String> coming = next.stream().filter(node -> !in.contains(node)).toList();
       boolean outFirst = coming.isEmpty() || random.nextInt(3) > 0;
@@ -85,7 +91,10 @@ public record RandomWalk(
         out(leaving);
       }
       slow(next);
-      if (!position.eventKinds().isEmpty() && random.nextBoolean()) {
+      // Most traps wait for the recovery, and the others for the operations after it.
+      boolean traps = !position.eventKinds().isEmpty() && random.nextInt(5) < 3;
+      boolean late = traps && random.nextInt(6) == 0;
+      if (traps && !late) {
         trap(position.eventKinds(), next);
       }
       if (!coming.isEmpty()) {
@@ -100,7 +109,10 @@ public record RandomWalk(
         round.add(new WalkStep.Write(shuffled(next)));
       }
       round.add(new WalkStep.Read(next));
-      for (int i = random.nextInt(3); i > 0; i--) {
+      if (late) {
+        trap(position.eventKinds(), next);
+      }
+      for (int i = random.nextInt(3) + (late ? 1 : 0); i > 0; i--) {
         round.add(new WalkStep.Write(List.of(any(next))));
       }
       List<String> out = nodes.stream().filter(node -> !next.contains(node)).toList();
@@ -132,6 +144,11 @@ public record RandomWalk(
     }
 
     private void out(List<String> leaving) {
+      if (!leaving.isEmpty() && random.nextBoolean()) {
+        // They leave with an operation under way, which some nodes know of and others do not.
+        round.add(new WalkStep.Send(random.nextBoolean(), leaving));
+        round.add(new WalkStep.Wait((100L << random.nextInt(7)) * MICRO));
+      }
       for (String node : leaving) {
         Way way = any(ways);
         round.add(new WalkStep.Out(way, List.of(node)));

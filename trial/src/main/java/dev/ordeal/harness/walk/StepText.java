@@ -18,6 +18,7 @@ public final class StepText {
       List.of(
           "write",
           "read",
+          "send",
           "kill",
           "power",
           "cut",
@@ -59,6 +60,9 @@ public final class StepText {
               trap.count(),
               of(trap.then()));
     }
+    if (step instanceof WalkStep.Send send) {
+      return (send.writes() ? "send write " : "send read ") + nodes;
+    }
     if (step instanceof WalkStep.Fast) {
       return "fast";
     }
@@ -81,6 +85,14 @@ public final class StepText {
       case "before", "after" -> atEvent(line, nodes);
       case "write" -> new WalkStep.Write(nodes(first, words, nodes));
       case "read" -> new WalkStep.Read(nodes(first, words, nodes));
+      case "send" -> {
+        String what = words.isEmpty() ? "" : words.remove(0);
+        if (!what.equals("write") && !what.equals("read")) {
+          throw new IllegalArgumentException(
+              "expected 'send write n1' or 'send read n1', found '" + line + "'");
+        }
+        yield new WalkStep.Send(what.equals("write"), nodes(what, words, nodes));
+      }
       case "back" -> new WalkStep.Back(nodes(first, words, nodes));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));
       case "fast" -> {

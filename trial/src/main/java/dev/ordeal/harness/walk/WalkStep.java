@@ -16,6 +16,11 @@ public sealed interface WalkStep {
     return Optional.empty();
   }
 
+  /** Returns whether clients take it. */
+  default boolean isOfClients() {
+    return this instanceof Write || this instanceof Read || this instanceof Send;
+  }
+
   /** A way to take a node out. */
   enum Way {
     KILL("kill", "kill"),
@@ -88,6 +93,14 @@ public sealed interface WalkStep {
     @Override
     public Read with(List<String> others) {
       return new Read(others);
+    }
+  }
+
+  /** Sends one write, or one read of the last write, to each of these nodes, and does not wait. */
+  record Send(boolean writes, List<String> nodes) implements WalkStep {
+    @Override
+    public Send with(List<String> others) {
+      return new Send(writes, others);
     }
   }
 
