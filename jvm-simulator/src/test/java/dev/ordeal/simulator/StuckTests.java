@@ -100,9 +100,9 @@ class StuckTests {
     assertThat(lines)
         .filteredOn(line -> line.startsWith("ASSERT"))
         .containsExactlyInAnyOrder(
-            "ASSERT: An assert of n1 failed in Stuck.check < Stuck.main, in thread \"main\":"
+            "ASSERT: An assert of n1 failed in Stuck.mustBeNegative < Stuck.check < Stuck.main, in thread \"main\":"
                 + " count is 2",
-            "ASSERT: An assert of n4 failed in Stuck.check < Stuck.main, in thread \"main\":"
+            "ASSERT: An assert of n4 failed in Stuck.mustBeNegative < Stuck.check < Stuck.main, in thread \"main\":"
                 + " count is 2");
   }
 

@@ -80,9 +80,8 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--time-limit",
       converter = DurationConverter.class,
-      defaultValue = "60s",
       description =
-          "Maximum duration of the search in real time, for each planted bug (${DEFAULT-VALUE}).")
+          "Maximum duration of the search in real time, for each planted bug (default: 60s; 5m for Java programs).")
   private Duration timeLimit;
 
   @Option(
@@ -148,14 +147,14 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private Explorer.Bounds bounds(PrintWriter out, int usualStop) {
+  private Explorer.Bounds bounds(PrintWriter out, boolean ofPrograms) {
     long first = seed == null ? new SplittableRandom().nextInt(1, Integer.MAX_VALUE) : seed;
     Explorer.Bounds bounds =
         new Explorer.Bounds(
             first,
             seeds == null ? Long.MAX_VALUE : seeds,
-            timeLimit,
-            stopAfter == null ? usualStop : stopAfter,
+            timeLimit == null ? Duration.ofMinutes(ofPrograms ? 5 : 1) : timeLimit,
+            stopAfter != null ? stopAfter : ofPrograms ? Integer.MAX_VALUE : 1,
             threads == null ? Runtime.getRuntime().availableProcessors() : threads);
     if (!json) {
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());
@@ -172,8 +171,9 @@ final class ExploreCommand implements Callable<Integer> {
     List<SeedPath> earlier = file == null ? List.of() : file.read();
     Shard share = shard == null ? Shard.WHOLE : shard;
     // A node that cannot start is found early, and must not hide a lost write.
-    boolean seeksBoth = stopAfter == null && plant == null && space.isOfJavaPrograms();
-    Explorer.Bounds bounds = bounds(out, seeksBoth ? Integer.MAX_VALUE : 1);
+    boolean ofPrograms = plant == null && space.isOfJavaPrograms();
+    boolean seeksBoth = ofPrograms && stopAfter == null;
+    Explorer.Bounds bounds = bounds(out, ofPrograms);
     Corpus trials =
         new Corpus(bounds.firstSeed() + share.number() - 1, share.count(), share.of(earlier));
     FailureStore failures = new FailureStore(space, store.path(), SHRINK_ATTEMPTS);
@@ -312,7 +312,7 @@ final class ExploreCommand implements Callable<Integer> {
             registry,
             system,
             bug -> options.space(registry, bug),
-            bounds(out, 1),
+            bounds(out, false),
             store.path(),
             each -> show(line, each));
     if (!json) {

@@ -182,6 +182,13 @@ final class ReplayCommand implements Callable<Integer> {
             option + " applies only to a seed; the trial has its own");
       }
     }
+    Path steps = path.resolve(ScenarioTrial.STEPS);
+    if (path.endsWith("trial.json")) {
+      steps = path.resolveSibling(ScenarioTrial.STEPS);
+    }
+    if (Files.isRegularFile(steps)) {
+      return scenario(Files.readString(steps));
+    }
     if (Files.isDirectory(path)) {
       return trial(path.resolve("trial.json"));
     }

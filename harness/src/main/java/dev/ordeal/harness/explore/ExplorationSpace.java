@@ -170,6 +170,7 @@ public record ExplorationSpace(
     List<String> usable =
         WalkText.FAULTS.stream()
             .filter(each -> faults.contains(each) || faults.contains(each.split(":", -1)[0]))
+            .filter(each -> target.replicates() || !List.of("partition", "delay").contains(each))
             .toList();
     return usable.stream().anyMatch(WalkText.WAYS::contains) ? usable : List.of();
   }

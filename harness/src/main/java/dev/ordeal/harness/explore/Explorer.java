@@ -20,6 +20,7 @@ import java.util.function.Consumer;
  */
 public final class Explorer {
   private static final long PROGRESS_MILLIS = 1_000;
+  private static final long OTHER_KIND_NANOS = 20_000_000_000L;
 
   /**
    * The limits of an exploration.
@@ -108,14 +109,21 @@ public final class Explorer {
     return Tally.of(run(choices.space(), bounds, progress -> listener.accept(Tally.of(progress))));
   }
 
-  /** Lets it stop, too, once it has found both a wrong answer and a failure of another kind. */
+  /**
+   * Lets it stop, too, once it has found a wrong answer and a failure of another kind, or has
+   * looked for the latter in vain for a little while.
+   */
   public Explorer untilBothKinds() {
     stopsAtBoth = true;
     return this;
   }
 
   private boolean hasBothKinds() {
-    return findings.stream().map(each -> each.failure().isWrongAnswer()).distinct().count() == 2;
+    boolean other = findings.stream().anyMatch(each -> !each.failure().isWrongAnswer());
+    long nanos = System.nanoTime() - startNanos;
+    return findings.stream()
+        .filter(each -> each.failure().isWrongAnswer())
+        .anyMatch(each -> other || nanos - each.afterNanos() > OTHER_KIND_NANOS);
   }
 
   /** Explores, as {@link #run(ExplorationSpace, Bounds, Consumer)} does. */

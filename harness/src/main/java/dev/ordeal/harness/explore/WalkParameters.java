@@ -23,7 +23,8 @@ final class WalkParameters {
     List<String> faults = faults(space.walkFaults(), random);
     String nemesis = WalkText.WALK + ":" + ROUNDS + "," + String.join(",", faults);
     // On a new key, no later write can hide that this one was lost.
-    int perKey = random.nextInt(4) == 0 ? 8 : 1;
+    boolean reads = space.workload().draw(0).functions().contains("read");
+    int perKey = random.nextInt(4) == 0 || !reads ? 8 : 1;
     return Trial.named("explore")
         .target(space.drawn(space.target(1, nodes), random.split()))
         .on(world(space, random.split()))

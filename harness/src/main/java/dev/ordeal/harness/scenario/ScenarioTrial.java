@@ -7,10 +7,14 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
+import java.io.IOException;
 import java.util.List;
 
 /** Runs a scenario in the simulation; another JVM gets its text. */
 public final class ScenarioTrial {
+  /** The file of a run with the scenario whose steps it took; its plan would draw others. */
+  public static final String STEPS = "steps.scenario";
+
   /** Reads the text there. */
   static final class TextReader implements TrialSimulator.Reader {
     @Override
@@ -47,7 +51,15 @@ public final class ScenarioTrial {
    */
   public static TrialResult store(
       Scenario scenario, TrialSimulator simulator, TrialListener listener) throws TrialException {
-    return simulator.store(
-        trial(scenario), TextReader.class, () -> ScenarioText.of(scenario, List.of()), listener);
+    String text = ScenarioText.of(scenario, List.of());
+    TrialResult result = simulator.store(trial(scenario), TextReader.class, () -> text, listener);
+    if (!scenario.steps().isEmpty()) {
+      try {
+        result.run().write(result.run().path().resolve(STEPS), text);
+      } catch (IOException e) {
+        throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
+      }
+    }
+    return result;
   }
 }

@@ -89,7 +89,7 @@ class StandstillTests {
     String twice = "kill n1 n2\nback n1 n2\nread n1 n2\nkill n1 n2 n3";
 
     assertThat(failure(twice, "back n1 n2", "write n1 n2").words())
-        .contains("(no-answer)", "n1 n2 ran without a fault between them, but served no write");
+        .contains("(no-answer)", "n1 n2 ran and were connected, but served no write");
     assertThat(run("kill n1 n2 n3", "write n1", "read n2").verdict().status())
         .isEqualTo(Verdict.Status.VALID);
   }

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.agent;
 import static org.objectweb.asm.Opcodes.ASM9;
 
 import java.util.Set;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
@@ -34,8 +35,17 @@ final class WatchedCode extends MethodVisitor {
   /** Whether the last call has made that error. */
   private boolean made;
 
+  /** Whether the method expects such an error, as one does that finds out if asserts are on. */
+  private boolean catches;
+
   WatchedCode(MethodVisitor next) {
     super(ASM9, next);
+  }
+
+  @Override
+  public void visitTryCatchBlock(Label start, Label end, Label handler, String type) {
+    catches |= "java/lang/AssertionError".equals(type);
+    super.visitTryCatchBlock(start, end, handler, type);
   }
 
   @Override
@@ -63,7 +73,7 @@ final class WatchedCode extends MethodVisitor {
   @Override
   public void visitInsn(int opcode) {
     if (opcode == Opcodes.ATHROW) {
-      if (made) {
+      if (made && !catches) {
         ASSERT_FAILED.call(mv);
       }
       asserting = false;

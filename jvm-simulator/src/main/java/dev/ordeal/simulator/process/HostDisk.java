@@ -79,8 +79,10 @@ public final class HostDisk {
    * ext4 does with its default options. Call this once, before any program starts.
    */
   public void actAsExt4() {
+    // Also without a journal, so that later draws do not depend on whether the power can fail.
+    SplittableRandom own = random.split();
     if (remembers) {
-      journal = new Journal(files, random.split());
+      journal = new Journal(files, own);
       changes.setJournal(journal);
       commitNowAndThen(CurrentLoop.get());
     }

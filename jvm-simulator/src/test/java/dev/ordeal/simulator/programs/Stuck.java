@@ -134,9 +134,18 @@ public final class Stuck {
       System.out.println(e.getMessage());
     }
     try {
-      assert count < 0 : "count is " + count;
+      assert count < 1 : "only finds out whether asserts are on";
+    } catch (AssertionError e) {
+      // That is no failure.
+    }
+    try {
+      mustBeNegative(count);
     } catch (AssertionError e) {
       System.out.println("caught");
     }
+  }
+
+  private static void mustBeNegative(int count) {
+    assert count < 0 : "count is " + count;
   }
 }

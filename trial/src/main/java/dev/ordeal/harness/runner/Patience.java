@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.target.Violation;
+import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -123,17 +124,17 @@ final class Patience {
 
     void ask() {
       if (number == current && !request.send(nodes.get(tries++ % nodes.size()), this::answered)) {
-        answered(false);
+        answered(EventType.INFO);
       }
     }
 
-    private void answered(boolean succeeded) {
+    private void answered(EventType outcome) {
       if (number != current) {
         return;
       }
-      if (succeeded) {
+      if (outcome == EventType.OK) {
         served.accept(true);
-      } else if (canRead || waited() < REFUSALS_NANOS) {
+      } else if (canRead || outcome != EventType.FAIL || waited() < REFUSALS_NANOS) {
         failed();
       } else {
         deployment
@@ -176,7 +177,9 @@ final class Patience {
         return true;
       }
       for (String node : faults.in().stream().filter(deployment.exited()::contains).toList()) {
-        if (restarts.merge(node, 1, Integer::sum) > Standstill.RESTARTS) {
+        faults.fast(() -> {});
+        boolean isPromised = patienceNanos == Standstill.PATIENCE_NANOS;
+        if (restarts.merge(node, 1, Integer::sum) > Standstill.RESTARTS && isPromised) {
           stopped.accept(Standstill.cannotStart(node, deployment));
           return false;
         }

@@ -10,8 +10,8 @@ import java.util.Set;
 
 /** A single node has no links, so faults of links would do nothing there. */
 final class SingleNode {
-  /** The nemeses that mean whatever can go wrong: all, and the default. */
-  private static final Set<String> GENERAL = Set.of("all", "partition,kill,pause");
+  /** The nemeses that mean whatever can go wrong: all, walk, and the default. */
+  private static final Set<String> GENERAL = Set.of("all", "walk", "partition,kill,pause");
 
   private SingleNode() {}
 

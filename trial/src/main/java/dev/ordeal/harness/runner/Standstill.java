@@ -43,7 +43,7 @@ public final class Standstill {
     return new Violation(
         NO_ANSWER,
         "a majority that runs and is connected serves its clients",
-        "%s ran without a fault between them, but served no %s for %s s"
+        "%s ran and were connected, but served no %s for %s s"
             .formatted(String.join(" ", in), what, SECONDS));
   }
 

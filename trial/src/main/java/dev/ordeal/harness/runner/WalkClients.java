@@ -25,8 +25,8 @@ final class WalkClients {
 
   /** One try at a node. */
   interface Request {
-    /** Sends it and tells whether it succeeded; returns false if the node has no free client. */
-    boolean send(String node, Consumer<Boolean> succeeded);
+    /** Sends it and tells its outcome; returns false if the node has no free client. */
+    boolean send(String node, Consumer<EventType> outcome);
   }
 
   private final ClientThreads clients;
@@ -46,13 +46,17 @@ final class WalkClients {
 
   /** Returns the request for the workload's next change; each try draws another. */
   Request change() {
-    return (node, succeeded) -> {
+    return (node, outcome) -> {
+      if (clients.freeThread(node).isEmpty()) {
+        return false;
+      }
       Optional<Step.Emit> drawn = clients.draw(node);
       for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isRead(drawn.get()); i++) {
         drawn = clients.draw(node);
       }
-      drawn.ifPresent(emit -> change(emit, succeeded));
-      return drawn.isPresent();
+      // If the workload has nothing to do there, the node owes no answer.
+      drawn.ifPresentOrElse(emit -> change(emit, outcome), () -> outcome.accept(EventType.OK));
+      return true;
     };
   }
 
@@ -60,7 +64,7 @@ final class WalkClients {
     return reading.equals(Optional.of(emit.operation().f()));
   }
 
-  private void change(Step.Emit emit, Consumer<Boolean> succeeded) {
+  private void change(Step.Emit emit, Consumer<EventType> then) {
     Optional<Operation> read = reading.map(f -> new Operation(f, emit.operation().key(), null));
     read.ifPresent(uncertain::add);
     clients.invoke(
@@ -75,9 +79,9 @@ final class WalkClients {
           }
           if (outcome == EventType.FAIL && emit.operation().f().equals("cas") && canRead()) {
             // The generator must learn the value, or every later cas would expect the wrong one.
-            clients.invoke(emit.thread(), read.orElseThrow(), seen -> succeeded.accept(false));
+            clients.invoke(emit.thread(), read.orElseThrow(), seen -> then.accept(outcome));
           } else {
-            succeeded.accept(outcome == EventType.OK);
+            then.accept(outcome);
           }
         });
   }
@@ -106,10 +110,9 @@ final class WalkClients {
   }
 
   private Request read(Operation read) {
-    return (node, succeeded) -> {
+    return (node, outcome) -> {
       OptionalInt thread = clients.freeThread(node);
-      thread.ifPresent(
-          free -> clients.invoke(free, read, outcome -> succeeded.accept(outcome == EventType.OK)));
+      thread.ifPresent(free -> clients.invoke(free, read, outcome));
       return thread.isPresent();
     };
   }

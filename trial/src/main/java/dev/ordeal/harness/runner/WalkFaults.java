@@ -62,13 +62,20 @@ final class WalkFaults {
   void out(WalkStep.Out step, Runnable then) {
     Join all = new Join(then);
     if (step.way() != Way.CUT) {
-      for (String node : step.nodes().stream().filter(this::runs).toList()) {
+      for (String node : step.nodes().stream().filter(each -> adds(step.way(), each)).toList()) {
         begin(node, injection(step.way().fault(), node, Map.of("nodes", List.of(node))), all);
       }
     } else if (cluster.nodes().size() > 1 && cut.addAll(step.nodes())) {
       cutAnew(all);
     }
     all.run();
+  }
+
+  /** A paused node can still be killed, and a killed one can still lose its power. */
+  private boolean adds(Way way, String node) {
+    List<String> severity = List.of(Way.PAUSE.fault(), Way.KILL.fault(), Way.POWER.fault());
+    return runs(node)
+        || severity.indexOf(way.fault()) > severity.indexOf(inForce.get(node).injection().family());
   }
 
   void back(List<String> nodes, Runnable then) {

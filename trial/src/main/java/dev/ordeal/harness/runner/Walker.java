@@ -42,6 +42,9 @@ final class Walker implements Walk.Position {
     }
   }
 
+  /** An operation that nobody waits for must reach its node before the next step changes that. */
+  private static final long ARRIVAL_NANOS = 5_000_000;
+
   private final Parts trial;
   private final WalkFaults faults;
   private final WalkClients clients;
@@ -162,7 +165,7 @@ final class Walker implements Walk.Position {
   void close() {
     turn++;
     patience.cancel();
-    trial.traps().onSpring(trap -> {});
+    removeTraps();
   }
 
   /** Returns what goes on with the next step, unless a trap has done so meanwhile. */
@@ -206,7 +209,7 @@ final class Walker implements Walk.Position {
     } else if (step instanceof WalkStep.Wait wait) {
       trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
     } else if (step instanceof WalkStep.Write) {
-      ask(step.nodes(), clients.change(), "write", then);
+      ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Send send) {
       List<Request> requests = send.writes() ? List.of(clients.change()) : clients.lastReads();
       requests.stream().limit(1).forEach(request -> send(step.nodes(), request));
@@ -235,7 +238,7 @@ final class Walker implements Walk.Position {
     boolean waits = isServed(List.of(node));
     each(
         waits ? reads : reads.stream().limit(1).toList(),
-        (read, rest) -> ask(List.of(node), read, "read", rest),
+        (read, rest) -> ask(List.of(node), read, "read", served -> (served ? rest : then).run()),
         then);
   }
 
@@ -244,13 +247,22 @@ final class Walker implements Walk.Position {
   }
 
   private void send(List<String> some, Request request) {
-    some.stream().filter(faults::lives).forEach(node -> request.send(node, succeeded -> {}));
+    some.stream().filter(faults::lives).forEach(node -> request.send(node, outcome -> {}));
   }
 
-  private void ask(List<String> some, Request request, String what, Runnable then) {
+  private void ask(List<String> some, Request request, String what, Consumer<Boolean> served) {
     if (!isServed(some)) {
       send(some, request);
-      then.run();
+      int own = turn;
+      trial
+          .scheduler()
+          .schedule(
+              trial.scheduler().now() + ARRIVAL_NANOS,
+              () -> {
+                if (own == turn) {
+                  served.accept(false);
+                }
+              });
       return;
     }
     List<String> asked = new ArrayList<>(some.stream().filter(in()::contains).toList());
@@ -263,27 +275,22 @@ final class Walker implements Walk.Position {
           request,
           what,
           standstill -> {
-            if (standstill.isPresent()) {
-              // Later faults may get it going again, and show a wrong answer.
-              hasStalled = true;
-              stopped.accept(standstill.get());
-              giveUpStep(asked, what);
-            } else {
-              then.run();
-            }
+            // Later faults may get it going again, and show a wrong answer.
+            hasStalled = standstill.isPresent();
+            standstill.ifPresent(stopped);
+            served.accept(standstill.isEmpty());
           });
-      return;
+    } else {
+      patience.attempt(
+          asked,
+          request,
+          answered -> {
+            if (!answered) {
+              noteSilence(asked, what);
+            }
+            served.accept(answered);
+          });
     }
-    patience.attempt(
-        asked,
-        request,
-        served -> {
-          if (served) {
-            then.run();
-          } else {
-            giveUpStep(asked, what);
-          }
-        });
   }
 
   /** Only a simulation can tell a cluster that has stopped from a machine that is slow. */
@@ -293,7 +300,7 @@ final class Walker implements Walk.Position {
         && (Standstill.servesWithMajority(trial.target()) || in().equals(nodes));
   }
 
-  private void giveUpStep(List<String> silent, String what) {
+  private void noteSilence(List<String> silent, String what) {
     String remark = "the walk went on without a " + what + " at " + String.join(" ", silent);
     if (!remarks.contains(remark)) {
       remarks.add(remark);
@@ -301,9 +308,6 @@ final class Walker implements Walk.Position {
     if (ending) {
       doubts.add(
           "After the last fault, %s served no %s.".formatted(String.join(" ", silent), what));
-      done.run();
-    } else {
-      goOn().run();
     }
   }
 
@@ -320,7 +324,9 @@ final class Walker implements Walk.Position {
                 (node, rest) -> read(node, clients.allReads(), rest),
                 done);
     Runnable check =
-        walk.drivesClients() ? () -> ask(nodes, clients.change(), "write", readAll) : done;
+        walk.drivesClients()
+            ? () -> ask(nodes, clients.change(), "write", served -> readAll.run())
+            : done;
     faults.fast(() -> faults.back(nodes, check));
   }
 

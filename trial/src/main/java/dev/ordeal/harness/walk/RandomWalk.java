@@ -56,7 +56,12 @@ public record RandomWalk(
   private final class Rounds implements Steps {
     private final SplittableRandom random = new SplittableRandom(seed);
     private final List<Way> ways =
-        Arrays.stream(Way.values()).filter(way -> text.faults().contains(way.fault)).toList();
+        Arrays.stream(Way.values())
+            .filter(way -> text.faults().contains(way.fault))
+            .filter(
+                way ->
+                    way != Way.CUT || nodes.size() > 1 || !text.faults().contains(Way.KILL.fault))
+            .toList();
     private final Deque<WalkStep> round = new ArrayDeque<>();
     private int rounds;
     private boolean isSlow;
@@ -137,7 +142,10 @@ public record RandomWalk(
       if (chosen.size() == nodes.size() && in.size() == nodes.size()) {
         // Nothing would happen in this round.
         List<String> gone = random.nextBoolean() ? nodes : List.of(any(nodes));
+        round.add(new WalkStep.Send(true, gone));
+        round.add(new WalkStep.Wait((100L << random.nextInt(7)) * MICRO));
         round.add(new WalkStep.Out(any(ways), gone));
+        round.add(new WalkStep.Wait((50L << random.nextInt(9)) * MILLI));
         round.add(new WalkStep.Back(gone));
       }
       return nodes.stream().filter(chosen::contains).toList();
