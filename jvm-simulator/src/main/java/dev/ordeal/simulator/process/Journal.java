@@ -52,7 +52,7 @@ final class Journal {
 
   DiskAction renaming(Path from, Path to) throws IOException {
     if (!Files.exists(to, NOFOLLOW_LINKS)) {
-      return () -> add(to, () -> move(to, from), Optional.empty());
+      return () -> add(to, () -> moveBack(from, to), Optional.empty());
     }
     Optional<DiskAction> back = restoring(to);
     Optional<DiskFile> file = files.at(from);
@@ -61,15 +61,15 @@ final class Journal {
     }
     DiskAction undo =
         () -> {
-          move(to, from);
+          moveBack(from, to);
           back.get().run();
         };
     // ext4 writes a file before it lets it replace another one (auto_da_alloc).
     return () -> add(to, undo, file);
   }
 
-  private static void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+  private static void moveBack(Path from, Path to) throws IOException {
+    Files.move(to, from, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private Optional<DiskAction> restoring(Path name) throws IOException {

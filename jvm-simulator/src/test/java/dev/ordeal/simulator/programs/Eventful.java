@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Causes each kind of event. */
+@SuppressWarnings("AddressSelection") // A simulated host has one address.
 public final class Eventful {
   static {
     System.out.println("initialised");

@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.util.Arrays;
 
 /** Sends messages to n2, or takes them there. */
+@SuppressWarnings("AddressSelection") // A simulated host has one address.
 public final class Streams {
   private static final int PORT = 7;
   private static final int SIZE = 10_000;
