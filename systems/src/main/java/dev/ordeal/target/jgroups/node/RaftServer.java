@@ -26,7 +26,7 @@ public final class RaftServer {
    *     {@code HOST:PORT}, and optionally a file with a line {@code ANNOUNCED=ADDRESS} for each
    *     peer
    */
-  public static void main(String[] args) {
+  public static void main(String[] args) throws Exception {
     MainThread.run(() -> serve(args));
   }
 

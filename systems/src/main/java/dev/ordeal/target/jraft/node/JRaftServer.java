@@ -27,7 +27,7 @@ public final class JRaftServer {
    *
    * @param args the file of its {@link NodeConfig}, with the settings of the target
    */
-  public static void main(String[] args) {
+  public static void main(String[] args) throws Exception {
     MainThread.run(() -> serve(args));
   }
 

@@ -28,7 +28,7 @@ public final class MicroRaftServer {
    *     the file of its journal, how reads are executed, the time-out of heartbeats in seconds, the
    *     commits between snapshots, the chunks of a snapshot, and the entries in a request
    */
-  public static void main(String[] args) {
+  public static void main(String[] args) throws Exception {
     MainThread.run(() -> serve(args));
   }
 
