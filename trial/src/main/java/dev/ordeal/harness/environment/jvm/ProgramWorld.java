@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
  * @param window how many bytes a connection takes before the other side reads them
  * @param shortReads whether some writes travel in several packets
  * @param ext4 whether a power failure leaves what it may on ext4, instead of what was forced
- * @param asserts whether {@code assert} is on in all nodes
+ * @param asserts whether assertions are on in all nodes
  * @param steps the budget, after which a trial is given up
  */
 public record ProgramWorld(
