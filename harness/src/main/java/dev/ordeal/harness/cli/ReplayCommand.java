@@ -267,7 +267,11 @@ final class ReplayCommand implements Callable<Integer> {
         listener -> ScenarioTrial.store(there, simulator, listener),
         Optional.empty(),
         scenario.expected(),
-        Optional.empty());
+        scenario.late() == 0
+            ? Optional.empty()
+            : Optional.of(
+                "lines after 'until': %s; only operations can still run, while faults are healed"
+                    .formatted(scenario.late())));
   }
 
   private boolean isElsewhere(TrialPlan plan) {

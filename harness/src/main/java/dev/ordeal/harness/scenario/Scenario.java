@@ -160,6 +160,15 @@ public record Scenario(
         : TrialScript.walked(plan, operations, steps);
   }
 
+  /** Returns how many operations and faults begin after the time limit. */
+  public long late() {
+    long limit = plan.timeLimit().toNanos();
+    return operations.stream().filter(each -> each.atNanos() > limit).count()
+        + injections.stream()
+            .filter(each -> each instanceof TimedSchedule.Begin && each.atNanos() > limit)
+            .count();
+  }
+
   /** Returns the number of events. */
   public int length() {
     return operations.size() + injections.size() + steps.size();

@@ -107,6 +107,7 @@ public final class ScenarioReader {
         addEvent(each, plan, operations, injections);
       }
       checkEnds(injections);
+      checkInTime(plan.timeLimit().toNanos(), injections);
       number = 0;
       Scenario timed =
           new Scenario(
@@ -324,6 +325,28 @@ public final class ScenarioReader {
                   "fault %s begins while another %s is in force: end that first"
                       .formatted(each.number(), each.injection().family()));
             });
+  }
+
+  /**
+   * Refuses an event that can never happen. Clients do go on while faults are healed, and shrinking
+   * may leave lines behind the failure that a scenario expects.
+   */
+  private void checkInTime(long until, List<TimedSchedule.Entry> injections) {
+    boolean heals =
+        injections.stream()
+                .filter(each -> each.atNanos() < until)
+                .mapToInt(each -> isBegin(each) ? 1 : -1)
+                .sum()
+            > 0;
+    boolean mayBeLate = heals || options.containsKey("heal") || options.containsKey("expect");
+    for (EventLine each : events) {
+      if (each.at() > until && !each.text().startsWith("end ") && !mayBeLate) {
+        number = each.line();
+        throw new IllegalArgumentException(
+            "%s is after the end, 'until %s': remove that line, or let it name a later time"
+                .formatted(TimeText.of(each.at()), TimeText.of(until)));
+      }
+    }
   }
 
   private int line(TimedSchedule.Entry entry) {

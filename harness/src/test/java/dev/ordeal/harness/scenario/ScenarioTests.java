@@ -242,7 +242,8 @@ class ScenarioTests {
     assertThatThrownBy(() -> read(HEAD + other + cut))
         .isInstanceOf(ScenarioException.class)
         .hasMessage("line 6: fault 2 begins while another partition is in force: end that first");
-    assertThatCode(() -> read(HEAD + cut + "at 3s end 1\n" + other)).doesNotThrowAnyException();
+    assertThatCode(() -> read(HEAD.replace("until 2s", "until 4s") + cut + "at 3s end 1\n" + other))
+        .doesNotThrowAnyException();
     String kills = "at 1s begin 1 kill n1\nat 2s begin 2 kill ";
     assertThatCode(() -> read(HEAD + kills + "n2\n")).doesNotThrowAnyException();
     assertThatThrownBy(() -> read(HEAD + kills + "n1 n2\n"))

@@ -121,6 +121,7 @@ class WalkTests {
         "after n1 fsync: back n1 | line 3: expected a line such as 'after n2 fsync",
         "after n1 fsync #0: kill n1 | line 3: expected a line such as",
         "read n1;at 1s n1 write k 1 | line 3: this step cannot stand beside operations",
+        "at 2s n1 read k;until 1s | line 3: 2s is after the end, 'until 1s'",
         "cut n1;at 1s begin 1 kill n2 | line 3: this step cannot stand beside faults"
       })
   void says_what_is_wrong_with_a_step(String lines, String problem) {

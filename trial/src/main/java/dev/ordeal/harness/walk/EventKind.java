@@ -90,6 +90,20 @@ public record EventKind(boolean after, ProgramEvent.Kind action, String pattern)
     return "";
   }
 
+  /** Written out, since it is called for each event and the generated one is slow. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof EventKind kind
+        && after == kind.after
+        && action == kind.action
+        && pattern.equals(kind.pattern);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * pattern.hashCode() + action.name().hashCode() + Boolean.hashCode(after);
+  }
+
   /** Returns whether an event is of this kind. */
   public boolean matches(ProgramEvent event) {
     return event.kind() == action && event.after() == after && matches(event.subject(), 0, 0);
