@@ -26,7 +26,7 @@ import picocli.CommandLine.ParameterException;
     footer = {
       "",
       "Examples:",
-      "  ordeal test                      five Paxos nodes, all faults, 60 s",
+      "  ordeal test                      five Paxos nodes, three faults, 60 s",
       "  ordeal test --on local --nemesis kill:all --time-limit 20s",
       "  ordeal test --on sim --target zookeeper --set version=3.9.3",
       "  ordeal test --classpath my.jar --target mydb    a system of your own",

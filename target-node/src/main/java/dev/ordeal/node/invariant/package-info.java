@@ -7,9 +7,6 @@
  * Most invariants have a class of their own, such as {@code ReadsAreFresh}. The checker returns a
  * broken invariant as a {@link dev.ordeal.node.invariant.Violation} and never throws it.
  *
- * <p>I15 is missing because this node has no leases. I10 and I11 do not cover snapshots because it
- * has none.
- *
  * <p>This package is internal.
  */
 package dev.ordeal.node.invariant;
