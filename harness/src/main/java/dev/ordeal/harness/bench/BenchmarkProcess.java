@@ -77,10 +77,12 @@ public final class BenchmarkProcess implements AutoCloseable {
    * Runs one search of {@code ordeal bench search}, with the tuning options of this JVM.
    *
    * @param limit the processor time after which it gives up
+   * @param shrinkLimit the processor time for shrinking one failure
    * @param store where its failures are kept
    * @throws IOException with one line, if the search breaks off
    */
-  public SearchResult search(SearchRow row, long seed, Duration limit, Path store)
+  public SearchResult search(
+      SearchRow row, long seed, Duration limit, Duration shrinkLimit, Path store)
       throws IOException, InterruptedException {
     Path result = directory.resolve("search.json");
     List<String> program = new ArrayList<>();
@@ -88,7 +90,8 @@ public final class BenchmarkProcess implements AutoCloseable {
         .filter(each -> each.startsWith("-XX:") || each.startsWith("-Dordeal."))
         .forEach(program::add);
     program.addAll(List.of(MeasuredSearch.class.getName(), row.name(), Long.toString(seed)));
-    program.addAll(List.of(limit.toString(), store.toString(), result.toString()));
+    program.addAll(
+        List.of(limit.toString(), shrinkLimit.toString(), store.toString(), result.toString()));
     run("the search", program, line -> {});
     return new ObjectMapper().readValue(result.toFile(), SearchResult.class);
   }

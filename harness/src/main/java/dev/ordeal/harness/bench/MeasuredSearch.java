@@ -31,7 +31,6 @@ import java.util.Optional;
  */
 final class MeasuredSearch {
   private static final int SHRINK_ATTEMPTS = 50_000;
-  private static final Duration SHRINK_CPU = Duration.ofSeconds(30);
   private static final int SEEDS_ON_FIXED = 3;
 
   /** After so many like failures that did not count, further ones are not examined. */
@@ -41,6 +40,7 @@ final class MeasuredSearch {
   private final SearchRow row;
   private final ExplorationSpace space;
   private final Duration limit;
+  private final Duration shrinkLimit;
   private final FailureStore store;
   private final List<Failure> examined = new ArrayList<>();
 
@@ -51,18 +51,20 @@ final class MeasuredSearch {
   private long trials;
   private Optional<Finding> fresh = Optional.empty();
 
-  private MeasuredSearch(SearchRow row, Registry registry, Duration limit, Path store) {
+  private MeasuredSearch(
+      SearchRow row, Registry registry, Duration limit, Duration shrinkLimit, Path store) {
     this.row = row;
     this.space = row.space(registry);
     this.limit = limit;
+    this.shrinkLimit = shrinkLimit;
     this.store = new FailureStore(space, store, SHRINK_ATTEMPTS);
   }
 
   /**
    * Searches and writes the result.
    *
-   * @param args the name of the row, the first seed, the limit of processor time, the run store,
-   *     and the file for the {@link SearchResult}
+   * @param args the name of the row, the first seed, the processor time for the search and for
+   *     shrinking a failure, the run store, and the file for the {@link SearchResult}
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     Registry registry = Registry.load();
@@ -73,9 +75,10 @@ final class MeasuredSearch {
             .orElseThrow();
     try {
       SearchResult result =
-          new MeasuredSearch(row, registry, Duration.parse(args[2]), Path.of(args[3]))
+          new MeasuredSearch(
+                  row, registry, Duration.parse(args[2]), Duration.parse(args[3]), Path.of(args[4]))
               .run(Long.parseLong(args[1]));
-      new ObjectMapper().writeValue(Path.of(args[4]).toFile(), result);
+      new ObjectMapper().writeValue(Path.of(args[5]).toFile(), result);
     } catch (TrialException | RuntimeException e) {
       System.out.println(e.toString().lines().findFirst().orElseThrow());
       System.exit(1);
@@ -91,7 +94,7 @@ final class MeasuredSearch {
       searchFrom(seed + trials);
       if (fresh.isPresent()) {
         examined.add(fresh.get().failure());
-        Duration until = clock.read().plus(SHRINK_CPU);
+        Duration until = clock.read().plus(shrinkLimit);
         FailureStore.Kept kept = store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0);
         counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get());
         failures.add(

@@ -70,6 +70,14 @@ final class SearchBenchCommand implements Callable<Integer> {
       description = "Processor time after which a search gives up (${DEFAULT-VALUE}).")
   private Duration limit;
 
+  @Option(
+      names = "--shrink-limit",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      defaultValue = "30s",
+      description = "Processor time for shrinking one failure (${DEFAULT-VALUE}).")
+  private Duration shrinkLimit;
+
   @Mixin private StoreOption store;
 
   @Mixin private ClassPathOption classPath;
@@ -135,7 +143,8 @@ final class SearchBenchCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     List<SearchResult> searches = new ArrayList<>();
     for (int i = 0; i < seeds; i++) {
-      SearchResult result = process.search(row, 1 + i * SEED_DISTANCE, limit, store.path());
+      SearchResult result =
+          process.search(row, 1 + i * SEED_DISTANCE, limit, shrinkLimit, store.path());
       searches.add(result);
       say(
           "%s %s from seed %d: %d trials in %s"
