@@ -67,6 +67,7 @@ public record Action(String f, Object argument, Call.Outcome outcome, Object res
       return "nothing";
     }
     return (value instanceof String text ? "\"" + text + "\"" : value.toString())
-        .replace("\n", "\\n");
+        .replace("\n", "\\n")
+        .replace("\r", "\\r");
   }
 }

@@ -252,7 +252,7 @@ class CheckCommand implements Callable<Integer> {
 
   /** Says why there is no verdict, to a person, and to a program that counts the files. */
   private void refuse(Path file, String why, PrintWriter out, PrintWriter err) {
-    err.println(Terminal.err().red("ordeal: " + why));
+    err.println(Terminal.err().red("ordeal: " + oneLine(why)));
     if (json) {
       Map<String, Object> line = new LinkedHashMap<>();
       line.put("file", file.toString());
@@ -295,7 +295,10 @@ class CheckCommand implements Callable<Integer> {
   private String text(Path file, Verdict verdict, VerdictStrength worth, List<String> notes) {
     List<String> lines = FailureMessage.lines(verdict);
     StringBuilder text = new StringBuilder();
-    text.append(file).append(": ").append(Terminal.out().verdict(verdict.status())).append(": ");
+    text.append(oneLine(file.toString()))
+        .append(": ")
+        .append(Terminal.out().verdict(verdict.status()))
+        .append(": ");
     text.append(lines.get(0));
     if (by(verdict) != null) {
       text.append(details(verdict));
@@ -308,8 +311,13 @@ class CheckCommand implements Callable<Integer> {
         .skip(1)
         .flatMap(String::lines)
         .forEach(line -> text.append("  ").append(line).append('\n'));
-    notes.forEach(note -> text.append("  Note: ").append(note).append('\n'));
+    notes.forEach(note -> text.append("  Note: ").append(oneLine(note)).append('\n'));
     return text.toString();
+  }
+
+  /** A line feed in a value or a file name must not begin what looks like another verdict. */
+  private static String oneLine(String text) {
+    return text.replace("\n", "\\n");
   }
 
   private static String details(Verdict verdict) {

@@ -35,6 +35,11 @@ final class Mistakes {
   private static final Set<String> DRAWN =
       Set.of("--nodes", "--node-count", "--clients", "--interval", "--nemesis-interval", "--heal");
 
+  private static final String COMPOSE =
+      "containers of your own are tested from Java: see docs/testing-containers.md";
+
+  private static final Pattern ABOUT_COMPOSE =
+      Pattern.compile("environment 'compose'|compose\\.ya?ml('|:\\d)");
   private static final Pattern QUOTED = Pattern.compile("['\"]([\\w.-]{2,60})['\"]");
   private static final Pattern CHOICES =
       Pattern.compile(
@@ -45,18 +50,23 @@ final class Mistakes {
   /** Returns the line for arguments that could not be parsed. */
   static String explain(ParameterException e) {
     String plain = Ordeal.firstLine(e.getMessage());
+    if (plain.startsWith("Unknown subcommand")) {
+      Matcher asked = QUOTED.matcher(plain);
+      return asked.find() ? unknownCommand(asked.group(1)) : plain;
+    }
     if (!(e instanceof UnmatchedArgumentException more) || more.getUnmatched().isEmpty()) {
       return withNearest(plain);
     }
     CommandSpec command = e.getCommandLine().getCommandSpec();
     String word = more.getUnmatched().get(0).replaceFirst("=.*", "");
     if (command.parent() == null) {
-      return word.startsWith("-")
-          ? plain + "; a command comes first"
-          : "unknown command '" + word + "'" + meant(word, Ordeal.COMMANDS).orElse("");
+      return word.startsWith("-") ? plain + "; a command comes first" : unknownCommand(word);
     }
     if (!word.startsWith("-")) {
       return plain;
+    }
+    if (word.equals("--compose")) {
+      return plain + "; " + COMPOSE;
     }
     if (command.name().equals("explore") && word.equals("--on")) {
       return "explore only simulates: leave --on out, or run one trial with test";
@@ -69,6 +79,10 @@ final class Mistakes {
             .or(() -> meant(word, command.optionsMap().keySet()))
             .or(() -> elsewhere(word))
             .orElse("");
+  }
+
+  private static String unknownCommand(String word) {
+    return "unknown command '" + word + "'" + meant(word, Ordeal.COMMANDS).orElse("");
   }
 
   private static Optional<String> meant(String word, Collection<String> available) {
@@ -118,6 +132,9 @@ final class Mistakes {
    * that refuse models, formats or variants of faults do not know {@link Nearest}.
    */
   static String withNearest(String refusal) {
+    if (ABOUT_COMPOSE.matcher(refusal).find()) {
+      return refusal + "; " + COMPOSE;
+    }
     Matcher wrong = QUOTED.matcher(refusal);
     Matcher choices = CHOICES.matcher(refusal);
     if (refusal.contains("did you mean") || !choices.find()) {

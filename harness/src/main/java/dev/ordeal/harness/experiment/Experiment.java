@@ -58,7 +58,7 @@ public final class Experiment {
    *
    * @throws dev.ordeal.harness.file.FileException if its trial is not possible, with the position
    *     in the file
-   * @throws TrialException if it is interrupted
+   * @throws TrialException if it is interrupted, or no machine can run its trial
    * @throws IOException if its page cannot be written
    */
   public static ExperimentResult run(
@@ -166,7 +166,7 @@ public final class Experiment {
           plan.command(),
           Optional.empty());
     } catch (TrialException e) {
-      if (e.kind() == TrialException.Kind.INTERRUPTED) {
+      if (e.kind() == TrialException.Kind.INTERRUPTED || e.kind() == TrialException.Kind.REFUSED) {
         throw e;
       }
       return failed(number, plan, e.getMessage(), path.get());

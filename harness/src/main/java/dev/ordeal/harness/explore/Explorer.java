@@ -36,7 +36,7 @@ public final class Explorer {
     public Bounds {
       if (seeds < 1 || stopAfter < 1 || threads < 1 || time.isNegative() || time.isZero()) {
         throw new IllegalArgumentException(
-            "an exploration needs at least one seed, one failure to stop after and some time");
+            "an exploration needs at least one seed, one thread, one failure to stop after and some time");
       }
       if (time.compareTo(Durations.LONGEST) > 0) {
         throw new IllegalArgumentException(

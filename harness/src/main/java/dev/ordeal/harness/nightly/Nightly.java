@@ -123,7 +123,8 @@ public final class Nightly {
   /**
    * Executes a nightly run in the calling thread.
    *
-   * @throws dev.ordeal.harness.file.FileException as {@link #plan}
+   * @throws dev.ordeal.harness.file.FileException as {@link #plan}, and if no machine can simulate
+   *     a target
    * @throws IOException if the pages or the regressions cannot be written, or an earlier night is
    *     of a later version
    */
@@ -131,7 +132,13 @@ public final class Nightly {
       NightFile file, Registry registry, Options options, Listener listener) throws IOException {
     Nightly nightly = new Nightly(file, registry, options, listener);
     List<Regression> known = nightly.regressions.read();
-    return nightly.run(plan(file, registry, options, known), known);
+    NightPlan plan = plan(file, registry, options, known);
+    plan.trials().stream()
+        .filter(trial -> trial.regression().isEmpty())
+        .map(NightTrial::configuration)
+        .distinct()
+        .forEach(Configuration::checkTarget);
+    return nightly.run(plan, known);
   }
 
   private NightResult run(NightPlan plan, List<Regression> known) throws IOException {

@@ -44,6 +44,25 @@ class ExploreCommandTests {
   }
 
   @Test
+  void an_exploration_in_which_no_trial_has_a_verdict_is_unknown() throws IOException {
+    String echo = Files.readString(Path.of("src/test/nodes/echo.sh"));
+    Path refusing = store.resolve("refusing.sh");
+    Files.writeString(refusing, echo.replace("\"echo_ok\"", "\"error\",\"code\":11"));
+
+    Result result =
+        run(
+            "explore",
+            "--node=bash " + refusing,
+            "-w=echo",
+            "--nemesis=none",
+            "--seed=1",
+            "--seeds=1");
+
+    assertThat(result.out()).contains("1 without a verdict");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
+  }
+
+  @Test
   void the_node_as_it_is_survives_and_the_exit_code_says_so() {
     Result result = run("explore", "--seed", "1", "--seeds", "40", "--time-limit", "5m");
 

@@ -50,6 +50,9 @@ class OrdealTests {
           test --node ./none --workload echo --consistency-models serializable | unknown setting 'level' (available: node, latency,
           test --node ./none --concurrency many | --concurrency: expected a number of clients such as 10, or 2n for two at each node, found 'many'
           test --concurrency 2n       | --concurrency, --consistency-models and --log-… need --node; the number of clients is --clients
+          help tset                   | unknown command 'tset'; did you mean test?
+          test --compose x            | Unknown option: '--compose'; containers of your own are tested from Java
+          test compose.yml            | unexpected argument 'compose.yml'; a system is chosen with --target, a program with --node; containers of your own
           test surplus                | unexpected argument 'surplus'
           test --node ./none --workload set | nodes on stdin and stdout need -w with one of echo, unique-ids,
           test --node ./none -w echo  | the program ./none does not exist

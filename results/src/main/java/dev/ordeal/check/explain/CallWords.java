@@ -28,7 +28,9 @@ public final class CallWords {
    * @param key its key, or null
    */
   public static String subject(Object key, Call call) {
-    return (key == null ? "" : "Key " + key.toString().replace("\n", "\\n") + ": ")
+    return (key == null
+            ? ""
+            : "Key " + key.toString().replace("\n", "\\n").replace("\r", "\\r") + ": ")
         + clause(call)
         + " ("
         + times(call)

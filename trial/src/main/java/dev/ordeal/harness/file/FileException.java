@@ -10,7 +10,8 @@ public final class FileException extends RuntimeException {
     super(Limits.shortened(line));
   }
 
-  FileException(String line, Throwable cause) {
+  /** Reports a problem of a file that was found after it was read. */
+  public FileException(String line, Throwable cause) {
     super(Limits.shortened(line), cause);
   }
 }
