@@ -27,10 +27,7 @@ public record ExplorationProgress(
     Coverage coverage,
     Optional<SeedPath> newClassesSince) {
 
-  /**
-   * Fewer trials without a failure mean little: the planted bug that is hardest to find took 2,253
-   * trials, see the matrix in {@code docs/simulation.md}.
-   */
+  /** Fewer trials without a failure mean little: rare planted bugs can take over 2,000. */
   private static final int TRIALS_MIN = 2_500;
 
   /** Copies the findings. */

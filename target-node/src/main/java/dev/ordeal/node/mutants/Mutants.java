@@ -11,7 +11,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** All planted bugs. */
+/**
+ * All planted bugs. Some usual ones cannot occur in this node, so their ids are left out:
+ *
+ * <ul>
+ *   <li>M27, a lease by the time of day: the code of leases sees only the monotonic clock.
+ *   <li>M29, a time taken when an input is queued: simulated nodes have no such queue, and {@code
+ *       CoreLoopTests} checks real ones.
+ *   <li>M34, sessions that expire by each replica's clock: the state machine has none.
+ *   <li>M41, an older snapshot that replaces a newer state: the log refuses to go back.
+ *   <li>M44, an entry that is durable before its promise: an entry implies the promise.
+ *   <li>M51, an outdated ring that decides who serves a key: each log names its members.
+ *   <li>M54, nodes that place partitions differently: the placement does not know its node.
+ *   <li>M59, stamps far in the future: the limit is a minute, and clock faults stay below it.
+ * </ul>
+ */
 public final class Mutants {
 
   private static final String REGISTER = "register";
