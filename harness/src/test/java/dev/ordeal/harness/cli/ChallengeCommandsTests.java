@@ -13,25 +13,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that Ordeal accepts the options of each challenge, as its page shows them. */
+/** Checks that Ordeal accepts the options of each challenge, as its section shows them. */
 class ChallengeCommandsTests {
-  private static final Path PAGES = Path.of("..", "docs", "challenges");
+  private static final Path PAGE = Path.of("../docs/challenges.md");
   private static final Pattern COMMAND =
       Pattern.compile("(?m)(?:^|`)\\./ordeal (test --node \\./my-node [^`\\n]*)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| \\d[^|]*\\|[^`\\n]*`(--[^`]*)`");
 
   static Stream<String> commands() throws IOException {
     List<String> commands = new ArrayList<>();
-    try (Stream<Path> pages = Files.list(PAGES)) {
-      for (Path page : pages.sorted().toList()) {
-        String text = Files.readString(page);
-        Matcher command = COMMAND.matcher(text);
-        assertThat(command.find()).as("%s has a command", page).isTrue();
-        commands.add(command.group(1));
-        ROW.matcher(text)
-            .results()
-            .forEach(row -> commands.add(command.group(1) + " " + row.group(1)));
-      }
+    List<String> sections = List.of(Files.readString(PAGE).split("(?m)^## ", -1));
+    for (String text : sections.subList(1, sections.size())) {
+      Matcher command = COMMAND.matcher(text);
+      assertThat(command.find()).as("a command in %s", text).isTrue();
+      commands.add(command.group(1));
+      ROW.matcher(text)
+          .results()
+          .forEach(row -> commands.add(command.group(1) + " " + row.group(1)));
     }
     return commands.stream();
   }
