@@ -69,7 +69,8 @@ class KeptClassesTests {
       Path directory = Files.createTempDirectory("simulated");
       String main = "dev.ordeal.simulator.programs." + arguments[0];
       Path log = directory.resolve("log");
-      List<String> rest = List.of(arguments).subList(1, arguments.length);
+      List<String> rest = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
+      rest.add(directory.resolve("n1").toString());
       try (Simulation simulation = Simulation.begin(1)) {
         Host host = simulation.addHost("n1", directory.resolve("n1"));
         for (int i = 0; i < STARTS; i++) {
@@ -107,6 +108,15 @@ class KeptClassesTests {
     }
     List<Integer> loaded = parts.get(4).stream().map(Integer::valueOf).toList();
     assertThat(loaded.get(2)).isLessThan(loaded.get(3) / 2);
+  }
+
+  @Test
+  void a_program_with_a_native_library_gets_new_classes() throws Exception {
+    List<List<String>> parts = run("Library");
+
+    assertThat(parts.get(0).get(0)).isEqualTo("the program loads the native library shared.so");
+    assertThat(parts.get(2)).isEqualTo(parts.get(1));
+    assertThat(parts.get(2)).filteredOn(line -> line.endsWith(" found true")).hasSize(STARTS);
   }
 
   @ParameterizedTest
