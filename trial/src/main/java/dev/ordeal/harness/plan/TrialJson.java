@@ -38,7 +38,7 @@ public final class TrialJson {
   private static final TypeReference<LinkedHashMap<String, Object>> OBJECT =
       new TypeReference<>() {};
 
-  /** The name of a setting before 0.2. */
+  /** The name of a setting in the files of 3eb57d82. */
   private static final Map<String, String> RENAMED = Map.of("operationsPerKey", "ops-per-key");
 
   private TrialJson() {}
