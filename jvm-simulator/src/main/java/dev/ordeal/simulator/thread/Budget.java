@@ -11,7 +11,7 @@ public final class Budget {
   public static final long USUAL_STEPS = 200_000_000;
 
   /** Begins the problem that is reported. */
-  public static final String USED_UP = "the simulation has used up its budget";
+  private static final String USED_UP = "the simulation has used up its budget";
 
   private final Consumer<String> problems;
   private long steps = USUAL_STEPS;

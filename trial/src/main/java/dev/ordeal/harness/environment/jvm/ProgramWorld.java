@@ -60,11 +60,6 @@ public record ProgramWorld(
         STEPS_OF_SEARCH);
   }
 
-  /** Returns whether the reason why a trial has no verdict is that it needed too many steps. */
-  public static boolean isOverBudget(String reason) {
-    return reason.startsWith(Budget.USED_UP);
-  }
-
   private Map<String, Object> all() {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("interleaving", interleaving.toString());
