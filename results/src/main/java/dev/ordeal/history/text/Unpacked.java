@@ -81,7 +81,8 @@ final class Unpacked extends InputStream {
     @Override
     public int read(byte[] bytes, int from, int length) throws IOException {
       if (++depth > Limits.DEPTH) {
-        throw new ZipException("more than " + Limits.DEPTH + " compressed parts in a row are empty");
+        throw new ZipException(
+            "more than " + Limits.DEPTH + " compressed parts in a row are empty");
       }
       int read = super.read(bytes, from, length);
       if (read < 0 && (inf.getRemaining() > TRAILER_BYTES || in.available() > 0)) {

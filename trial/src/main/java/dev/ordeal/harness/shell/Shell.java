@@ -31,7 +31,8 @@ public final class Shell {
       return "'" + argument.replace("'", "'\\''") + "'";
     }
     StringBuilder quoted = new StringBuilder("$'");
-    for (char each : argument.toCharArray()) {
+    for (int i = 0; i < argument.length(); i++) {
+      char each = argument.charAt(i);
       if (Character.isISOControl(each) || each == '\'' || each == '\\') {
         for (byte part : String.valueOf(each).getBytes(UTF_8)) {
           quoted.append("\\x%02x".formatted(part));

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.machine;
 
-import java.util.Collections;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
@@ -11,6 +10,7 @@ import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
