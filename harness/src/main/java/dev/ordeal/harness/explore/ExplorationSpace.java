@@ -181,7 +181,7 @@ public record ExplorationSpace(
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()
-        || (isOfJavaPrograms() && !walkFaults().isEmpty() && number % SCHEDULE_EVERY != 0);
+        || (!walkFaults().isEmpty() && isOfJavaPrograms() && number % SCHEDULE_EVERY != 0);
   }
 
   /** Returns how fast things happen in its trials. */

@@ -17,13 +17,13 @@ final class ShortCut {
   private static final long COMPARE_EVERY = 200;
 
   private final TrialSimulator simulator;
-  private final boolean isOfJavaPrograms;
+  private final ExplorationSpace space;
   private final AtomicLong trials = new AtomicLong();
   private volatile Optional<SeedPath> givenUpAt = Optional.empty();
 
   ShortCut(ExplorationSpace space, TrialSimulator simulator) {
     this.simulator = simulator;
-    this.isOfJavaPrograms = space.isOfJavaPrograms();
+    this.space = space;
   }
 
   /** Returns the trial whose two runs differed; all later ones load new classes. */
@@ -34,7 +34,7 @@ final class ShortCut {
   /** Runs a trial; if its failure is new, the result is that of new classes. */
   SimulatedTrial run(SeedPath path, TrialPlan plan, Predicate<Failure> isNew)
       throws TrialException {
-    if (!isOfJavaPrograms || givenUpAt.isPresent()) {
+    if (!space.isOfJavaPrograms() || givenUpAt.isPresent()) {
       return simulator.run(plan);
     }
     Optional<SimulatedTrial> quick = quick(plan);
