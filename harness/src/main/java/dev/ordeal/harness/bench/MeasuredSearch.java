@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -37,6 +38,10 @@ final class MeasuredSearch {
   private static final int MOST_ALIKE = 3;
 
   private final CpuClock clock = new CpuClock();
+
+  /** Stays warm when the search begins anew, as it would in one that goes on. */
+  private final TrialSimulator simulator = new TrialSimulator();
+
   private final SearchRow row;
   private final ExplorationSpace space;
   private final Duration limit;
@@ -103,6 +108,7 @@ final class MeasuredSearch {
         aside = clock.read().minus(searched);
       }
     }
+    simulator.close();
     return new SearchResult(seed, trials, seconds(), failures);
   }
 
@@ -117,7 +123,8 @@ final class MeasuredSearch {
     Explorer.Bounds unlimited =
         new Explorer.Bounds(seed, Long.MAX_VALUE, Durations.LONGEST, Integer.MAX_VALUE, 1);
     try {
-      Explorer.run(space, unlimited, progress -> watch(progress, before));
+      new Explorer(space, unlimited, new Corpus(seed, 1, List.of()), simulator)
+          .run(progress -> watch(progress, before));
     } catch (InterruptedException e) {
       if (!isOver()) {
         throw e;
@@ -147,10 +154,10 @@ final class MeasuredSearch {
     TrialPlan plan = scenario.plan();
     Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
     boolean passed = false;
-    try (TrialSimulator simulator = new TrialSimulator()) {
+    try (TrialSimulator own = new TrialSimulator()) {
       for (int i = 0; i < SEEDS_ON_FIXED; i++) {
         TrialPlan other = plan.change().target(fixed).seed(plan.seed() + i).plan();
-        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), simulator);
+        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), own);
         if (Failure.of(run).isPresent()) {
           return false;
         }

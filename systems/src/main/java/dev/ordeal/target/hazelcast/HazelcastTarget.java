@@ -98,6 +98,12 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
         new Variation<>(HEARTBEAT, List.of(200, 2_000)));
   }
 
+  /** A missing member is removed after a while, and then a majority of the nodes may be none. */
+  @Override
+  public boolean servesWithMajority() {
+    return false;
+  }
+
   @Override
   public Optional<String> unpromised(Fault fault) {
     return List.of("kill", "shutdown", "restarts", "power").contains(fault.family())
