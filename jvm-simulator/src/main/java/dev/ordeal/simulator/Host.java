@@ -89,7 +89,7 @@ public final class Host {
    * Says in which classes of the next programs {@code assert} is on.
    *
    * @param options those of {@code java}, such as {@code -ea} and {@code -da:org.example...}
-   * @throws IllegalArgumentException if one is no such option
+   * @throws IllegalArgumentException if an option is not about assertions
    */
   public void setAssertions(List<String> options) {
     assertions = new Assertions(options);

@@ -51,7 +51,7 @@ record CsvHeader(int linesAbove, char separator) {
     return SEPARATORS.stream().anyMatch(each -> cells(line, each).length >= LEAST_COLUMNS);
   }
 
-  /** Splits a line without regard to quotes, which is enough to tell what it is. */
+  /** Splits a line at every separator, even inside quotes. That is enough to recognize a header. */
   static String[] cells(String line, char separator) {
     return line.split(separator == '|' ? "\\|" : String.valueOf(separator), 1000);
   }

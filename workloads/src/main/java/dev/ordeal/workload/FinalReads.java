@@ -33,7 +33,7 @@ record FinalReads(
   static final long PAUSE_NANOS = 250_000_000L;
   static final long NOT_BEGUN = -1;
 
-  /** How long a broker may need to notice that a client is gone, and to put back what it took. */
+  /** How long a broker may take to notice a lost client and requeue that client's messages. */
   private static final long HIDDEN_NANOS = 5_000_000_000L;
 
   /**

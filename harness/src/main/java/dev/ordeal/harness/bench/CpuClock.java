@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The processor time of this process and of all that it has started. One that has ended counts as
- * it was last read.
+ * The processor time of this process and its descendants. A process that has ended counts with its
+ * last reading.
  */
 final class CpuClock {
   private final Map<ProcessHandle, Duration> used = new HashMap<>();

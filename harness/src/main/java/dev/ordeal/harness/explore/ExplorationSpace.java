@@ -176,8 +176,8 @@ public record ExplorationSpace(
   }
 
   /**
-   * Returns whether the trial with this number is a walk. Java programs get mostly walks, which
-   * cost a tenth of a random schedule. Other targets are seen from inside, or may keep nothing.
+   * Returns whether the trial with this number is a walk. Java programs get mostly walks, which are
+   * cheaper than random schedules. Other targets walk only if the nemesis names the walk.
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()

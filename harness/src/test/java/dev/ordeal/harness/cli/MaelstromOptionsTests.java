@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Options of Maelstrom mean here what they mean there. */
+/** Maelstrom's options have the same meaning in Ordeal. */
 @Tag("slow")
 class MaelstromOptionsTests {
   @TempDir private Path store;

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A file under any name: what it holds, and what of that is on the disk. It is told where programs
- * write, and reads only that again. If its length shows that it was not told all, it reads all.
+ * A file's current and durable content, whatever its name. Only ranges that programs have written
+ * are read again. If the length shows that a write was missed, the whole file is read.
  */
 final class DiskFile {
   /** What a file held at some moment; later ones have higher numbers. */
@@ -130,7 +130,7 @@ final class DiskFile {
     return Optional.ofNullable(kept).map(State::content);
   }
 
-  /** May remember what it holds after a write, for {@link #keepSome}. */
+  /** Keeps the file's content after one randomly chosen write, for {@link #keepSome}. */
   void sample(SplittableRandom random) throws IOException {
     if (!mapped && random.nextInt(++writes) == 0) {
       between = read();

@@ -193,7 +193,7 @@ public final class HostDisk {
         });
   }
 
-  /** Forces what was put there from outside, such as the files that a program needs to start. */
+  /** Marks files that the harness wrote as durable, such as those a program needs to start. */
   public void syncForeign() {
     unchecked(
         () -> {

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/** Changes files and forces only some of that, or shows what is left. */
+/** Writes files and fsyncs only some of the changes, or prints what has survived. */
 public final class Writes {
   private static final int FAR = 300_000;
 

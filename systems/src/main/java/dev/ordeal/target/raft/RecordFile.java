@@ -46,7 +46,7 @@ public final class RecordFile {
     boolean isForced = end == 0 || (file.length() == end + 1 && file.read() == FORCED);
     file.setLength(end);
     if (!isForced) {
-      // The library takes what was read to be on disk, but a killed process may not have forced it.
+      // The library assumes that these records are durable, but a kill may have come before fsync.
       sync();
     }
   }

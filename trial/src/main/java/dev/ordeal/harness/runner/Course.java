@@ -22,7 +22,7 @@ public record Course(
   /** A line of a scenario, and when its step began. */
   public record Taken(String line, long atNanos) {}
 
-  /** Returns the course of a trial that was no walk and leaves no doubt. */
+  /** Returns the course of a trial without a walk and without doubts. */
   static Course of(List<ObservedViolation> violations) {
     return new Course(violations, List.of(), List.of(), List.of(), List.of());
   }

@@ -39,7 +39,7 @@ public record SimulatedTrial(
     Course course) {
   private static final long GLANCE_NANOS = 10_000_000L;
 
-  /** Creates a trial that was no walk. */
+  /** Creates a trial without a walk. */
   public SimulatedTrial(
       History history,
       List<ObservedViolation> violations,

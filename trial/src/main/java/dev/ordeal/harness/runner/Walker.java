@@ -141,7 +141,7 @@ final class Walker implements Walk.Position {
         });
   }
 
-  /** Some systems serve at their leader only, which is no reason to blame the others. */
+  /** Checks whether a node serves clients at all. In some systems only the leader does. */
   private void tryOut(String node, Runnable then) {
     if (!everyNodeServes) {
       then.run();

@@ -25,7 +25,7 @@ public record WalkText(int roundsMax, List<String> faults) {
   private static final List<String> USUAL = List.of("kill", "partition");
 
   /**
-   * Reads a nemesis; empty if it is no walk.
+   * Parses the value of {@code --nemesis}; empty if it does not name a walk.
    *
    * @throws IllegalArgumentException with one line, if it names what a walk cannot do
    */
