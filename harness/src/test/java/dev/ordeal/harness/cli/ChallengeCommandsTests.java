@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that Ordeal accepts the options of each challenge, as its section shows them. */
 class ChallengeCommandsTests {
-  private static final Path PAGE = Path.of("../docs/challenges.md");
+  private static final Path PAGE = Path.of("../docs/maelstrom.md");
   private static final Pattern COMMAND =
       Pattern.compile("(?m)(?:^|`)\\./ordeal (test --node \\./my-node [^`\\n]*)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| \\d[^|]*\\|[^`\\n]*`(--[^`]*)`");
 
   static Stream<String> commands() throws IOException {
     List<String> commands = new ArrayList<>();
-    List<String> sections = List.of(Files.readString(PAGE).split("(?m)^## ", -1));
+    List<String> sections = List.of(Files.readString(PAGE).split("(?m)^### [1-6]: ", -1));
     for (String text : sections.subList(1, sections.size())) {
       Matcher command = COMMAND.matcher(text);
       assertThat(command.find()).as("a command in %s", text).isTrue();

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs each node in a container, on the engine that Testcontainers finds or on several that the
- * user names; see {@code docs/docker.md}. Thread-safe.
+ * user names; see {@code docs/running.md}. Thread-safe.
  *
  * <p>This type is API.
  */
