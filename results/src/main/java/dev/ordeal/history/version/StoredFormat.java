@@ -33,6 +33,10 @@ public enum StoredFormat {
   EXPERIMENT("experiment", 1),
   /** The scores of one run of benchmarks. */
   BENCHMARK_RESULT("benchmark result", 1),
+  /** What real processes did with a simulated failure. */
+  CONFIRMATION("confirmation", 1),
+  /** The versions of a system that have a failure. */
+  VERSIONS("list of versions", 1),
   /** The trials that an exploration begins with. */
   SEARCH_CORPUS("search corpus", 1);
 

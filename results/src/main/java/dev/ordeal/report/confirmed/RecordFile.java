@@ -1,0 +1,41 @@
+package dev.ordeal.report.confirmed;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.report.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A file of a run that holds one record as JSON, after the version of its format. */
+record RecordFile<T>(String name, StoredFormat format, Class<T> type) {
+  private static final String FORMAT = "format";
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .build();
+
+  void write(RunDirectory run, T value) throws IOException {
+    ObjectNode json = JSON.createObjectNode().put(FORMAT, format.version());
+    json.setAll((ObjectNode) JSON.valueToTree(value));
+    run.write(run.path().resolve(name), json.toPrettyString() + "\n");
+  }
+
+  Optional<T> read(Path run) throws IOException {
+    Path file = run.resolve(name);
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    format.checkJson(file, FORMAT);
+    try {
+      return Optional.ofNullable(JSON.readValue(file.toFile(), type));
+    } catch (JsonProcessingException e) {
+      throw new IOException(file + " is damaged: delete it, or write it again with replay", e);
+    }
+  }
+}
