@@ -11,6 +11,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.runner.http.HttpTarget;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
@@ -78,6 +79,16 @@ class SimulatedProgramTests {
         .map(each -> each.fault())
         .allSatisfy(seen -> assertThat(seen.installing().installed()).as("%s", seen).isTrue())
         .allSatisfy(seen -> assertThat(seen.healing().installed()).as("%s", seen).isTrue());
+  }
+
+  @Test
+  void json_over_http_serves_as_a_client() throws Exception {
+    TrialPlan plan = plan("pause").change().target(new HttpTarget()).nodes(1).plan();
+
+    TrialResult result = Trial.run(plan, TrialListener.NONE);
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(result.history().events()).hasSizeGreaterThan(50);
   }
 
   @Test

@@ -133,7 +133,25 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "register",
               REPLACE,
               "ThreadHooks.whenUnused"),
-
+          at(
+              "jdk/internal/net/http/HttpClientImpl",
+              "*",
+              "refersTo",
+              REPLACE,
+              "HttpHooks.isCollected"),
+          // The HTTP client and server ask whether their own thread calls.
+          at(
+              "jdk/internal/net/http/HttpClientImpl*",
+              "*",
+              "currentThread",
+              REPLACE,
+              "ThreadHooks.currentThread"),
+          at(
+              "sun/net/httpserver/ServerImpl",
+              "*",
+              "currentThread",
+              REPLACE,
+              "ThreadHooks.currentThread"),
           // These threads do nothing if another one seems to run them.
           at(
               "jdk/internal/misc/InnocuousThread",

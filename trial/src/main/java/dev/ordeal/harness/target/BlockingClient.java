@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target;
 
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.target.request.SentRequests;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.target.request.SentRequests;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -30,10 +31,11 @@ public final class JsonHttp implements AutoCloseable {
   private static final Set<Integer> DONE = Set.of(200, 201, NO_CONTENT);
 
   private final JsonMapper json = JsonMapper.builder().build();
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT).build();
   private final HostPort server;
   private final SentRequests sent = new SentRequests();
+
+  /** Made at the first POST, since it has a thread; null until then. */
+  private HttpClient http;
 
   /** Prepares a client; connects at the first request. */
   public JsonHttp(HostPort server) {
@@ -73,6 +75,17 @@ public final class JsonHttp implements AutoCloseable {
     return send(() -> exchange(request));
   }
 
+  private synchronized HttpClient http() {
+    if (http == null) {
+      http =
+          HttpClient.newBuilder()
+              .version(HttpClient.Version.HTTP_1_1)
+              .connectTimeout(CONNECT)
+              .build();
+    }
+    return http;
+  }
+
   private URI uri(String path) {
     return URI.create("http://" + server + path);
   }
@@ -80,7 +93,7 @@ public final class JsonHttp implements AutoCloseable {
   private SingleGet.Answer exchange(HttpRequest request) throws IOException, InterruptedException {
     // The request's own limit ends with the headers of the answer.
     long deadline = System.nanoTime() + ANSWER.toNanos();
-    HttpResponse<String> response = http.send(request, headers -> textUntil(deadline));
+    HttpResponse<String> response = http().send(request, headers -> textUntil(deadline));
     return new SingleGet.Answer(response.statusCode(), response.body());
   }
 
@@ -117,7 +130,17 @@ public final class JsonHttp implements AutoCloseable {
     }
   }
 
-  /** Does nothing: a request ends within three seconds, and the connection after it. */
+  /** Does not wait: a request ends within three seconds, and the connection after it. */
   @Override
-  public void close() {}
+  public synchronized void close() {
+    // Since Java 21. No garbage collector would end its thread in a simulation.
+    if (http instanceof AutoCloseable) {
+      try {
+        HttpClient.class.getMethod("shutdown").invoke(http);
+      } catch (ReflectiveOperationException e) {
+        throw new LinkageError("an HttpClient that can be closed can be shut down", e);
+      }
+    }
+    http = null;
+  }
 }

@@ -16,7 +16,7 @@ public final class Probe {
             () -> {
               try {
                 answer.complete(question.call());
-              } catch (Exception e) {
+              } catch (Exception | LinkageError | AssertionError e) {
                 answer.completeExceptionally(e);
               }
             },

@@ -64,7 +64,15 @@ final class ClientHost {
 
   /** Asks why the node cannot serve; empty if it can. */
   CompletableFuture<Optional<String>> unready(String node) {
-    return ask("ready " + node, () -> target.ready(view(node)).handle(Unready::reason), NO_ANSWER);
+    return ask("ready " + node, () -> Unready.ask(() -> ready(node)), NO_ANSWER);
+  }
+
+  private CompletionStage<Boolean> ready(String node) {
+    try {
+      return target.ready(view(node));
+    } catch (LinkageError e) {
+      return CompletableFuture.failedFuture(new IllegalStateException("the client fails: " + e));
+    }
   }
 
   /** Asks the node for the leader of each group; an empty map if it does not answer in time. */

@@ -21,11 +21,17 @@ final class FreshTarget {
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
 
+  /** These look at the clock and hand out objects of Jackson, so they belong to the client. */
+  private static final List<String> OF_CLIENTS =
+      List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "harness.target.SingleGet");
+
   /** The classes that are not loaded again for a target whose names begin with {@code own}. */
   private record Shared(String own) implements Predicate<String> {
     @Override
     public boolean test(String name) {
-      return (name.startsWith(ORDEAL) && !name.startsWith(own))
+      return (name.startsWith(ORDEAL)
+              && !name.startsWith(own)
+              && OF_CLIENTS.stream().noneMatch(name::startsWith))
           || LOGGING.stream().anyMatch(name::startsWith);
     }
   }

@@ -1,15 +1,15 @@
-package dev.ordeal.harness.target;
+package dev.ordeal.harness.target.request;
 
 import java.util.concurrent.Callable;
 
 /** Remembers whether anything was sent, after which "not sent" is no longer true of the whole. */
-final class SentRequests {
+public final class SentRequests {
   private static final ThreadLocal<SentRequests> OF_OPERATION = new ThreadLocal<>();
 
   private volatile boolean any;
 
   /** Executes an operation, whose requests in this thread count together, over any connection. */
-  static <T> T during(Callable<T> operation) throws Exception {
+  public static <T> T during(Callable<T> operation) throws Exception {
     OF_OPERATION.set(new SentRequests());
     try {
       return operation.call();
@@ -19,13 +19,13 @@ final class SentRequests {
   }
 
   /** Notes a request that may have been sent. */
-  void add() {
+  public void add() {
     any = true;
     addToOperation();
   }
 
   /** Notes it only for this thread's operation, if there is one. */
-  static void addToOperation() {
+  public static void addToOperation() {
     SentRequests operation = OF_OPERATION.get();
     if (operation != null) {
       operation.any = true;
@@ -33,7 +33,7 @@ final class SentRequests {
   }
 
   /** Returns whether this thread's operation has sent any; without one, whether these are any. */
-  boolean any() {
+  public boolean any() {
     SentRequests operation = OF_OPERATION.get();
     return operation == null ? any : operation.any;
   }
