@@ -16,6 +16,7 @@ import dev.ordeal.harness.target.Target;
 import java.io.PrintWriter;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -139,12 +140,14 @@ final class TestCommand implements Callable<Integer> {
 
   private TrialPlan plan(PrintWriter notes) {
     Registry registry = classPath.registry();
-    String engines = TrialArguments.given(spec, "engines");
+    boolean onDocker =
+        Stream.of("engines", "compose", "project", "services")
+            .anyMatch(option -> TrialArguments.given(spec, option) != null);
     try {
       Trial trial =
           Trial.named("trial")
               .target(registry.target("paxos"))
-              .on(registry.environment(engines == null ? "sim" : "docker"))
+              .on(registry.environment(onDocker ? "docker" : "sim"))
               .seed(new SplittableRandom().nextInt(1, Integer.MAX_VALUE))
               .store(store.path());
       if (TrialArguments.given(spec, "node") != null) {
@@ -158,7 +161,7 @@ final class TestCommand implements Callable<Integer> {
                           TrialArguments.apply(spec, trial, registry), spec)),
                   spec)
               .plan();
-      if (TrialArguments.given(spec, "on") == null && engines == null) {
+      if (TrialArguments.given(spec, "on") == null && !onDocker) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }
       return TrialArguments.given(spec, "name") == null

@@ -58,7 +58,8 @@ final class TrialArguments {
     return switch (option.name()) {
       case "on" -> " (default: docker if it is running, else local)";
       case "plant" -> "; `" + Shell.ordeal("list", "bugs") + "` has them";
-      case "node" -> "";
+      case "node", "compose", "project" -> "";
+      case "services" -> " (default: all)";
       case "engines" -> " (default: the one of this machine)";
       case "latency" -> " (default: 0)";
       case "latency-dist" -> " (default: constant)";

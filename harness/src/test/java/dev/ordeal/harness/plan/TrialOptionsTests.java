@@ -35,6 +35,9 @@ class TrialOptionsTests {
       Map.ofEntries(
           Map.entry("on", "local"),
           Map.entry("engines", "tcp://a:2376,ssh://me@b"),
+          Map.entry("compose", "a.yml,b.yml"),
+          Map.entry("project", "shop"),
+          Map.entry("services", "db1,db2"),
           Map.entry("target", "paxos"),
           Map.entry("plant", "M09"),
           Map.entry("nodes", "3"),
@@ -74,7 +77,9 @@ class TrialOptionsTests {
     return switch (option.name()) {
       case "node", "latency", "latency-dist", "topology" ->
           trial().target(REGISTRY.target("stdio"));
-      case "engines" -> trial().on(REGISTRY.environment("docker"));
+      case "engines", "compose", "project" -> trial().on(REGISTRY.environment("docker"));
+      case "services" ->
+          trial().on(REGISTRY.environment("docker").with(Map.of("compose", "a.yml")));
       case "availability" -> trial().workload(REGISTRY.workload("unique-ids"));
       default -> trial();
     };

@@ -39,14 +39,22 @@ public final class TrialOptions {
               "Where the nodes run",
               plan -> plan.environment().name(),
               (trial, name, registry) -> trial.on(registry.environment(name))),
-          new TrialOption<>(
-              "engines",
-              SETTING,
-              ValueType.text("URLS"),
-              "Container engines of the machines that run the nodes, comma-separated",
-              plan -> (String) plan.environment().settings().get(DockerEnvironment.ENGINES),
-              (trial, engines, registry) ->
-                  trial.environmentSettings(Map.of(DockerEnvironment.ENGINES, engines))),
+          ofDocker(
+              DockerEnvironment.ENGINES,
+              "URLS",
+              "Container engines of the machines that run the nodes, comma-separated"),
+          ofDocker(
+              DockerEnvironment.COMPOSE,
+              "FILE",
+              "Compose file whose services are started for the trial, and removed afterwards"),
+          ofDocker(
+              DockerEnvironment.PROJECT,
+              "NAME",
+              "Running Compose project to test in place of a file; it is left running"),
+          ofDocker(
+              DockerEnvironment.SERVICES,
+              "NAMES",
+              "Services of Compose that are nodes, comma-separated; the others are left alone"),
           new TrialOption<>(
               "target",
               IDENTITY,
@@ -172,6 +180,17 @@ public final class TrialOptions {
               (trial, timeout, registry) -> trial.checkTimeout(timeout)));
 
   private TrialOptions() {}
+
+  /** Returns the flag of a setting of the environment {@code docker}. */
+  private static TrialOption<String> ofDocker(String name, String label, String description) {
+    return new TrialOption<>(
+        name,
+        SETTING,
+        ValueType.text(label),
+        description,
+        plan -> (String) plan.environment().settings().get(name),
+        (trial, value, registry) -> trial.environmentSettings(Map.of(name, value)));
+  }
 
   /** Returns the flag of a setting; only plans whose target or workload declares it have it. */
   private static <T> TrialOption<T> setting(String name, ValueType<T> type, String description) {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.real.NodeQuery;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -30,7 +32,8 @@ record BorrowedDeployment(
     Map<String, ClientView> views,
     Map<String, NodeContainer> processes,
     RealCluster containers,
-    RealTimeLoop loop)
+    RealTimeLoop loop,
+    Optional<OwnProject> own)
     implements Deployment {
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
 
@@ -73,8 +76,12 @@ record BorrowedDeployment(
 
   /** Ends faults that an interrupted trial left in force. */
   @Override
-  public void close() {
+  public void close() throws EnvironmentException {
     containers.close();
+    if (own.isPresent()) {
+      own.get().remove();
+      return;
+    }
     for (NodeContainer process : processes.values()) {
       process.resume();
       process.start();

@@ -17,6 +17,9 @@ public final class ComposeProject {
   static final String SERVICE = "com.docker.compose.service";
   static final String NUMBER = "com.docker.compose.container-number";
 
+  /** Marks the containers of {@code compose run}. */
+  private static final String ONE_OFF = "com.docker.compose.oneoff";
+
   private ComposeProject() {}
 
   /** A container as it was when it was found. */
@@ -49,8 +52,23 @@ public final class ComposeProject {
       throws EnvironmentException {
     DockerLibrary.require();
     DockerClient client = DockerEngine.find();
+    return among(
+        client,
+        client.listContainersCmd().withLabelFilter(List.of(PROJECT)).exec(),
+        project,
+        services);
+  }
+
+  /** Returns the same with those that have exited. */
+  static List<ContainerState> created(DockerClient client, String project, List<String> services) {
+    return among(client, new DockerCleanup(client).containersWith(PROJECT), project, services);
+  }
+
+  private static List<ContainerState> among(
+      DockerClient client, List<Container> all, String project, List<String> services) {
     List<Container> running =
-        client.listContainersCmd().withLabelFilter(List.of(PROJECT)).exec().stream()
+        all.stream()
+            .filter(each -> !"True".equals(each.getLabels().get(ONE_OFF)))
             .sorted(Comparator.comparingInt(ComposeProject::number))
             .toList();
     List<Container> ours =

@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * Runs each node in a container, on the engine that Testcontainers finds or on several that the
- * user names; see {@code docs/running.md}. Thread-safe.
+ * user names; see {@code docs/running.md}. The containers can also be those of Compose.
+ * Thread-safe.
  *
  * <p>This type is API.
  */
@@ -35,10 +38,22 @@ public final class DockerEnvironment implements Environment {
   /** The setting that names the engines. */
   public static final String ENGINES = "engines";
 
+  /** The setting that names a Compose file to start, or several with commas between them. */
+  public static final String COMPOSE = "compose";
+
+  /** The setting that names a running Compose project to join. */
+  public static final String PROJECT = "project";
+
+  /** The setting that names the services of Compose that are nodes; by default all are. */
+  public static final String SERVICES = "services";
+
   private final List<NodeAccess.Route> routes;
 
   /** The engines that the user named; empty for the one of this machine. */
   private final List<EngineAddress> addresses;
+
+  /** Empty if the environment creates the containers itself. */
+  private final Optional<ComposeServices> compose;
 
   private List<Engine> engines;
 
@@ -49,10 +64,14 @@ public final class DockerEnvironment implements Environment {
 
   /** Creates an environment that reaches nodes by these routes only. */
   DockerEnvironment(List<NodeAccess.Route> routes) {
-    this(routes, List.of());
+    this(routes, List.of(), Optional.empty());
   }
 
-  private DockerEnvironment(List<NodeAccess.Route> routes, List<EngineAddress> addresses) {
+  private DockerEnvironment(
+      List<NodeAccess.Route> routes,
+      List<EngineAddress> addresses,
+      Optional<ComposeServices> compose) {
+    this.compose = compose;
     this.routes = List.copyOf(routes);
     this.addresses = List.copyOf(addresses);
   }
@@ -65,7 +84,7 @@ public final class DockerEnvironment implements Environment {
   @Override
   public Map<String, Object> settings() {
     return addresses.isEmpty()
-        ? Map.of()
+        ? compose.map(ComposeServices::settings).orElse(Map.of())
         : Map.of(
             ENGINES,
             addresses.stream().map(each -> each.uri().toString()).collect(Collectors.joining(",")));
@@ -76,17 +95,28 @@ public final class DockerEnvironment implements Environment {
     if (settings.isEmpty()) {
       return this;
     }
-    if (!settings.keySet().equals(Set.of(ENGINES))) {
-      throw new IllegalArgumentException(
-          "environment docker has the setting '%s', found %s"
-              .formatted(ENGINES, settings.keySet()));
+    Map<String, Object> all = new TreeMap<>(settings());
+    all.putAll(settings);
+    if (all.keySet().equals(Set.of(ENGINES))) {
+      return new DockerEnvironment(
+          routes, EngineAddress.list(String.valueOf(all.get(ENGINES))), Optional.empty());
     }
-    return new DockerEnvironment(routes, EngineAddress.list(String.valueOf(settings.get(ENGINES))));
+    if (!ComposeServices.SETTINGS.containsAll(all.keySet())) {
+      throw new IllegalArgumentException(
+          "environment docker has either the setting '%s' or some of %s, found %s"
+              .formatted(ENGINES, ComposeServices.SETTINGS, all.keySet()));
+    }
+    return new DockerEnvironment(routes, List.of(), Optional.of(new ComposeServices(all)));
+  }
+
+  @Override
+  public OptionalInt nodes() {
+    return compose.map(ComposeServices::nodes).orElse(OptionalInt.empty());
   }
 
   @Override
   public Set<Capability> capabilities() {
-    return capabilities(addresses.size() > 1);
+    return compose.isPresent() ? Borrower.CAPABILITIES : capabilities(addresses.size() > 1);
   }
 
   /** Returns what can be done to clusters on one or on several machines. */
@@ -98,13 +128,13 @@ public final class DockerEnvironment implements Environment {
 
   @Override
   public Optional<String> refusal(Target target) {
-    return DockerLibrary.missing();
+    return DockerLibrary.missing().or(() -> compose.flatMap(ComposeServices::refusal));
   }
 
   @Override
   public void check(Target target) throws EnvironmentException {
     DockerLibrary.require();
-    if (!target.worlds().contains(NodeView.World.CONTAINER)) {
+    if (compose.isEmpty() && !target.worlds().contains(NodeView.World.CONTAINER)) {
       throw EnvironmentException.refusal(
           "%s cannot run in containers: use --on local".formatted(target.name()));
     }
@@ -115,7 +145,11 @@ public final class DockerEnvironment implements Environment {
     if (engines().size() > 1) {
       Swarm.check(engines());
     }
-    Images.read(image(target));
+    if (compose.isPresent()) {
+      compose.get().check();
+    } else {
+      Images.read(image(target));
+    }
   }
 
   @Override
@@ -127,6 +161,9 @@ public final class DockerEnvironment implements Environment {
   public Deployment launch(Target target, ClusterPlan plan, LaunchProgress progress)
       throws EnvironmentException {
     check(target);
+    if (compose.isPresent()) {
+      return compose.get().launch(engines().get(0), target, plan, progress);
+    }
     Machines machines = new Machines(engines(), plan.nodes());
     Labels labels = new Labels(plan.cluster(), HarnessId.own());
     requireUnusedName(machines, plan);

@@ -58,6 +58,7 @@ final class DockerLeftovers {
                   () -> cleanup.remove(network)));
         }
       }
+      found.addAll(OwnProject.ofDeadHarnesses(engine.client()));
     } catch (RuntimeException e) { // Includes an engine that is gone.
       throw new EnvironmentException(
           engine.named("cannot list the leftovers of trials: " + EngineError.of(e)), e);

@@ -6,11 +6,9 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
-import dev.ordeal.harness.environment.RealTimeLoop;
-import dev.ordeal.harness.environment.real.NodeParts;
 import dev.ordeal.harness.environment.real.NodeQuery;
-import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
@@ -20,9 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -62,7 +58,7 @@ public final class RunningContainers implements Environment {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.KILL, Capability.PAUSE);
+    return Borrower.CAPABILITIES;
   }
 
   @Override
@@ -91,36 +87,10 @@ public final class RunningContainers implements Environment {
               .formatted(plan.nodes().size(), containers.size()));
     }
     check(target);
-    Map<String, ContainerState> byNode = new LinkedHashMap<>();
-    for (int i = 0; i < containers.size(); i++) {
-      byNode.put(plan.nodes().get(i), containers.get(i));
-    }
-    Map<String, ClientView> views =
-        ClusterLauncher.views(
-            target, plan, (node, port) -> new HostPort(address(byNode.get(node)), port.number()));
-    Map<String, NodeContainer> processes = new LinkedHashMap<>();
-    byNode.forEach(
-        (node, container) -> processes.put(node, process(target, container, views.get(node))));
-    List<NodeParts> nodes =
-        plan.nodes().stream()
-            .map(node -> new NodeParts(processes.get(node), views.get(node)))
-            .toList();
-    return new BorrowedDeployment(
-        target,
-        plan.cluster(),
-        views,
-        processes,
-        new RealCluster(
-            target,
-            nodes,
-            List.of(plan.nodes()),
-            Optional.empty(),
-            capabilities(),
-            EngineError::of),
-        new RealTimeLoop());
+    return new Borrower(target, plan, LaunchProgress.NONE, "").borrow(containers, Optional.empty());
   }
 
-  private static NodeContainer process(Target target, ContainerState container, ClientView view) {
+  static NodeContainer process(Target target, ContainerState container, ClientView view) {
     DockerClient client = container.getDockerClient();
     Port port = ContainerFactory.clientPorts(target).get(0);
     HostPort address = view.address(port.name());
@@ -135,7 +105,7 @@ public final class RunningContainers implements Environment {
         limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty());
   }
 
-  private static String address(ContainerState container) {
+  static String address(ContainerState container) {
     return container
         .getDockerClient()
         .inspectContainerCmd(container.getContainerId())
@@ -151,7 +121,7 @@ public final class RunningContainers implements Environment {
         .orElse("");
   }
 
-  private static boolean accepts(HostPort address, Duration limit) {
+  static boolean accepts(HostPort address, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     do {
       try (Socket socket = new Socket()) {

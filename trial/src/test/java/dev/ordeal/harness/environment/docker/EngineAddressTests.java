@@ -32,7 +32,8 @@ class EngineAddressTests {
     assertThatThrownBy(() -> new LocalEnvironment().with(Map.of("engines", "tcp://a:2376")))
         .hasMessage("environment local has no settings, so [engines] cannot be set");
     assertThatThrownBy(() -> Environments.docker().with(Map.of("engine", "tcp://a:2376")))
-        .hasMessage("environment docker has the setting 'engines', found [engine]");
+        .hasMessage(
+            "environment docker has either the setting 'engines' or some of [compose, project, services], found [engine]");
   }
 
   @Test

@@ -1,0 +1,162 @@
+package dev.ordeal.harness.environment.docker;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.ClusterPlan;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.Uninterrupted;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.settings.Nearest;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.testcontainers.containers.ContainerState;
+
+/**
+ * The services of Compose that are the nodes of a trial: those of a file, which are started for it
+ * and removed afterwards, or those of a project that runs already.
+ */
+final class ComposeServices {
+  static final List<String> SETTINGS =
+      List.of(DockerEnvironment.COMPOSE, DockerEnvironment.PROJECT, DockerEnvironment.SERVICES);
+
+  private static final String WHICH =
+      "; if it is no node, name the nodes with --" + DockerEnvironment.SERVICES;
+
+  private final Map<String, Object> settings = new LinkedHashMap<>();
+  private final Optional<ComposeFile> file;
+  private final Optional<String> project;
+
+  /** Empty if all are nodes. */
+  private final List<String> services;
+
+  /** Known once Compose has answered. */
+  private OptionalInt nodes = OptionalInt.empty();
+
+  /**
+   * Takes some of {@link #SETTINGS}.
+   *
+   * @throws IllegalArgumentException with one line if they contradict each other
+   */
+  ComposeServices(Map<String, Object> given) {
+    SETTINGS.stream().filter(given::containsKey).forEach(key -> settings.put(key, given.get(key)));
+    List<Path> files = words(DockerEnvironment.COMPOSE).stream().map(Path::of).toList();
+    file = files.isEmpty() ? Optional.empty() : Optional.of(new ComposeFile(files));
+    project = Optional.ofNullable(given.get(DockerEnvironment.PROJECT)).map(String::valueOf);
+    services = words(DockerEnvironment.SERVICES);
+    if (file.isPresent() == project.isPresent()) {
+      throw new IllegalArgumentException(
+          "give either a Compose file to start (--compose) or a running project to join (--project)");
+    }
+  }
+
+  private List<String> words(String setting) {
+    if (!settings.containsKey(setting)) {
+      return List.of();
+    }
+    List<String> words = List.of(String.valueOf(settings.get(setting)).split(" *, *", -1));
+    if (words.contains("") || Set.copyOf(words).size() < words.size()) {
+      throw new IllegalArgumentException(
+          "expected different names with commas between them, found '%s'"
+              .formatted(settings.get(setting)));
+    }
+    return words;
+  }
+
+  Map<String, Object> settings() {
+    return new LinkedHashMap<>(settings);
+  }
+
+  /** Returns the number of nodes; empty if {@link #check} fails, which says why. */
+  OptionalInt nodes() {
+    try {
+      return OptionalInt.of(count());
+    } catch (EnvironmentException reportedByCheck) {
+      return OptionalInt.empty();
+    }
+  }
+
+  /** Returns what is wrong with the file; a project may still begin to run. */
+  Optional<String> refusal() {
+    try {
+      count();
+      return Optional.empty();
+    } catch (EnvironmentException e) {
+      boolean isWrong = file.isPresent() && e.ofTrial().kind() == TrialException.Kind.REFUSED;
+      return isWrong ? Optional.of(e.getMessage()) : Optional.empty();
+    }
+  }
+
+  /** Checks that the services exist. */
+  void check() throws EnvironmentException {
+    count();
+  }
+
+  private synchronized int count() throws EnvironmentException {
+    if (nodes.isEmpty()) {
+      nodes = OptionalInt.of(file.isPresent() ? countIn(file.get()) : joined().size());
+    }
+    return nodes.getAsInt();
+  }
+
+  private int countIn(ComposeFile compose) throws EnvironmentException {
+    Map<String, Value> all = compose.services();
+    int count = 0;
+    for (String service : services.isEmpty() ? all.keySet() : services) {
+      if (!all.containsKey(service)) {
+        throw EnvironmentException.refusal(
+            compose + ": " + Nearest.unknown("service", service, List.copyOf(all.keySet())));
+      }
+      count += ComposeFile.replicas(all.get(service));
+    }
+    return count;
+  }
+
+  private List<ContainerState> joined() throws EnvironmentException {
+    try {
+      return ComposeProject.containers(project.orElseThrow(), services);
+    } catch (IllegalArgumentException e) {
+      throw EnvironmentException.refusal(e.getMessage(), e);
+    }
+  }
+
+  Deployment launch(Engine engine, Target target, ClusterPlan plan, LaunchProgress progress)
+      throws EnvironmentException {
+    if (plan.nodes().size() != count()) {
+      throw EnvironmentException.refusal(
+          "the trial has %d nodes, but the services have %d containers: leave out --nodes, or choose with --services"
+              .formatted(plan.nodes().size(), count()));
+    }
+    Borrower borrower = new Borrower(target, plan, progress, services.isEmpty() ? WHICH : "");
+    if (file.isEmpty()) {
+      return borrower.borrow(joined(), Optional.empty());
+    }
+    OwnProject own = OwnProject.next(engine.client());
+    try {
+      file.get().up(own.name(), line -> progress.at("starting " + file.get(), line));
+      return borrower.borrow(
+          ComposeProject.created(engine.client(), own.name(), services), Optional.of(own));
+    } catch (EnvironmentException | RuntimeException e) {
+      throw Uninterrupted.get(() -> removed(own, e));
+    }
+  }
+
+  private static EnvironmentException removed(OwnProject own, Exception failure) {
+    EnvironmentException why =
+        failure instanceof EnvironmentException known
+            ? known
+            : new EnvironmentException(EngineError.of(failure), failure);
+    try {
+      own.remove();
+      return why;
+    } catch (EnvironmentException left) {
+      return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
+    }
+  }
+}

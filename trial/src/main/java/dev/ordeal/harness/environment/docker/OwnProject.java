@@ -1,0 +1,106 @@
+package dev.ordeal.harness.environment.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectVolumeResponse;
+import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.Image;
+import com.github.dockerjava.api.model.Network;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.Leftover;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A Compose project that a harness has started for one trial. Its name says which harness, since
+ * Compose puts no labels of ours on what it creates.
+ */
+record OwnProject(DockerClient client, String name) implements Leftover {
+  private static final Pattern NAME = Pattern.compile("ordeal-(\\d+)-(\\w+)-(\\w{8})-\\d+");
+  private static final AtomicInteger STARTED = new AtomicInteger();
+
+  /** Names a new project of this harness. */
+  static OwnProject next(DockerClient client) {
+    HarnessId own = HarnessId.own();
+    return new OwnProject(
+        client,
+        "ordeal-%s-%s-%s-%s"
+            .formatted(own.pid(), own.start(), own.host(), STARTED.incrementAndGet()));
+  }
+
+  /** Returns the projects whose harness ran on this host and has died. */
+  static List<OwnProject> ofDeadHarnesses(DockerClient client) {
+    DockerCleanup all = new DockerCleanup(client);
+    String label = ComposeProject.PROJECT;
+    Set<String> names = new TreeSet<>();
+    all.containersWith(label).forEach(each -> names.add(each.getLabels().get(label)));
+    all.volumesWith(label).forEach(each -> names.add(each.getLabels().get(label)));
+    all.networksWith(label).forEach(each -> names.add(each.getLabels().get(label)));
+    return names.stream()
+        .filter(OwnProject::isDead)
+        .map(name -> new OwnProject(client, name))
+        .toList();
+  }
+
+  private static boolean isDead(String project) {
+    Matcher name = NAME.matcher(project);
+    return name.matches()
+        && new HarnessId(Long.parseLong(name.group(1)), name.group(2), name.group(3)).isDead();
+  }
+
+  @Override
+  public String words() {
+    return "Compose project " + name;
+  }
+
+  /**
+   * Removes only what was created for this project. {@code compose down --volumes} would also
+   * delete a volume with a fixed name that held the user's data before.
+   */
+  @Override
+  public void remove() throws EnvironmentException {
+    DockerEngine.requireAnswer(client, DockerEngine.PATIENCE);
+    DockerCleanup all = new DockerCleanup(client);
+    String label = ComposeProject.PROJECT + "=" + name;
+    List<String> left = new ArrayList<>();
+    try {
+      for (Container each : all.containers(Map.of(ComposeProject.PROJECT, name))) {
+        left.addAll(
+            DockerCleanup.attempt("container " + DockerCleanup.name(each), () -> all.remove(each)));
+      }
+      for (InspectVolumeResponse each : all.volumesWith(label)) {
+        left.addAll(DockerCleanup.attempt("volume " + each.getName(), () -> all.remove(each)));
+      }
+      for (Network each : all.networksWith(label)) {
+        left.addAll(DockerCleanup.attempt("network " + each.getName(), () -> all.remove(each)));
+      }
+      for (String tag : builtImages()) {
+        // The layers stay, so that the next build is quick.
+        left.addAll(
+            DockerCleanup.attempt(
+                "image " + tag, () -> client.removeImageCmd(tag).withNoPrune(true).exec()));
+      }
+    } catch (RuntimeException e) { // Includes an engine that is gone.
+      left.add(EngineError.of(e));
+    }
+    if (!left.isEmpty()) {
+      throw new EnvironmentException("not removed: " + String.join("; ", left));
+    }
+  }
+
+  /** Compose names an image after the project if its service gives no name. */
+  private List<String> builtImages() {
+    List<String> tags = new ArrayList<>();
+    for (Image image : client.listImagesCmd().exec()) {
+      tags.addAll(image.getRepoTags() == null ? List.of() : List.of(image.getRepoTags()));
+    }
+    tags.removeIf(tag -> !tag.startsWith(name + "-") && !tag.startsWith(name + "_"));
+    return tags;
+  }
+}
