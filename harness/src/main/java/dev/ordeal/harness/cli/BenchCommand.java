@@ -38,14 +38,9 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Without PATTERN, all benchmarks run except the grids (…GridBenchmark), which take hours,"
-          + " NodeBenchmark, which needs etcd, and ProgramBenchmark, which needs JDK 25. Scores are"
-          + " stored in <store>/bench and compared with the last ten runs on an equal"
-          + " machine: 'faster' and 'slower' mean that they differ by more than 5 %% and that every"
-          + " iteration is outside the range of the earlier ones, 'same' everything else.",
+          + " NodeBenchmark, which needs etcd, and ProgramBenchmark, which needs JDK 25. docs/benchmarks.md says how scores are compared.",
       "",
       "Examples:",
-      "  ordeal bench --list",
-      "  ordeal bench runner",
       "  ordeal bench node                the built-in node beside etcd",
       "  ordeal bench --quick 'Codec|History' --param format=jsonl,edn",
       "  ordeal bench --trend Runner",

@@ -25,11 +25,7 @@ final class ClassPathOption {
       names = "--classpath",
       paramLabel = "PATH",
       order = 100,
-      description =
-          "Jars and directories with targets, workloads, faults, checkers or models of your own,"
-              + " separated by ':'; DIR/* for all jars in a directory (default: $"
-              + VARIABLE
-              + ").")
+      description = "Your own jars and classes, as for java -cp (default: $" + VARIABLE + ").")
   private String path;
 
   /**

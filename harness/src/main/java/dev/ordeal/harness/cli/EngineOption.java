@@ -30,10 +30,7 @@ final class EngineOption implements AutoCloseable {
       defaultValue = AUTO,
       converter = ByWord.class,
       description = {
-        "How to decide: auto, search, monitor, knossos or all (${DEFAULT-VALUE}). The monitor is"
-            + " fast and knows registers, sets and queues into which no value is put twice; auto"
-            + " takes it where it applies; knossos asks Jepsen's checker, if it is there, and takes"
-            + " its word; all asks everybody, and fails if they disagree."
+        "auto, search, monitor, knossos, or all, which fails if they disagree (${DEFAULT-VALUE})."
       })
   private String engine = AUTO;
 

@@ -30,26 +30,10 @@ import picocli.CommandLine.Parameters;
     description = "Test a hypothesis: repeat a trial with faults at fixed times.",
     footer = {
       "",
-      "FILE is YAML; docs/experiments.md describes it:",
+      "docs/experiments.md describes FILE, the results and the exit codes.",
       "",
-      "  name: leader-loss",
-      "  hypothesis: Losing its leader for five seconds stops the cluster for less than one.",
-      "  environment: sim",
-      "  repetitions: 10",
-      "  trial: {time-limit: 20s}",
-      "  schedule:",
-      "    - {at: 5s, fault: 'kill:leader', for: 5s}",
-      "  steady-state:",
-      "    answered-rate-outside-faults: {at-least: 99%%}",
-      "    latency-p99: {at-most: 500ms, in: mean}",
-      "    outage: {at-most: 1s}",
-      "",
-      "Examples:",
-      "  ordeal experiment leader-loss.yml",
-      "  ordeal experiment leader-loss.yml --seed 4711 --json",
-      "",
-      "Exit codes: 0 passed, 1 failed, 2 unknown, 254 invalid file, 255 harness error in every"
-          + " repetition. In JSON, passed is \"held\" and failed is \"refuted\"."
+      "Example:",
+      "  ordeal experiment leader-loss.yml --seed 4711"
     })
 final class ExperimentCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "FILE", description = "The experiment, as YAML.")

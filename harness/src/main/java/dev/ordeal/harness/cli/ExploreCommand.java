@@ -53,12 +53,9 @@ import picocli.CommandLine.Option;
       "Exit codes: 0 nothing found, 1 failure found, 2 no trial had a verdict, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
-      "  ordeal explore --time-limit 5m",
       "  ordeal explore --target zookeeper --set version=3.9.3",
-      "  ordeal explore --plant M09",
-      "  ordeal explore --plant all --time-limit 30s    all known bugs, 30 s for each",
-      "  ordeal explore --nemesis kill,partition --seeds 1000 --stop-after 3",
-      "  ordeal explore --seed 1 --shard 3/16 --corpus seeds"
+      "  ordeal explore --target ratis --nemesis kill,partition --time-limit 1h",
+      "  ordeal explore --plant M09"
     })
 final class ExploreCommand implements Callable<Integer> {
   private static final int SHRINK_ATTEMPTS = 50_000;

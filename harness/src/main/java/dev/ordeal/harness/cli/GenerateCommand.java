@@ -30,17 +30,9 @@ import picocli.CommandLine.TypeConversionException;
     description = "Generate a random history, linearizable or not, to test a checker.",
     footer = {
       "",
-      "Clients use a real object in memory, and each operation takes effect atomically between its"
-          + " call and its return. So the history is linearizable, except with --violation. The"
-          + " same options always generate the same file.",
-      "",
       "Examples:",
-      "  ordeal generate --model fifo-queue --operations 1000 queue.jsonl",
-      "  ordeal generate --values 5 --clients 20 --indeterminate 0.05 --seed 7 register.edn",
-      "  ordeal generate --model kv --keys 10 --format porcupine-kv kv.txt",
-      "  ordeal generate --model set --violation lost.jsonl && ordeal check --model set lost.jsonl",
-      "  ordeal generate --model list-append --anomaly G2-item skew.jsonl",
-      "  ordeal check --checker transactions skew.jsonl"
+      "  ordeal generate --model set --violation lost.jsonl",
+      "  ordeal generate --model list-append --anomaly G2-item skew.jsonl"
     })
 final class GenerateCommand implements Callable<Integer> {
   private static final int TRIES_MAX = 100;

@@ -41,29 +41,11 @@ import picocli.CommandLine.TypeConversionException;
     description = "Run a matrix of trials within a time budget, earlier failures first.",
     footer = {
       "",
-      "FILE is YAML; docs/nightly.md describes it:",
-      "",
-      "  budget: 20m",
-      "  trial: {nodes: 5, time-limit: 60s}",
-      "  matrix:",
-      "    - environments: [sim]",
-      "      nemeses: [all, 'partition,kill,pause']",
-      "      seeds: 20",
-      "    - environments: [docker]",
-      "      nemeses: ['partition,kill,pause']",
+      "docs/nightly.md describes FILE, the results and the exit codes.",
       "",
       "Examples:",
-      "  ordeal nightly nightly.yml",
-      "  ordeal nightly nightly.yml --shard 3/16 --regressions regressions.yml",
-      "  ordeal nightly nightly.yml --seed 4711 --dry-run",
-      "  ordeal nightly nightly.yml --merge shards    one result for all shards",
-      "",
-      "The results are in <store>/nights/<name>/latest: index.html, junit.xml, summary.md and"
-          + " night.json. The summary is also appended to the file that GITHUB_STEP_SUMMARY names.",
-      "",
-      "Exit codes, the first that applies: 1 a trial was invalid, 255 a trial had a harness error,"
-          + " 2 a verdict was unknown or no trial ran, 0 otherwise, even if the budget was too"
-          + " short for all trials."
+      "  ordeal nightly nightly.yml --seed 4711 --shard 3/16",
+      "  ordeal nightly nightly.yml --merge shards"
     })
 final class NightlyCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "FILE", description = "The trials to run, as YAML.")

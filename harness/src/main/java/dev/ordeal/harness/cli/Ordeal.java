@@ -1,5 +1,8 @@
 package dev.ordeal.harness.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST;
+
 import dev.ordeal.harness.shell.Shell;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
@@ -23,25 +26,20 @@ import picocli.CommandLine.ParameterException;
     mixinStandardHelpOptions = true,
     versionProvider = OrdealVersion.class,
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
     footer = {
       "",
       "Examples:",
-      "  ordeal test                      five Paxos nodes, three faults, 60 s",
-      "  ordeal test --on local --nemesis kill:all --time-limit 20s",
-      "  ordeal test --on sim --target zookeeper --set version=3.9.3",
-      "  ordeal test --classpath my.jar --target mydb    a system of your own",
-      "  ordeal check results/runs/latest/history.jsonl",
-      "  ordeal report store/latest       a page about a history of any tool",
-      "  ordeal nightly nightly.yml       a matrix of trials under a time budget",
-      "  ordeal experiment leader.yml     test a hypothesis",
-      "  ordeal findings                  published defects of real systems, shown again",
-      "  ordeal serve                     the run store in a browser",
-      "  ordeal list                      what there is to choose from",
+      "  ordeal explore --target zookeeper --set version=3.9.3",
+      "  ordeal test --on local --target etcd --nemesis kill:all --time-limit 20s",
+      "  ordeal check history.edn",
       "",
       "Exit codes: 0 valid, 1 invalid, 2 unknown, 254 bad arguments, 255 the harness failed."
     })
 public final class Ordeal implements Runnable {
   private static final String HELP = "help";
+  private static final int HELP_WIDTH = 100;
+  private static final int HELP_OPTION_WIDTH = 26;
   static final List<String> COMMANDS =
       List.of(
           "test",
@@ -168,14 +166,23 @@ public final class Ordeal implements Runnable {
         CommandLine.Help.defaultColorScheme(
             Terminal.out().coloured() ? CommandLine.Help.Ansi.ON : CommandLine.Help.Ansi.OFF));
     Map<String, CommandLine.IHelpSectionRenderer> sections = new HashMap<>();
+    commandLine.getHelpSectionMap().put(SECTION_KEY_OPTION_LIST, HelpGroups::options);
+    commandLine.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, HelpGroups::commands);
     commandLine
         .getHelpSectionMap()
         .forEach((name, section) -> sections.put(name, help -> Terminal.own(section.render(help))));
     commandLine.setHelpSectionMap(sections);
+    commandLine.setUsageHelpWidth(HELP_WIDTH).setUsageHelpLongOptionsMaxWidth(HELP_OPTION_WIDTH);
+    commandLine.getSubcommands().values().forEach(Ordeal::abbreviateSynopsis);
     commandLine.setExecutionStrategy(Ordeal::runOrTellVersion);
     commandLine.setParameterExceptionHandler(Ordeal::badArguments);
     commandLine.setExecutionExceptionHandler(Ordeal::failed);
     return commandLine;
+  }
+
+  private static void abbreviateSynopsis(CommandLine command) {
+    command.getCommandSpec().usageMessage().abbreviateSynopsis(true);
+    command.getSubcommands().values().forEach(Ordeal::abbreviateSynopsis);
   }
 
   /**

@@ -17,14 +17,12 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "A FILE is a history, gzipped or not, or the directory of a run, as for 'ordeal check'.",
+      "FILE, the exit code and all further options are those of 'ordeal check'.",
       "",
       "Examples:",
       "  ordeal report store/latest                         a page: history.edn.html",
       "  ordeal report --as text history.jsonl              for a terminal, an issue or a chat",
-      "  ordeal report --as svg --output bug.svg history.jsonl",
-      "",
-      "The exit code is that of 'ordeal check': 0 valid, 1 invalid, 2 unknown."
+      "  ordeal report --as svg --output bug.svg history.jsonl"
     })
 final class ReportCommand extends CheckCommand {
   @Option(

@@ -12,9 +12,7 @@ final class SettingsOption {
       names = "--set",
       paramLabel = "NAME=VALUE",
       order = 90,
-      description =
-          "Set a setting of the target or workload; repeatable. `ordeal list targets` and `ordeal"
-              + " list workloads` name them.")
+      description = "A setting of the target or workload, as `ordeal list NAME` shows them.")
   private Map<String, String> settings = new LinkedHashMap<>();
 
   /** Returns the trial with the settings; its target and workload must be chosen already. */

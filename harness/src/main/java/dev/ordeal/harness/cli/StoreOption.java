@@ -10,8 +10,7 @@ final class StoreOption {
       names = "--store",
       paramLabel = "DIR",
       order = 110,
-      description =
-          "Where runs are kept (default: results/runs, in the source tree if that has started Ordeal, else here).")
+      description = "Where runs are kept (default: results/runs).")
   private Path store;
 
   /** The launcher says where Ordeal lives; it is shown relative to here, if it lies below. */

@@ -36,16 +36,9 @@ import picocli.CommandLine.Option;
       "At a chosen time: kill:leader@5s+10s begins after 5 s and lasts 10 s.",
       "",
       "Examples:",
-      "  ordeal test --on sim --seed 7",
-      "  ordeal test --on sim --plant M09 --nemesis kill:leader",
-      "  ordeal test --on sim --target zookeeper --set version=3.9.3",
-      "  ordeal test --on local --time-limit 20s",
-      "  ordeal test --on docker --nemesis partition:ring,kill:leader --seed 42",
-      "  ordeal test --engines tcp://a:2376,tcp://b:2376 --nemesis kill:machine",
-      "  ordeal test --workload set --nemesis kill:all --time-limit 20s",
-      "  ordeal test --nemesis none --rate 1000 --clients 50 --json",
-      "  ordeal test --node ./my-node -w broadcast --node-count 5 --time-limit 20 --rate 10",
-      "  ordeal test --classpath my.jar --target mydb --set reads=stale"
+      "  ordeal test --on sim --target zookeeper --set version=3.9.3 --seed 7",
+      "  ordeal test --on docker --target redis --workload set --nemesis partition:leader",
+      "  ordeal test --node ./my-node -w broadcast --node-count 5 --time-limit 20 --rate 10"
     })
 final class TestCommand implements Callable<Integer> {
   @Mixin private SettingsOption settings;

@@ -20,13 +20,7 @@ import picocli.CommandLine.Parameters;
     description = "Check the proof of a verdict against its history, independently of the checker.",
     footer = {
       "",
-      "HISTORY is the checked history or the directory of its run; use the same reading options as"
-          + " for ordeal check. WITNESS is the file written by ordeal check --witness.",
-      "",
-      "Example:",
-      "  ordeal check results/runs/latest --witness proof.json",
-      "  ordeal verify results/runs/latest proof.json",
-      "",
+      "Give it the same options for reading the history as you gave to 'ordeal check'.",
       "Exit codes: 0 the proof is correct, 1 it is not, 254 a file cannot be read."
     })
 final class VerifyCommand implements Callable<Integer> {

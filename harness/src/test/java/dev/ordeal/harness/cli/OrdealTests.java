@@ -174,6 +174,27 @@ class OrdealTests {
   }
 
   @Test
+  void help_groups_options_by_task_and_loses_none() {
+    assertThat(run("test", "--help").out())
+        .containsSubsequence(
+            "The system:", "--target", "The faults:", "--nemesis", "standard input", "--topology");
+    String ofOrdeal = run("--help").out();
+    String ofCheck = run("check", "--help").out();
+    Ordeal.commandLine()
+        .getSubcommands()
+        .forEach(
+            (name, command) -> {
+              boolean refersToCheck = List.of("report", "verify").contains(name);
+              String help = run(name, "--help").out() + (refersToCheck ? ofCheck : "");
+              assertThat(ofOrdeal).contains("\n  " + name + " ");
+              assertThat(command.getCommandSpec().options())
+                  .filteredOn(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
+                  .allSatisfy(
+                      each -> assertThat(help.replace("[no-]", "")).contains(each.longestName()));
+            });
+  }
+
+  @Test
   void help_teaches_by_example() {
     assertThat(run("--help").out()).contains("Examples:", "ordeal test --on local");
     assertThat(run("test", "--help").out())

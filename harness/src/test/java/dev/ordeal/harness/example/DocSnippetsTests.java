@@ -19,6 +19,7 @@ class DocSnippetsTests {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern BLOCK =
       Pattern.compile("^```(java|xml)\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+  private static final Pattern IMPORT = Pattern.compile("^import .*;\\n", Pattern.MULTILINE);
 
   @Test
   void every_block_stands_word_for_word_in_a_file_that_is_compiled() throws IOException {
@@ -35,13 +36,19 @@ class DocSnippetsTests {
       while (block.find()) {
         blocks++;
         String words = words(block.group(2));
-        if (code.get(block.group(1)).stream().noneMatch(text -> text.contains(words))) {
+        if (code.get(block.group(1)).stream().noneMatch(text -> holds(text, words))) {
           missing.put(ROOT.relativize(page) + " at " + block.start(), block.group(2));
         }
       }
     }
     assertThat(missing).isEmpty();
     assertThat(blocks).isGreaterThan(8);
+  }
+
+  /** A block may begin with only some of the imports of its file. */
+  private static boolean holds(String file, String block) {
+    return IMPORT.matcher(block).results().allMatch(line -> file.contains(line.group()))
+        && file.contains(IMPORT.matcher(block).replaceAll("").stripLeading());
   }
 
   private static List<Path> pages() throws IOException {
