@@ -13,6 +13,7 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.Inspection;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TraceJson;
 import dev.ordeal.harness.runner.TrialScript;
@@ -22,6 +23,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
@@ -79,6 +81,12 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(names = "--plant", paramLabel = "ID", description = "For a seed: the planted bug.")
   private String plant;
 
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      description = "Stop at this time of the report, such as 4.25s, and keep the nodes' files.")
+  private String until;
+
   @Mixin private StoreOption store;
 
   @Option(names = "--json", description = "Print one JSON object instead of text.")
@@ -133,7 +141,10 @@ final class ReplayCommand implements Callable<Integer> {
       TrialListener listener = json ? TrialListener.NONE : ProgressLine.on(out);
       TrialResult result = again.replay().run(listener);
       TrialSummary summary = TrialSummary.of(again.plan(), result);
-      out.print(json ? JsonLine.of(summary.json()) : summary.text() + compared(again, result));
+      out.print(
+          json
+              ? JsonLine.of(summary.json())
+              : summary.text() + (until == null ? compared(again, result) : ""));
       out.flush();
       return ExitCode.of(result.verdict().status());
     } catch (TrialException e) {
@@ -204,6 +215,9 @@ final class ReplayCommand implements Callable<Integer> {
     if (!isElsewhere(plan)) {
       return drawn(plan, Optional.empty(), Optional.empty());
     }
+    if (until != null) {
+      throw new IllegalArgumentException("--until with --on needs a run or a scenario, not a seed");
+    }
     SimulatedTrial run = simulator.run(plan);
     simulator.close(); // Real nodes need no worker.
     TrialPlan there = plan.with(elsewhere());
@@ -216,7 +230,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   private Repetition drawn(TrialPlan plan, Optional<Trace> trace, Optional<String> note) {
     return new Repetition(
-        plan, listener -> simulator.store(plan, listener), trace, Optional.empty(), note);
+        plan, listener -> stopping().store(plan, listener), trace, Optional.empty(), note);
   }
 
   private static Repetition recorded(TrialPlan plan, Replay replay) {
@@ -247,7 +261,7 @@ final class ReplayCommand implements Callable<Integer> {
     if (Files.exists(history)) {
       TrialSimulator.Scripted trial = withFaults(there, JsonlHistory.read(history), registry);
       return recorded(
-          there, listener -> simulator.store(trial, RunReader.class, file::toString, listener));
+          there, listener -> stopping().store(trial, RunReader.class, file::toString, listener));
     }
     return drawn(
         there,
@@ -264,7 +278,7 @@ final class ReplayCommand implements Callable<Integer> {
     Scenario there = scenario.with(isElsewhere(plan) ? plan.with(elsewhere()) : plan);
     return new Repetition(
         there.plan(),
-        listener -> ScenarioTrial.store(there, simulator, listener),
+        listener -> ScenarioTrial.store(there, stopping(), listener),
         Optional.empty(),
         scenario.expected(),
         scenario.late() == 0
@@ -272,6 +286,10 @@ final class ReplayCommand implements Callable<Integer> {
             : Optional.of(
                 "lines after 'until': %s; only operations can still run, while faults are healed"
                     .formatted(scenario.late())));
+  }
+
+  private TrialSimulator stopping() {
+    return until == null ? simulator : simulator.with(Inspection.NONE.until(TimeText.nanos(until)));
   }
 
   private boolean isElsewhere(TrialPlan plan) {

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.net;
 
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.thread.Awaited;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.Events;
 import dev.ordeal.simulator.thread.Preemption;
@@ -18,9 +19,10 @@ import java.nio.channels.SelectionKey;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Optional;
 
 /** One side of a TCP connection. All calls come from the one running thread, so it has no locks. */
-final class Endpoint extends Waiters {
+final class Endpoint extends Waiters implements Awaited {
   private enum State {
     NEW,
     CONNECTING,
@@ -67,6 +69,11 @@ final class Endpoint extends Waiters {
   private boolean vanished;
   private boolean outputShut;
   private boolean inputShut;
+
+  @Override
+  public Optional<String> awaitedHost() {
+    return Optional.ofNullable(remoteHost).map(HostNetwork::name);
+  }
 
   InetSocketAddress local() {
     return local;

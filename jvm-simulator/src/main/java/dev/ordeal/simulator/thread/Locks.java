@@ -31,6 +31,15 @@ record Locks(SimulatedThread thread, Object wanted, Thread owner, List<Object> m
 
   /** Looks at a thread that waits for a lock. */
   static Locks of(SimulatedThread thread) {
+    return of(thread, true);
+  }
+
+  /** Looks only at what a thread holds; it may be doing anything. */
+  static Locks heldBy(SimulatedThread thread) {
+    return of(thread, false);
+  }
+
+  private static Locks of(SimulatedThread thread, boolean waits) {
     try {
       var take = Class.forName(SNAPSHOT).getDeclaredMethod("of", Thread.class);
       take.setAccessible(true);
@@ -43,7 +52,7 @@ record Locks(SimulatedThread thread, Object wanted, Thread owner, List<Object> m
       }
       // After Object.wait, a thread is still within the block of the monitor that it wants.
       monitors.removeIf(monitor -> monitor == null || monitor == wanted);
-      if (thread.virtual().getState() == Thread.State.BLOCKED) {
+      if (!waits || thread.virtual().getState() == Thread.State.BLOCKED) {
         return new Locks(thread, wanted, null, monitors);
       }
       Object owner =

@@ -379,16 +379,7 @@ public final class ThreadLoop {
 
   /** Returns what each thread of an owner does, as {@code jstack} shows it. */
   public String dump(ThreadOwner owner) {
-    StringBuilder text = new StringBuilder();
-    for (SimulatedThread thread : threads(owner)) {
-      text.append('"').append(thread.visible().getName()).append("\" ");
-      text.append(thread.virtual().getState()).append('\n');
-      for (StackTraceElement frame : thread.virtual().getStackTrace()) {
-        text.append("    at ").append(frame).append('\n');
-      }
-      text.append('\n');
-    }
-    return text.toString();
+    return ThreadDump.of(threads(owner));
   }
 
   /** Returns the threads of an owner that have not ended. */

@@ -19,12 +19,19 @@ final class LaunchedCluster implements AutoCloseable {
 
   private final Deployment deployment;
   private final Path logs;
+  private final Inspection inspection;
   private final String cleanCommand;
   private final TrialListener listener;
 
-  LaunchedCluster(Deployment deployment, Path logs, String cleanCommand, TrialListener listener) {
+  LaunchedCluster(
+      Deployment deployment,
+      Path logs,
+      Inspection inspection,
+      String cleanCommand,
+      TrialListener listener) {
     this.deployment = deployment;
     this.logs = logs;
+    this.inspection = inspection;
     this.cleanCommand = cleanCommand;
     this.listener = listener;
   }
@@ -42,7 +49,7 @@ final class LaunchedCluster implements AutoCloseable {
   private List<String> remove() {
     List<String> problems = new ArrayList<>();
     attempt("cannot stop the nodes to collect their logs", deployment::freeze, problems);
-    attempt("cannot collect the nodes' logs", () -> deployment.collectLogs(logs), problems);
+    attempt("cannot collect the nodes' logs", () -> inspection.collect(deployment, logs), problems);
     try {
       deployment.close();
     } catch (EnvironmentException | RuntimeException e) {

@@ -10,6 +10,8 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -45,6 +47,11 @@ record Recording(
         plan.environment().launch(plan.target(), plan.cluster("rehearsal"))) {
       TrialRunner run =
           RunLoop.run(plan, script, deployment, memory, TrialListener.NONE, ready -> {});
+      if (!script.inspection().folder().isEmpty()) {
+        Path nodes = Path.of(script.inspection().folder());
+        script.inspection().collect(deployment, nodes);
+        run.journal().write(nodes);
+      }
       Trace trace =
           deployment
               .trace()
@@ -61,6 +68,8 @@ record Recording(
           deployment.loop().now());
     } catch (EnvironmentException e) {
       throw e.ofTrial();
+    } catch (IOException e) {
+      throw new TrialException(TrialException.Kind.FAILED, "cannot keep the nodes' files: " + e, e);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.log.Log;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -61,6 +62,14 @@ final class TrialEventLog implements TrialListener, AutoCloseable {
   @Override
   public void version(String version) {
     write(Map.of("version", version));
+  }
+
+  /** Writes the rule that the first violation broke, and when. */
+  void violation(ObservedViolation first) {
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("time", first.timeNanos());
+    line.put("broken", first.violation().rule());
+    write(line);
   }
 
   /** Writes a remark that weakens the verdict. */

@@ -324,10 +324,13 @@ public final class TrialLifecycle {
             new LaunchedCluster(
                 plan.environment().launch(plan.target(), clusterPlan(run), listener::preparing),
                 run.nodes(),
+                script.inspection(),
                 TrialCommand.clean(plan),
                 listener)) {
       MetricsTargets.write(run, plan.target(), cluster.deployment());
       TrialRunner driven = drive(cluster.deployment(), history, events.and(listener));
+      driven.journal().write(run.nodes());
+      driven.course().violations().stream().findFirst().ifPresent(events::violation);
       Optional<Verdict> clients = Optional.empty();
       if (onViolation != null) {
         listener.said("checking");

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
@@ -78,6 +79,7 @@ final class TrialRunner {
   private NemesisProcess nemesis;
   private Optional<Walker> walker = Optional.empty();
   private final Traps traps;
+  private final FileJournal journal = new FileJournal();
   private final Readiness readiness;
   private final List<String> remarks = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
@@ -112,8 +114,18 @@ final class TrialRunner {
 
   /** Begins; call in the scheduler's thread. */
   void begin() {
-    if (script.walk().isPresent() && deployment instanceof SimulatedPrograms programs) {
-      programs.watch(traps);
+    if (deployment instanceof SimulatedPrograms programs) {
+      if (!script.inspection().equals(Inspection.NONE)) {
+        programs.watch(
+            event -> {
+              if (deployment.cluster().nodes().contains(event.host())) {
+                journal.note(event, scheduler.now());
+              }
+              return traps.test(event);
+            });
+      } else if (script.walk().isPresent()) {
+        programs.watch(traps);
+      }
     }
     tick();
     healed = deployment.cluster().nodes();
@@ -165,6 +177,20 @@ final class TrialRunner {
     }
   }
 
+  private void stopAsAsked() {
+    if (!over) {
+      String when = Phrases.seconds(script.inspection().untilNanos());
+      remarks.add("stopped at " + when + " with all faults in force; nodes/ has the files of then");
+      doubts.add(0, "The trial was stopped at " + when + ".");
+      finish(null);
+    }
+  }
+
+  /** Returns what the nodes of an inspected trial did to their files. */
+  FileJournal journal() {
+    return journal;
+  }
+
   private void run() {
     phase = "running";
     LOG.info("clients and nemesis begin at {} ns of the environment's time", scheduler.now());
@@ -182,6 +208,9 @@ final class TrialRunner {
             script.workload().generator(),
             script.workload().finalGenerator());
     nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
+    if (script.inspection().stops()) {
+      scheduler.schedule(scheduler.now() + script.inspection().untilNanos(), this::stopAsAsked);
+    }
     if (script.walk().isPresent()) {
       walk(script.walk().get());
       return;

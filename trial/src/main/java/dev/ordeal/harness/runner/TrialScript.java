@@ -22,14 +22,25 @@ import java.util.SplittableRandom;
  * @param schedule the faults and their times
  * @param heal which nodes recover at the end
  * @param walk the steps that take the place of the schedule, if the nemesis walks
+ * @param inspection where the trial stops early, and what it keeps of its nodes
  */
-public record TrialScript(Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk) {
+public record TrialScript(
+    Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk, Inspection inspection) {
   /** Separates the draw of the core from those of workload and nemesis, which share the seed. */
   private static final long CORE = 0x636f_7265L;
+
+  /** Creates a script that runs to its end. */
+  public TrialScript(Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk) {
+    this(workload, schedule, heal, walk, Inspection.NONE);
+  }
 
   /** Creates a script without a walk. */
   public TrialScript(Workload workload, Schedule schedule, Heal heal) {
     this(workload, schedule, heal, Optional.empty());
+  }
+
+  TrialScript with(Inspection other) {
+    return new TrialScript(workload, schedule, heal, walk, other);
   }
 
   /** Draws the script from the plan's seed. */

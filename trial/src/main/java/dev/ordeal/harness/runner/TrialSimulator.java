@@ -25,13 +25,15 @@ import java.util.function.Supplier;
 public final class TrialSimulator implements AutoCloseable {
   private final WorkerPool workers;
   private final boolean keepsClasses;
+  private final Inspection inspection;
 
   /** Creates a simulator that loads new classes for each process. */
   public TrialSimulator() {
-    this(new WorkerPool(), false);
+    this(new WorkerPool(), false, Inspection.NONE);
   }
 
-  private TrialSimulator(WorkerPool workers, boolean keepsClasses) {
+  private TrialSimulator(WorkerPool workers, boolean keepsClasses, Inspection inspection) {
+    this.inspection = inspection;
     this.workers = workers;
     this.keepsClasses = keepsClasses;
   }
@@ -42,11 +44,20 @@ public final class TrialSimulator implements AutoCloseable {
    * failure counts only once it has repeated with new classes. Closing either closes both.
    */
   public TrialSimulator keepingClasses() {
-    return new TrialSimulator(workers, true);
+    return new TrialSimulator(workers, true, inspection);
+  }
+
+  /** Returns a view on the same workers whose trials are inspected. */
+  public TrialSimulator with(Inspection other) {
+    return new TrialSimulator(workers, keepsClasses, other);
   }
 
   /** A trial to run. */
-  public record Scripted(TrialPlan plan, TrialScript script) {}
+  public record Scripted(TrialPlan plan, TrialScript script) {
+    Scripted with(Inspection inspection) {
+      return new Scripted(plan, script.with(inspection));
+    }
+  }
 
   /** Reads a trial in the other JVM. Its class has a constructor without parameters. */
   public interface Reader {
@@ -79,9 +90,9 @@ public final class TrialSimulator implements AutoCloseable {
       throws TrialException {
     TrialPlan plan = trial.plan();
     if (!SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
-      return SimulatedTrial.of(plan, trial.script());
+      return SimulatedTrial.of(plan, trial.script().with(inspection));
     }
-    WorkerChannel.TrialText asText = asText(plan, reader, text.get());
+    WorkerChannel.TrialText asText = asText(plan, reader, text.get()).with(inspection);
     return withWorker(worker -> search(worker, asText)).judged(plan, trial.script());
   }
 
@@ -114,8 +125,8 @@ public final class TrialSimulator implements AutoCloseable {
     TrialResult result =
         new TrialLifecycle(
                 trial.plan(),
-                trial.script(),
-                Optional.of(() -> asText(trial.plan(), reader, text.get())),
+                trial.script().with(inspection),
+                Optional.of(() -> asText(trial.plan(), reader, text.get()).with(inspection)),
                 null,
                 listener)
             .run(this);

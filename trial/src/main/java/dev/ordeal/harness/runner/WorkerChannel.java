@@ -25,7 +25,15 @@ final class WorkerChannel {
   sealed interface Message {}
 
   /** A trial as text, with the class of its {@link TrialSimulator.Reader} and of its target. */
-  record TrialText(String reader, String text, String target) {}
+  record TrialText(String reader, String text, String target, Inspection inspection) {
+    TrialText(String reader, String text, String target) {
+      this(reader, text, target, Inspection.NONE);
+    }
+
+    TrialText with(Inspection other) {
+      return new TrialText(reader, text, target, other);
+    }
+  }
 
   /** Asks to run a trial of a search, and to write only its history, to a new file. */
   record Search(TrialText trial, String history, boolean keepsClasses) implements Message {}

@@ -60,7 +60,7 @@ final class WorkerMain implements TrialListener {
         return searched(record(search), Path.of(search.history()));
       }
       if (request instanceof WorkerChannel.Run run) {
-        TrialSimulator.Scripted trial = read(run.trial());
+        TrialSimulator.Scripted trial = read(run.trial()).with(run.trial().inspection());
         last =
             TrialLifecycle.scripted(trial.plan(), trial.script(), this)
                 .runUnjudged(RunDirectory.open(Path.of(run.directory())));
@@ -107,7 +107,7 @@ final class WorkerMain implements TrialListener {
   private static Recording record(WorkerChannel.Search search) throws Exception {
     Keeping.Simulating<Recording, Exception> simulation =
         () -> {
-          TrialSimulator.Scripted trial = read(search.trial());
+          TrialSimulator.Scripted trial = read(search.trial()).with(search.trial().inspection());
           return Recording.of(trial.plan(), trial.script());
         };
     return search.keepsClasses()

@@ -32,7 +32,8 @@ class LaunchedClusterTests {
           }
         };
 
-    new LaunchedCluster(gone, logs, "./ordeal clean --engines a", listener).close();
+    new LaunchedCluster(gone, logs, Inspection.NONE, "./ordeal clean --engines a", listener)
+        .close();
 
     assertThat(calls).containsExactly("freeze", "collectLogs", "close");
     assertThat(said)
@@ -50,7 +51,7 @@ class LaunchedClusterTests {
         deployment(method -> calls.add(method + " " + Thread.currentThread().isInterrupted()));
 
     Thread.currentThread().interrupt();
-    new LaunchedCluster(deployment, logs, "", TrialListener.NONE).close();
+    new LaunchedCluster(deployment, logs, Inspection.NONE, "", TrialListener.NONE).close();
 
     assertThat(Thread.interrupted()).isTrue();
     assertThat(calls).containsExactly("freeze false", "collectLogs false", "close false");

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
@@ -33,10 +34,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A simulated cluster of Java programs, from its launch until it is closed. */
-public final class JvmDeployment implements Deployment, SimulatedPrograms {
+public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeFiles {
   /** A JVM runs one simulation at a time, so other trials wait. */
   private static final Semaphore TURN = new Semaphore(1);
 
@@ -262,6 +264,13 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms {
   @Override
   public List<String> exited() {
     return machines.values().stream().filter(JvmMachine::hasHalted).map(JvmMachine::name).toList();
+  }
+
+  @Override
+  public Map<String, Function<String, Path>> nodeFiles() {
+    Map<String, Function<String, Path>> files = new LinkedHashMap<>();
+    machines.keySet().forEach(node -> files.put(node, directory.nodeDirectory(node)::resolve));
+    return files;
   }
 
   @Override

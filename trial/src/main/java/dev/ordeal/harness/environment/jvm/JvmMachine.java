@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
@@ -34,6 +35,10 @@ final class JvmMachine implements Machine {
   private final ClientHost clients;
   private final Program program;
   private final List<String> endings = new ArrayList<>();
+
+  /** When its processes began, and ended by themselves; the history has neither. */
+  private final StringBuilder lives = new StringBuilder();
+
   private int starts;
   private int erased;
   private boolean halted;
@@ -153,6 +158,7 @@ final class JvmMachine implements Machine {
       return;
     }
     int number = ++starts;
+    noteLife("starts");
     halted = false;
     ready = false;
     try {
@@ -166,11 +172,16 @@ final class JvmMachine implements Machine {
     }
   }
 
+  private void noteLife(String what) {
+    lives.append(String.format(Locale.ROOT, "%.6f [process] %s\n", loop.now() / 1e9, what));
+  }
+
   private void ended(int number, int code) {
     if (killed == number) {
       return;
     }
     halted = true;
+    noteLife("exits by itself with code " + code);
     lastWords = "exit code " + code;
     endings.add("process " + number + " of " + name() + " exited by itself with code " + code);
   }
@@ -279,6 +290,7 @@ final class JvmMachine implements Machine {
       }
     }
     DeletedData.append(name(), erased, to.resolve(Deployment.NODE_LOG));
+    Files.writeString(to.resolve("process.log"), lives);
     Files.writeString(to.resolve(THREADS), host.threadDump());
   }
 }

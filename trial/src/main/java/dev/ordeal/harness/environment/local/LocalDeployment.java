@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.NodeClock;
+import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
@@ -25,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,9 +36,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** A cluster of local processes, from its launch until it is closed. */
-final class LocalDeployment implements Deployment {
+final class LocalDeployment implements Deployment, NodeFiles {
   static final Set<Capability> CAPABILITIES = RealCluster.capabilitiesWith(Capability.CORRUPT);
 
   private static final Log LOG = Log.of(LocalDeployment.class);
@@ -195,6 +198,13 @@ final class LocalDeployment implements Deployment {
     if (!running.isEmpty()) {
       throw new IOException(String.join("; ", running));
     }
+  }
+
+  @Override
+  public Map<String, Function<String, Path>> nodeFiles() {
+    Map<String, Function<String, Path>> files = new LinkedHashMap<>();
+    parts.processes().forEach((node, process) -> files.put(node, process::file));
+    return files;
   }
 
   @Override

@@ -1,0 +1,43 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Notes what simulated programs do to their files, as one more log of each node. */
+final class FileJournal {
+  private static final Map<ProgramEvent.Kind, String> VERBS =
+      Map.of(
+          ProgramEvent.Kind.CREATE, "creates",
+          ProgramEvent.Kind.RENAME, "renames a file to",
+          ProgramEvent.Kind.TRUNCATE, "truncates",
+          ProgramEvent.Kind.DELETE, "deletes",
+          ProgramEvent.Kind.FSYNC, "has forced");
+
+  private final Map<String, StringBuilder> logs = new TreeMap<>();
+
+  void note(ProgramEvent event, long nanos) {
+    if (event.after() && VERBS.containsKey(event.kind())) {
+      logs.computeIfAbsent(event.host(), host -> new StringBuilder())
+          .append(
+              String.format(
+                  Locale.ROOT,
+                  "%.6f [disk] %s %s\n",
+                  nanos / 1e9,
+                  VERBS.get(event.kind()),
+                  event.subject()));
+    }
+  }
+
+  /** Writes the log of each node into its folder. */
+  void write(Path nodes) throws IOException {
+    for (Map.Entry<String, StringBuilder> log : logs.entrySet()) {
+      Path node = Files.createDirectories(nodes.resolve(log.getKey()));
+      Files.writeString(node.resolve("disk.log"), log.getValue());
+    }
+  }
+}
