@@ -87,6 +87,23 @@ class IdleFaultsTests {
   }
 
   @Test
+  void a_pause_while_all_nodes_are_down_is_reported_as_not_injected() throws Exception {
+    FaultWindow pause = faults(trial().nemesis("kill:all@1s+3s,pause:one@2s+1s")).get(1);
+
+    assertThat(pause.fault()).isEqualTo("pause");
+    assertThat(pause.installing().installed()).isFalse();
+  }
+
+  @Test
+  void a_kill_while_all_nodes_are_down_is_reported_as_not_injected() throws Exception {
+    List<FaultWindow> kills = faults(trial().nemesis("power:all@1s+3s,kill:one@2s+1s"));
+
+    assertThat(kills)
+        .extracting(kill -> kill.installing().installed())
+        .containsExactly(true, false);
+  }
+
+  @Test
   void what_could_not_be_observed_is_no_failure() throws Exception {
     assertThat(faults(trial().nemesis("kill:one@1s+3s,disk:slow@2s+1s")))
         .hasSize(2)

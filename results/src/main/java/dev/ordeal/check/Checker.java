@@ -30,7 +30,8 @@ public interface Checker {
   /**
    * Checks the history.
    *
-   * @return valid or invalid only if that is proven; unknown if the budget ran out first
+   * @return valid or invalid only if that is proven; unknown if the budget ran out first, or if
+   *     {@link SucceededOperations#proven nothing succeeded}
    * @throws RuntimeException only if the checker itself is broken, which is a failure of the
    *     harness and not a verdict
    */

@@ -90,7 +90,7 @@ public final class Linearizability implements KeyedChecker {
   @Override
   public Verdict check(History history, Budget budget) {
     long begun = System.nanoTime();
-    return check(history.calls(), budget, begun);
+    return SucceededOperations.proven(check(history.calls(), budget, begun), history);
   }
 
   /**
@@ -115,7 +115,9 @@ public final class Linearizability implements KeyedChecker {
     JudgedKeys keys = new JudgedKeys(groups.size() == 1);
     int groupsLeft = groups.size();
     Duration spent = Duration.ZERO;
+    boolean succeeded = false;
     for (Calls group : groups) {
+      succeeded |= SucceededOperations.anyIn(group);
       long begun = System.nanoTime();
       Duration share = budget.time().minus(spent).dividedBy(groupsLeft--);
       // A group without time still gets the result unknown for each of its keys.
@@ -123,7 +125,10 @@ public final class Linearizability implements KeyedChecker {
       judge(group, new Budget(some, budget.memoryBytes()), begun, keys);
       spent = spent.plusNanos(System.nanoTime() - begun);
     }
-    return verdict(keys, spent.toNanos());
+    Verdict verdict = verdict(keys, spent.toNanos());
+    return succeeded || verdict.status() != Verdict.Status.VALID
+        ? verdict
+        : new Verdict.Unknown(SucceededOperations.NONE);
   }
 
   private void judge(List<Call> calls, Budget budget, long begunNanos, JudgedKeys keys) {

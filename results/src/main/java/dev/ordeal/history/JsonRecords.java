@@ -6,9 +6,11 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.text.LimitedJson;
+import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ final class JsonRecords implements Records {
   private static final ObjectReader VALUE = JSON.readerFor(Object.class);
 
   private final TextFile text;
-  private final JsonParser json;
+  private final CountingParser json;
   private final ReadingNotes notes;
 
   /** Whether the records are in a list of an object around them. */
@@ -42,13 +44,14 @@ final class JsonRecords implements Records {
 
   JsonRecords(TextFile text, ReadingNotes notes) throws IOException {
     this.text = text;
-    this.json = OBJECT.createParser(new RootCommas(text));
+    this.json = new CountingParser(OBJECT.createParser(new RootCommas(text)));
     this.notes = notes;
   }
 
   @Override
   public Map<String, Object> next() throws IOException {
     text.beginRecord(line);
+    json.opened = 0;
     try {
       Map<String, Object> record = record();
       count++;
@@ -147,5 +150,30 @@ final class JsonRecords implements Records {
   @Override
   public long line() {
     return line;
+  }
+
+  /**
+   * Counts the lists and objects of a record, each of which takes many times its length in memory.
+   */
+  private static final class CountingParser extends JsonParserDelegate {
+    private int opened;
+
+    CountingParser(JsonParser parser) {
+      super(parser);
+    }
+
+    @Override
+    public JsonToken nextToken() throws IOException {
+      JsonToken token = delegate.nextToken();
+      if (token != null && token.isStructStart() && ++opened > Limits.JSON_COLLECTIONS) {
+        throw new Limits.Exceeded(Limits.TOO_MANY_COLLECTIONS);
+      }
+      return token;
+    }
+
+    @Override
+    public String nextFieldName() throws IOException {
+      return delegate.nextFieldName();
+    }
   }
 }

@@ -79,7 +79,7 @@ class EveryModelProofTests {
       HistoryPlan plan = plan(name, seed);
       History history = EveryModelTests.history(plan);
       Path file = write(history);
-      Verdict verdict = new Linearizability(model).check(history, Budget.DEFAULT);
+      Verdict verdict = new Linearizability(model).check(history.calls(), Budget.DEFAULT);
       if (!(verdict instanceof Verdict.Invalid found)) {
         assertThat(verify(file, verdict, null)).as("%s", plan).matches(a -> a.accepted());
         continue;

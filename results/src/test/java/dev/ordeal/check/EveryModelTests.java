@@ -72,7 +72,7 @@ class EveryModelTests {
 
   static Verdict judge(String model, History history, Engine engine) {
     return new Linearizability(Models.named(model), FailedCas.IGNORE, engine)
-        .check(history, BUDGET);
+        .check(history.calls(), BUDGET);
   }
 
   @ParameterizedTest

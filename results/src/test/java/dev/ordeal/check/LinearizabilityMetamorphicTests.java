@@ -22,7 +22,7 @@ class LinearizabilityMetamorphicTests {
   private static final int VALUES = 4;
 
   private static Verdict.Status judge(History history) {
-    return new Linearizability(new CasRegister()).check(history, Budget.DEFAULT).status();
+    return new Linearizability(new CasRegister()).check(history.calls(), Budget.DEFAULT).status();
   }
 
   private static History random(Random random) {

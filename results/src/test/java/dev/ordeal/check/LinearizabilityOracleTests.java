@@ -44,7 +44,7 @@ class LinearizabilityOracleTests {
   }
 
   private static Verdict judge(History history, FailedCas rule, Reductions reductions) {
-    return new Linearizability(new CasRegister(), rule, reductions).check(history, BUDGET);
+    return new Linearizability(new CasRegister(), rule, reductions).check(history.calls(), BUDGET);
   }
 
   @Test

@@ -37,7 +37,7 @@ class ProofTests {
   }
 
   private static Verdict judge(History history, FailedCas rule) {
-    return new Linearizability(MODEL, rule, Engine.AUTO).check(history, Budget.DEFAULT);
+    return new Linearizability(MODEL, rule, Engine.AUTO).check(history.calls(), Budget.DEFAULT);
   }
 
   private static String witness(Path file, Verdict verdict, MinimalCounterexample core)

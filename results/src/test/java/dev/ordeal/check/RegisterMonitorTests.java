@@ -22,7 +22,8 @@ class RegisterMonitorTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(30));
 
   private static Verdict judge(History history, Engine engine) {
-    return new Linearizability(new CasRegister(), FailedCas.IGNORE, engine).check(history, BUDGET);
+    return new Linearizability(new CasRegister(), FailedCas.IGNORE, engine)
+        .check(history.calls(), BUDGET);
   }
 
   private static History random(Random random, int operations) {

@@ -65,7 +65,7 @@ class WeakerConsistencyTests {
 
       assertThat(verdict.status())
           .as("seed %d: %s", seed, history.events())
-          .isEqualTo(ordered ? Verdict.Status.VALID : Verdict.Status.INVALID);
+          .isEqualTo(ordered ? proven(history) : Verdict.Status.INVALID);
       invalid += ordered ? 0 : 1;
       weaker += ordered && BruteForce.unplaced(model, history.calls()) != null ? 1 : 0;
     }
@@ -193,6 +193,8 @@ class WeakerConsistencyTests {
 
       if (least == Long.MAX_VALUE) {
         assertThat(verdict).as("seed %d", seed).isInstanceOf(Verdict.Invalid.class);
+      } else if (proven(history) == Verdict.Status.UNKNOWN) {
+        assertThat(verdict).as("seed %d", seed).isInstanceOf(Verdict.Unknown.class);
       } else if (least == 0) {
         assertThat(verdict.reason()).as("seed %d", seed).isEqualTo("No read was stale.");
       } else {
@@ -292,5 +294,11 @@ class WeakerConsistencyTests {
                 .check(history, Budget.DEFAULT)
                 .reason())
         .startsWith("Not sequentially consistent: ");
+  }
+
+  private static Verdict.Status proven(History history) {
+    return history.calls().stream().noneMatch(call -> call.outcome() == Call.Outcome.OK)
+        ? Verdict.Status.UNKNOWN
+        : Verdict.Status.VALID;
   }
 }

@@ -97,6 +97,15 @@ class SavedFilesTests {
   }
 
   @Test
+  void a_json_record_of_many_small_objects_is_refused_before_it_fills_the_heap() {
+    for (String write :
+        List.of(writes().get(1), "{'process':0,'type':'invoke','f':'write','value':VALUE}")) {
+      assertThatThrownBy(() -> read(write.replace("VALUE", "[" + "{},".repeat(600_000) + "{}]")))
+          .hasMessageEndingWith(Limits.TOO_MANY_COLLECTIONS);
+    }
+  }
+
+  @Test
   void what_is_unpacked_has_a_limit() {
     assertThatThrownBy(() -> read(zipped(CLEAN + " ".repeat(8 << 20))))
         .hasMessageStartingWith("it unpacks to more than 200 times its size");

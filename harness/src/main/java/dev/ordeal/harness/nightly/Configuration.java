@@ -3,7 +3,6 @@ package dev.ordeal.harness.nightly;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.plan.TrialCommand;
 
@@ -32,14 +31,12 @@ public record Configuration(String label, TrialPlan plan) {
   }
 
   /**
-   * Refuses a target that no machine can simulate, such as one with a misspelt version. What only
-   * this machine lacks is left to the trials to report.
+   * Refuses a target that no machine can run, such as one with a misspelt version. What only this
+   * machine lacks is left to the trials to report.
    */
   void checkTarget() {
     try {
-      if (plan.environment() instanceof SimEnvironment simulation) {
-        simulation.check(plan.target());
-      }
+      plan.environment().check(plan.target());
     } catch (EnvironmentException e) {
       if (e.ofTrial().kind() == TrialException.Kind.REFUSED) {
         throw new FileException(label + ": " + e.getMessage(), e);

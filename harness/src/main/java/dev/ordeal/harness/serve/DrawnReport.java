@@ -4,7 +4,6 @@ import dev.ordeal.check.Budget;
 import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.invariant.FittingChecker;
-import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
@@ -50,9 +49,7 @@ final class DrawnReport {
 
   private static Verdict verdict(History history) {
     try {
-      return SucceededOperations.proven(
-          new Linearizability(ModelDetection.of(history)).check(history, new Budget(TIMEOUT)),
-          history);
+      return new Linearizability(ModelDetection.of(history)).check(history, new Budget(TIMEOUT));
     } catch (IllegalArgumentException e) {
       // No model fits these operations; the page then shows them without a verdict.
       return new Verdict.Unknown(

@@ -4,6 +4,7 @@ import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.KeyResult;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.History;
@@ -33,6 +34,10 @@ final class InvariantChecker<K> implements Checker {
 
   @Override
   public Verdict check(History history, Budget budget) {
+    return SucceededOperations.proven(decide(history, budget), history);
+  }
+
+  private Verdict decide(History history, Budget budget) {
     long begun = System.nanoTime();
     List<Call> calls = invariant.judged(history.calls());
     Map<String, List<Call>> byKey = new LinkedHashMap<>();

@@ -70,6 +70,9 @@ public final class CrossCheck implements Checker {
       return with(
           verdict, verdict.findings().engine(), "Knossos was not asked: " + objection + ".");
     }
+    if (verdict.findings().keys().isEmpty()) { // Nothing succeeded.
+      return verdict;
+    }
     Duration left = budget.time().minusNanos(System.nanoTime() - begun);
     if (left.isNegative() || left.isZero()) {
       String why = "Knossos was not asked: there was no time left.";
@@ -84,7 +87,7 @@ public final class CrossCheck implements Checker {
   }
 
   private void compare(Findings ours, Findings theirs) {
-    for (int i = 0; i < ours.keys().size(); i++) {
+    for (int i = 0; i < Math.min(ours.keys().size(), theirs.keys().size()); i++) {
       KeyResult mine = ours.keys().get(i);
       KeyResult their = theirs.keys().get(i);
       if (!Objects.equals(mine.key(), their.key())) {

@@ -5,6 +5,7 @@ import dev.ordeal.check.Checker;
 import dev.ordeal.check.FailedCas;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.KeyResult;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.calls.KeyCalls;
 import dev.ordeal.history.Call;
@@ -60,6 +61,10 @@ public final class Knossos implements Checker {
    */
   @Override
   public Verdict check(History history, Budget budget) {
+    return SucceededOperations.proven(decide(history, budget), history);
+  }
+
+  private Verdict decide(History history, Budget budget) {
     boolean interrupted = false;
     try {
       process.start(budget.memoryBytes());

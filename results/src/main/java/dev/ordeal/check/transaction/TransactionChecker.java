@@ -3,6 +3,7 @@ package dev.ordeal.check.transaction;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Findings;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.history.Calls;
@@ -48,6 +49,10 @@ public final class TransactionChecker implements Checker {
 
   @Override
   public Verdict check(History history, Budget budget) {
+    return SucceededOperations.proven(decide(history, budget), history);
+  }
+
+  private Verdict decide(History history, Budget budget) {
     long begun = System.nanoTime();
     Calls calls = history.calls();
     long deadline = budget.deadline(begun);

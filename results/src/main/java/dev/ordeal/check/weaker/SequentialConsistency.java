@@ -6,6 +6,7 @@ import dev.ordeal.check.Engine;
 import dev.ordeal.check.FailedCas;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Linearizability;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.calls.KeyCalls;
 import dev.ordeal.history.Call;
@@ -54,6 +55,10 @@ public final class SequentialConsistency implements Checker {
 
   @Override
   public Verdict check(History history, Budget budget) {
+    return SucceededOperations.proven(decide(history, budget), history);
+  }
+
+  private Verdict decide(History history, Budget budget) {
     long begun = System.nanoTime();
     Budget half = new Budget(budget.time().dividedBy(2).plusNanos(1), budget.memoryBytes());
     boolean linearizable =

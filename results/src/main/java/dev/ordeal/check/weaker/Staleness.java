@@ -4,6 +4,7 @@ import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.FailedCas;
 import dev.ordeal.check.Findings;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.calls.KeyCalls;
@@ -52,6 +53,10 @@ public final class Staleness implements Checker {
 
   @Override
   public Verdict check(History history, Budget budget) {
+    return SucceededOperations.proven(decide(history, budget), history);
+  }
+
+  private Verdict decide(History history, Budget budget) {
     long begun = System.nanoTime();
     Calls calls = history.calls();
     Measure worst = new Measure(0, Verdict.Status.VALID, null);

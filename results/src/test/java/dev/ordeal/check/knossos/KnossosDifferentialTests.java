@@ -7,6 +7,7 @@ import dev.ordeal.check.Engine;
 import dev.ordeal.check.FailedCas;
 import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.history.Call;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
@@ -64,7 +65,8 @@ class KnossosDifferentialTests {
     int samePlace = 0;
     for (int seed = 0; seed < histories; seed++) {
       History history = SharedWords.history(model.name(), seed);
-      if (history == null) {
+      if (history == null
+          || history.calls().stream().noneMatch(call -> call.outcome() == Call.Outcome.OK)) {
         continue;
       }
       Verdict ours =

@@ -12,6 +12,7 @@ import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.check.transaction.RandomTransactions;
 import dev.ordeal.check.transaction.TransactionChecker;
 import dev.ordeal.check.transaction.VersionedHistories;
+import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
@@ -54,6 +55,9 @@ class TransactionVerifierTests {
   private static void verifyAll(LongFunction<History> histories) {
     for (long seed = 0; seed < HISTORIES; seed++) {
       History history = histories.apply(seed);
+      if (history.calls().stream().noneMatch(call -> call.outcome() == Call.Outcome.OK)) {
+        continue; // Its verdict is unknown, and has no proof.
+      }
       for (IsolationLevel level : IsolationLevel.values()) {
         Verdict verdict = new TransactionChecker(level).check(history, Budget.DEFAULT);
         ProofVerifier.Answer answer = verify(verdict.findings().proof().witness(), history);

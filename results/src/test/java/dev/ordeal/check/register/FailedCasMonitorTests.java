@@ -32,7 +32,7 @@ class FailedCasMonitorTests {
   private static final FailedCas RULE = FailedCas.OBSERVE;
 
   private static Verdict judge(History history, Engine engine) {
-    return new Linearizability(new CasRegister(), RULE, engine).check(history, BUDGET);
+    return new Linearizability(new CasRegister(), RULE, engine).check(history.calls(), BUDGET);
   }
 
   /** Returns a history with many failed cas operations and sometimes one or two wrong results. */

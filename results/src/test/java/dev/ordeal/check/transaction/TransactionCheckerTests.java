@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
@@ -44,9 +45,13 @@ class TransactionCheckerTests {
       for (IsolationLevel level : IsolationLevel.values()) {
         if (judge(whole, level) == Verdict.Status.VALID) {
           for (int end = 0; end < whole.events().size(); end++) {
-            assertThat(judge(history(whole.events().subList(0, end)), level))
+            History history = history(whole.events().subList(0, end));
+            assertThat(judge(history, level))
                 .as("seed %d, %s, cut after %d events", seed, level.word(), end)
-                .isEqualTo(Verdict.Status.VALID);
+                .isEqualTo(
+                    history.calls().stream().noneMatch(call -> call.outcome() == Call.Outcome.OK)
+                        ? Verdict.Status.UNKNOWN
+                        : Verdict.Status.VALID);
             cuts++;
           }
         }
@@ -205,9 +210,9 @@ class TransactionCheckerTests {
   }
 
   @Test
-  void an_empty_history_keeps_every_level() {
+  void an_empty_history_proves_no_level() {
     for (IsolationLevel level : IsolationLevel.values()) {
-      assertThat(judge(new History(List.of()), level)).isEqualTo(Verdict.Status.VALID);
+      assertThat(judge(new History(List.of()), level)).isEqualTo(Verdict.Status.UNKNOWN);
     }
   }
 }

@@ -7,14 +7,19 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file with a target that no machine can simulate is a mistake, not a failure of the harness. */
+/** A file with a target that no machine can run is a mistake, not a failure of the harness. */
 class TargetsOfFilesTests {
   @TempDir Path store;
 
   private void assertRefused(String command, String yaml) throws IOException {
+    assertRefused(command, yaml, "target etcd cannot be simulated");
+  }
+
+  private void assertRefused(String command, String yaml, String why) throws IOException {
     Path file = Files.writeString(store.resolve("file.yml"), yaml);
     StringWriter said = new StringWriter();
 
@@ -24,13 +29,22 @@ class TargetsOfFilesTests {
             .setErr(new PrintWriter(said))
             .execute(command, file.toString(), "--store=" + store);
 
-    assertThat(said.toString()).contains("target etcd cannot be simulated");
+    assertThat(said.toString()).contains(why);
     assertThat(code).isEqualTo(ExitCode.BAD_ARGUMENTS);
   }
 
   @Test
   void a_night_is_refused() throws IOException {
     assertRefused("nightly", "{budget: 1m, matrix: [{targets: [etcd], environments: [sim]}]}");
+  }
+
+  @Test
+  @Tag("slow") // Asks Maven's repository.
+  void a_misspelt_version_is_refused_on_local_too() throws IOException {
+    assertRefused(
+        "nightly",
+        "{budget: 5m, trial: {set: {version: 3.9.33}}, matrix: [{targets: [zookeeper], environments: [local]}]}",
+        "check the version of target zookeeper");
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.ordeal.harness.assertj;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Linearizability;
 import dev.ordeal.check.Verdict;
-import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.History;
@@ -47,8 +46,7 @@ public final class HistoryAssert extends AbstractAssert<HistoryAssert, History> 
 
   private HistoryAssert judged(Verdict.Status wanted, Model<?> model, Budget budget) {
     isNotNull();
-    Verdict verdict =
-        SucceededOperations.proven(new Linearizability(model).check(actual, budget), actual);
+    Verdict verdict = new Linearizability(model).check(actual, budget);
     if (verdict.status() != wanted) {
       throwAssertionError(
           ShouldBeLinearizable.shouldBeLinearizable(

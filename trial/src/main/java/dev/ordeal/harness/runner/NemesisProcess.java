@@ -15,6 +15,8 @@ import dev.ordeal.nemesis.Scheduler;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -40,6 +42,10 @@ final class NemesisProcess {
   private final Recorder recorder;
   private Cluster cluster;
   private final Map<Integer, FaultInjection> inForce = new LinkedHashMap<>();
+
+  /** The nodes that a fault has ended, and that no other has touched since. */
+  private final Set<String> down = new TreeSet<>();
+
   private Schedule schedule;
   private boolean busy;
   private Runnable whenHealed;
@@ -148,11 +154,19 @@ final class NemesisProcess {
 
   private void begin(int number, FaultInjection injection) {
     inForce.put(number, injection);
+    List<String> victims = Victims.of(injection);
+    boolean idle = Victims.onlyEnds(injection) && !victims.isEmpty() && down.containsAll(victims);
+    if (Victims.ends(injection)) {
+      down.addAll(victims);
+    } else {
+      victims.forEach(down::remove);
+    }
+    Evidence nothing = Evidence.same(victims, Evidence.Status.REFUSED, "no process is running");
     perform(
         "start-",
         number,
         injection,
-        on -> injection.inject(on).thenApply(seen -> observed(on, seen)),
+        on -> injection.inject(on).thenApply(seen -> idle ? nothing : observed(on, seen)),
         () -> {});
   }
 
@@ -198,6 +212,7 @@ final class NemesisProcess {
       throw new IllegalStateException("the schedule ends injection " + number + ", never begun");
     }
     busy = true;
+    Victims.of(injection).forEach(down::remove);
     // A fault without victims has nothing to heal, so missing evidence is no failure here.
     perform("stop-", number, injection, injection::heal, () -> inForce.remove(number));
   }

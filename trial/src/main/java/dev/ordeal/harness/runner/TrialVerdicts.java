@@ -3,10 +3,10 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.KeyedChecker;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.check.invariant.SucceededOperations;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
@@ -81,7 +81,9 @@ final class TrialVerdicts {
   private static Verdict proven(
       Verdict seen, SucceededOperations succeeded, FaultEffects faults, Workload workload) {
     Optional<String> missing = succeeded.missing(workload.evidence()).or(faults::missing);
-    return seen.status() == Verdict.Status.VALID && missing.isPresent()
+    // A checker of groups of keys does not know what most operations failed with.
+    boolean vague = missing.isPresent() && missing.get().startsWith(seen.reason());
+    return vague || (seen.status() == Verdict.Status.VALID && missing.isPresent())
         ? new Verdict.Unknown(missing.get())
         : seen;
   }

@@ -25,9 +25,7 @@ final class Victims {
     SplittableRandom random = new SplittableRandom(seed);
     FaultInjection first = fault.choose(context, random);
     List<String> running = new ArrayList<>(context.nodes());
-    inForce.stream()
-        .filter(each -> ENDING.contains(each.family()))
-        .forEach(each -> running.removeAll(of(each)));
+    inForce.stream().filter(Victims::ends).forEach(each -> running.removeAll(of(each)));
     FaultContext amongRunning =
         new FaultContext(
             context.nodes(), context.leaders(), running, context.programs(), context.machines());
@@ -39,6 +37,16 @@ final class Victims {
       drawn = fault.choose(amongRunning, random);
     }
     return first;
+  }
+
+  /** Returns whether it leaves its victims without a process. */
+  static boolean ends(FaultInjection injection) {
+    return ENDING.contains(injection.family());
+  }
+
+  /** Returns whether it does nothing to a node without a process. */
+  static boolean onlyEnds(FaultInjection injection) {
+    return Set.of("kill", "shutdown").contains(injection.family());
   }
 
   /** Returns the nodes that an injection hits. */

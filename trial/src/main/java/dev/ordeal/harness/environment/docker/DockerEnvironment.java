@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.NodeClock;
+import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.shell.Shell;
@@ -224,7 +225,8 @@ public final class DockerEnvironment implements Environment {
     try {
       return target.image();
     } catch (RuntimeException e) {
-      throw new EnvironmentException(EngineError.of(e), e);
+      throw NodeLaunch.missingArtifact(target, e)
+          .orElse(new EnvironmentException(EngineError.of(e), e));
     }
   }
 

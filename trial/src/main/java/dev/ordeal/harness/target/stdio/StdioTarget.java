@@ -215,10 +215,19 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
       throw new IllegalArgumentException(
           "target " + NAME + " needs the program of a node: --node ./my-node");
     }
-    List<String> words =
-        Files.isRegularFile(Path.of(text))
-            ? new ArrayList<>(List.of(text))
-            : new ArrayList<>(Arrays.asList(text.split("\\s+", -1)));
+    // The path of the program may have blanks: it is the longest beginning that is a file.
+    int end = text.length();
+    while (end > 0 && !Files.isRegularFile(Path.of(text.substring(0, end)))) {
+      end = text.lastIndexOf(' ', end - 1);
+    }
+    List<String> words = new ArrayList<>();
+    if (end > 0) {
+      words.add(text.substring(0, end));
+    }
+    String rest = text.substring(Math.max(0, end)).strip();
+    if (!rest.isEmpty()) {
+      words.addAll(Arrays.asList(rest.split("\\s+", -1)));
+    }
     // Each node runs in a directory of its own, where relative paths mean nothing.
     words.replaceAll(
         word ->

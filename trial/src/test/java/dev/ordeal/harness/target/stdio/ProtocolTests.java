@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.MessageProgram.ProtocolException;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,6 +28,14 @@ class ProtocolTests {
         .isEqualTo(Map.of("type", "cas", "key", 3L, "from", 1L, "to", 2L));
     assertThat(Protocol.request("broadcast", new Operation("broadcast", null, 7L)))
         .isEqualTo(Map.of("type", "broadcast", "message", 7L));
+  }
+
+  @Test
+  void the_path_of_a_program_with_arguments_may_have_blanks(@TempDir Path folder) throws Exception {
+    String program = Files.createFile(folder.resolve("my node.py")).toString();
+    Target target = new StdioTarget().with(Map.<String, Object>of("node", program + " x y"));
+
+    assertThat(target.messageProgram().orElseThrow().command()).containsExactly(program, "x", "y");
   }
 
   @Test

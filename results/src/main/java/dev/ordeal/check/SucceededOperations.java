@@ -1,6 +1,5 @@
-package dev.ordeal.check.invariant;
+package dev.ordeal.check;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Calls;
 import dev.ordeal.history.Event;
@@ -13,9 +12,13 @@ import java.util.TreeMap;
 
 /**
  * Counts the operations of clients that succeeded. Without them, a valid history proves nothing,
- * whatever the checker. Every verdict for users passes here.
+ * whatever the checker, so every checker passes its verdict through {@link #proven}.
+ *
+ * <p>This type is API.
  */
 public final class SucceededOperations {
+  static final String NONE = "No operation succeeded, so the history proves nothing.";
+
   private final Map<String, Integer> succeeded = new HashMap<>();
   private final Map<String, Integer> errors = new TreeMap<>();
 
@@ -27,15 +30,21 @@ public final class SucceededOperations {
     if (seen.status() != Verdict.Status.VALID) {
       return seen;
     }
-    Calls calls = history.calls();
-    for (int call = 0; call < calls.size(); call++) {
-      if (calls.outcome(call) == Call.Outcome.OK) {
-        return seen;
-      }
+    if (anyIn(history.calls())) {
+      return seen;
     }
     SucceededOperations none = new SucceededOperations();
     history.events().forEach(none::accept);
     return new Verdict.Unknown(none.missing(Map.of()).orElseThrow());
+  }
+
+  static boolean anyIn(Calls calls) {
+    for (int call = 0; call < calls.size(); call++) {
+      if (calls.outcome(call) == Call.Outcome.OK) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Counts the next event. */
@@ -62,7 +71,7 @@ public final class SucceededOperations {
               .max(Map.Entry.comparingByValue())
               .map(error -> " Most failed with: " + error.getKey())
               .orElse("");
-      return Optional.of("No operation succeeded, so the history proves nothing." + most);
+      return Optional.of(NONE + most);
     }
     return evidence.entrySet().stream()
         .filter(least -> succeeded.getOrDefault(least.getKey(), 0) < least.getValue())
