@@ -10,6 +10,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -112,6 +113,10 @@ final class ClassFiles {
     return KNOWN.computeIfAbsent(List.copyOf(classPath), ClassFiles::new);
   }
 
+  URL[] urls() {
+    return places.stream().map(Place::url).toArray(URL[]::new);
+  }
+
   /** Returns the first file of a class; null if there is none. */
   ClassFile find(String className) {
     return files.computeIfAbsent(className, this::read).orElse(null);
@@ -123,7 +128,7 @@ final class ClassFiles {
     try {
       for (Place place : places) {
         if (place.jar() == null) {
-          if (Files.exists(place.path().resolve(name))) {
+          if (isWithin(place.path(), name)) {
             found.add(new URL(place.url() + encoded(name)));
           }
         } else if (place.jar().getEntry(name) != null) {
@@ -136,6 +141,15 @@ final class ClassFiles {
       throw new IllegalArgumentException("not the name of a resource: " + name, e);
     }
     return found;
+  }
+
+  private static boolean isWithin(Path folder, String name) {
+    try {
+      Path file = folder.resolve(name).normalize();
+      return !name.startsWith("/") && file.startsWith(folder.normalize()) && Files.exists(file);
+    } catch (InvalidPathException e) {
+      return false;
+    }
   }
 
   private static String encoded(String name) throws URISyntaxException {

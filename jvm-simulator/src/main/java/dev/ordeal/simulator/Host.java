@@ -9,6 +9,7 @@ import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.StuckThreads;
 import dev.ordeal.simulator.thread.ThreadLoop;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -16,6 +17,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,9 +113,12 @@ public final class Host {
             line -> process.lastException().printed(line));
     PrintStream output = new PrintStream(lines, true, StandardCharsets.UTF_8);
     begin(program.properties(), program.environment(), output, whenEnded);
+    process.properties().keySet().removeIf(key -> isOrdeals(key, program));
+    process.properties().setProperty("java.class.path", joined(program.classPath()));
     closeLog();
     log = lines;
     ProgramClasses classes = ProgramClasses.of(name(), program.classPath());
+    process.setClasses(classes);
     int number = ++starts;
     SimulatedProcess started = process;
     loop.start(
@@ -123,6 +128,15 @@ public final class Host {
           classes.begin(number);
           startMain(classes, program.mainClass(), program.arguments());
         });
+  }
+
+  private static boolean isOrdeals(Object property, Program program) {
+    String name = property.toString();
+    return name.startsWith("ordeal.") && !program.properties().containsKey(name);
+  }
+
+  private static String joined(List<Path> classPath) {
+    return String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList());
   }
 
   /** Writes to the program's log what is still in memory. */
@@ -172,7 +186,6 @@ public final class Host {
     disk.syncForeign();
     Properties all = new Properties();
     all.putAll(System.getProperties());
-    all.keySet().removeIf(key -> key.toString().startsWith("ordeal."));
     all.setProperty("java.io.tmpdir", disk.temporary().toString());
     all.putAll(properties);
     if (process != null) {

@@ -123,6 +123,12 @@ public final class ProgramClasses extends URLClassLoader {
     }
   }
 
+  /** Returns the class path, which libraries search for annotations. */
+  @Override
+  public URL[] getURLs() {
+    return files.urls();
+  }
+
   @Override
   public URL findResource(String name) {
     List<URL> found = files.resources(name);

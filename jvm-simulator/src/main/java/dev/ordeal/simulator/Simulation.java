@@ -16,9 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.TimeZone;
 import java.util.function.Predicate;
 
 /**
@@ -38,8 +36,6 @@ public final class Simulation implements AutoCloseable {
   private final SplittableRandom random;
   private final List<Host> hosts = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
-  private final TimeZone timeZone = TimeZone.getDefault();
-  private final Locale locale = Locale.getDefault();
 
   private Simulation(long seed, Interleaving interleaving) {
     random = new SplittableRandom(seed);
@@ -210,9 +206,6 @@ public final class Simulation implements AutoCloseable {
     hosts.forEach(Host::kill);
     loop.close();
     CurrentLoop.set(null);
-    // Programs may have changed them for the whole JVM, and the next simulation must not differ.
-    TimeZone.setDefault(timeZone);
-    Locale.setDefault(locale);
     hosts.forEach(Host::closeLog);
   }
 }

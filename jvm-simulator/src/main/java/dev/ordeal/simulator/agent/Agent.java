@@ -3,12 +3,17 @@ package dev.ordeal.simulator.agent;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.hook.ClassHooks;
+import dev.ordeal.simulator.hook.LoaderHooks;
 import dev.ordeal.simulator.kept.ClassShapes;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
+import dev.ordeal.simulator.process.JdkInitialisers;
+import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
@@ -37,6 +42,11 @@ public final class Agent {
       JdkRewriter jdk = new JdkRewriter();
       // The JDK will ask it in the middle of loading and linking.
       Class.forName(Keeping.class.getName());
+      Class.forName(SimulatedProcess.class.getName());
+      JdkInitialisers.prepare(jdk::copyOfInitialiser);
+      // Loads all that rewriting needs, which could not be loaded in the middle of it.
+      ForJvm.initialiser(jdk.copyOfInitialiser(URL.class));
+      Class.forName(CurrentLoop.class.getName());
       instrumentation.addTransformer(new Transformer(jdk), true);
       rewriteLoaded(instrumentation, jdk);
       if (!jdk.missing().isEmpty()) {
@@ -77,6 +87,7 @@ public final class Agent {
     for (String name :
         List.of(
             "java.lang",
+            "java.lang.invoke",
             "java.net",
             "java.io",
             "java.util.concurrent.locks",
@@ -108,6 +119,8 @@ public final class Agent {
   }
 
   private static final class Transformer implements ClassFileTransformer {
+    private static final ClassLoader OF_ORDEAL = ClassLoader.getSystemClassLoader();
+
     private final JdkRewriter jdk;
     private final ProgramRewriter programs = new ProgramRewriter();
     private final RewrittenClasses known = new RewrittenClasses();
@@ -127,8 +140,12 @@ public final class Agent {
         ProtectionDomain domain,
         byte[] original) {
       try {
-        if (module.isNamed()) {
-          return name != null && jdk.concerns(name) ? jdk.rewrite(name, original) : null;
+        if (module.isNamed() && (loader == null || module.getLayer() == ModuleLayer.boot())) {
+          return name == null ? null : ofJdk(name, original);
+        }
+        if (module.isNamed() && module.getLayer() == null) {
+          // A proxy.
+          return null;
         }
         ClassLoader program = programOf(loader);
         if (program == null) {
@@ -154,6 +171,15 @@ public final class Agent {
       }
     }
 
+    private byte[] ofJdk(String name, byte[] original) {
+      byte[] edited = jdk.concerns(name) ? jdk.rewrite(name, original) : null;
+      byte[] forJvm =
+          name.startsWith("java/lang/invoke/")
+              ? null
+              : ForJvm.initialiser(edited == null ? original : edited);
+      return forJvm == null ? edited : forJvm;
+    }
+
     private byte[] toKeep(KeptClasses kept, String name, byte[] file) {
       try {
         return knownToKeep
@@ -172,8 +198,12 @@ public final class Agent {
         if (each instanceof ProgramClasses) {
           return each;
         }
+        if (each == OF_ORDEAL) {
+          return null;
+        }
       }
-      return null;
+      // A program may make loaders that are not below its own.
+      return loader == null || loader == OF_ORDEAL.getParent() ? null : LoaderHooks.ofCaller();
     }
   }
 }

@@ -21,7 +21,7 @@ import java.util.List;
  * @param kind what is inserted
  * @param at the instruction to change, by the name of the method that it calls or of the field that
  *     it reads; null for a change at the beginning
- * @param hook the method that is called, as in {@code ThreadHooks.start}
+ * @param hook the method that is called, as in {@code ThreadHooks.start}; null if there is none
  */
 record JdkEdit(String type, String method, Kind kind, String at, String hook) {
 
@@ -43,9 +43,13 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
     /** The same; the hook gets the last argument of the instruction too. */
     PASS_ARGUMENT_AND_RESULT,
     /** Calls the hook instead. */
-    REPLACE
+    REPLACE,
+    /** Lets the whole method run for the JVM, as class initialisers do; see {@link ForJvm}. */
+    FOR_JVM
   }
 
+  private static final String SYSTEM = "java/lang/System";
+  private static final String LOADER = "java/lang/ClassLoader";
   private static final String THREAD = "java/lang/Thread";
   private static final String VIRTUAL = "java/lang/VirtualThread";
   private static final String CLASS = "java/lang/Class";
@@ -159,6 +163,28 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "currentThread",
               REPLACE,
               "ThreadHooks.currentThread"),
+
+          // Each process has its own JDK; see also the table of JdkStatic.
+          at(SYSTEM, "getProperties", "props", PASS_RESULT, "SystemHooks.properties"),
+          at(SYSTEM, "getProperty", "props", PASS_RESULT, "SystemHooks.properties"),
+          at(SYSTEM, "setProperty", "props", PASS_RESULT, "SystemHooks.properties"),
+          at(SYSTEM, "clearProperty", "props", PASS_RESULT, "SystemHooks.properties"),
+          first(SYSTEM, "setProperties", RETURN_IF_TRUE, "SystemHooks.setProperties"),
+          first(LOADER, "getSystemClassLoader", PASS_RETURN, "LoaderHooks.systemLoader"),
+          at(
+              "javax/net/ssl/SSLContext",
+              "getDefault",
+              "compareAndSet",
+              REPLACE,
+              "SecurityHooks.firstContext"),
+          first(
+              "jdk/internal/logger/BootstrapLogger",
+              "redirectTemporaryLoggers",
+              RETURN_IF_TRUE,
+              "SystemHooks.keepsPlainLoggers"),
+
+          // The JDK does these once for all processes.
+          forJvm("sun/security/jca/ProviderConfig", "getProvider"),
 
           // Chance comes from the seed.
           at(
@@ -488,6 +514,10 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
 
   private static JdkEdit at(String type, String method, String at, Kind kind, String hook) {
     return new JdkEdit(type, method, kind, at, hook);
+  }
+
+  private static JdkEdit forJvm(String type, String method) {
+    return new JdkEdit(type, method, Kind.FOR_JVM, null, null);
   }
 
   /** Returns whether it changes this class. */

@@ -3,6 +3,9 @@ package dev.ordeal.simulator.agent;
 import static org.objectweb.asm.Opcodes.ASM9;
 
 import dev.ordeal.simulator.hook.Replaces;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -40,6 +43,10 @@ final class JdkRewriter {
           "sun/security/util/Cache",
           "java/util/Random",
           "java/util/logging/",
+          "jdk/internal/logger/",
+          "java/lang/ThreadGroup",
+          "java/rmi/",
+          "sun/rmi/",
           "java/net/",
           "jdk/internal/util/random/",
           "jdk/internal/net/http/",
@@ -52,13 +59,16 @@ final class JdkRewriter {
 
   private final Replacements replacements = Replacements.in(Replaces.Where.JDK);
   private final Map<JdkEdit, HookMethod> hooks = new HashMap<>();
+  private final OwnStatics statics = new OwnStatics();
   private final Set<String> types = new HashSet<>();
   private final List<String> prefixes = new ArrayList<>(PACKAGES);
   private final Set<JdkEdit> done = new HashSet<>();
 
   JdkRewriter() {
     for (JdkEdit edit : JdkEdit.ALL) {
-      hooks.put(edit, HookMethod.named(edit.hook()));
+      if (edit.hook() != null) {
+        hooks.put(edit, HookMethod.named(edit.hook()));
+      }
       if (edit.type().endsWith("*")) {
         prefixes.add(edit.type().replace("*", ""));
       } else {
@@ -74,7 +84,7 @@ final class JdkRewriter {
         return true;
       }
     }
-    return types.contains(className);
+    return types.contains(className) || statics.concerns(className);
   }
 
   /** Returns the changes that found no place yet. */
@@ -96,11 +106,24 @@ final class JdkRewriter {
             MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
             List<JdkEdit> own =
                 edits.stream().filter(edit -> edit.concerns(name, descriptor)).toList();
+            if (own.stream().anyMatch(edit -> edit.kind() == JdkEdit.Kind.FOR_JVM)) {
+              next = new ForJvm(next);
+            }
             return new Body(next, className, access, descriptor, own, changed);
           }
         },
         0);
     return changed[0] ? writer.toByteArray() : null;
+  }
+
+  /** Returns the file of a class that holds the initialiser of this one as a method. */
+  byte[] copyOfInitialiser(Class<?> type) {
+    String name = Type.getInternalName(type);
+    try (InputStream file = type.getModule().getResourceAsStream(name + ".class")) {
+      return OwnStatics.copyOfInitialiser(rewrite(name, file.readAllBytes()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private final class Body extends MethodVisitor {
@@ -146,6 +169,9 @@ final class JdkRewriter {
     private void begin(JdkEdit edit, HookMethod hook) {
       Label rest = new Label();
       switch (edit.kind()) {
+        case FOR_JVM -> {
+          return;
+        }
         case CALL_FIRST -> {
           pass(hook);
           hook.call(mv);
@@ -272,10 +298,15 @@ final class JdkRewriter {
     public void visitFieldInsn(int opcode, String owner, String name, String type) {
       boolean reads = opcode == Opcodes.GETSTATIC || opcode == Opcodes.GETFIELD;
       JdkEdit edit = reads ? editAt(name) : null;
-      if (edit == null) {
-        super.visitFieldInsn(opcode, owner, name, type);
-      } else {
+      if (edit != null) {
         change(edit, () -> super.visitFieldInsn(opcode, owner, name, type));
+      } else if (statics.rewrite(mv, opcode, owner, name, type)) {
+        changed[0] = true;
+      } else {
+        super.visitFieldInsn(opcode, owner, name, type);
+        if (!className.equals(owner)) {
+          changed[0] |= ProgramRewriter.passStream(mv, opcode, owner, name, type);
+        }
       }
     }
 

@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.Security;
+import java.util.TimeZone;
 
 /** Puts the simulated network and its randomness where the JDK asks for an implementation. */
 final class JdkServices {
@@ -24,6 +25,8 @@ final class JdkServices {
     Security.setProperty(
         "securerandom.strongAlgorithms",
         SeededRandomProvider.ALGORITHM + ":" + SeededRandomProvider.NAME);
+    // This sets the property user.timezone, which processes inherit.
+    TimeZone.getDefault();
     // Its beans depend on the JVM's options, so create it before any simulation does.
     ManagementFactory.getPlatformMBeanServer();
   }

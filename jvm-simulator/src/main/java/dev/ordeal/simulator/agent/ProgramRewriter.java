@@ -12,6 +12,7 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * Rewrites a class of a simulated program: calls of clocks, threads and the like go to the
@@ -36,6 +37,22 @@ final class ProgramRewriter {
         },
         0);
     return writer.toByteArray();
+  }
+
+  /**
+   * Turns a standard stream that was just read into that of the process, and says if it was one.
+   */
+  static boolean passStream(
+      MethodVisitor out, int opcode, String owner, String name, String descriptor) {
+    boolean isStream =
+        opcode == Opcodes.GETSTATIC
+            && owner.equals("java/lang/System")
+            && (name.equals("in") || name.equals("out") || name.equals("err"));
+    if (isStream) {
+      String hook = Type.getMethodDescriptor(Type.getType(descriptor), Type.getType(descriptor));
+      out.visitMethodInsn(Opcodes.INVOKESTATIC, SYSTEM_HOOKS, name, hook, false);
+    }
+    return isStream;
   }
 
   private final class Body extends MethodVisitor {
@@ -83,12 +100,7 @@ final class ProgramRewriter {
     @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
       super.visitFieldInsn(opcode, owner, name, descriptor);
-      if (opcode == Opcodes.GETSTATIC
-          && owner.equals("java/lang/System")
-          && (name.equals("in") || name.equals("out") || name.equals("err"))) {
-        super.visitMethodInsn(
-            Opcodes.INVOKESTATIC, SYSTEM_HOOKS, name, "(" + descriptor + ")" + descriptor, false);
-      }
+      passStream(mv, opcode, owner, name, descriptor);
     }
   }
 }

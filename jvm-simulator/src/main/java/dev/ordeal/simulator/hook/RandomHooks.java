@@ -23,7 +23,8 @@ public final class RandomHooks {
 
   /** Returns the seed of a thread's {@link java.util.concurrent.ThreadLocalRandom}. */
   public static long seedOfThread(long real) {
-    return draw(Draw.THREAD, real);
+    ThreadLoop loop = Running.loopEvenForJvm();
+    return loop == null ? real : loop.draw(Draw.THREAD);
   }
 
   /** Returns the number in the name of a temporary file. */
@@ -60,7 +61,7 @@ public final class RandomHooks {
 
   /** Returns the start of a thread's place in striped counters, which need not be random. */
   public static int probe(int real) {
-    return Running.loop() == null ? real : 1;
+    return Running.loopEvenForJvm() == null ? real : 1;
   }
 
   /** Returns the id of a new thread, which takes part in what the thread draws. */

@@ -11,6 +11,12 @@ final class Running {
 
   /** Returns the loop if a simulated thread calls, and null otherwise. */
   static ThreadLoop loop() {
+    ThreadLoop loop = loopEvenForJvm();
+    return loop == null || loop.current().isForJvm() ? null : loop;
+  }
+
+  /** The same, even while the thread works for the whole JVM. */
+  static ThreadLoop loopEvenForJvm() {
     ThreadLoop loop = CurrentLoop.get();
     return loop != null && loop.current() != null && loop.isInside() ? loop : null;
   }

@@ -66,87 +66,19 @@ public final class SystemHooks {
 
   // ---- properties and environment
 
-  /** {@link System#getProperties}. */
-  @Replaces(type = "java/lang/System")
-  public static Properties getProperties() {
+  /** Returns the system properties of the process. */
+  public static Properties properties(Properties real) {
     SimulatedProcess process = Running.process();
-    return process == null ? System.getProperties() : process.properties();
+    return process == null ? real : process.properties();
   }
 
-  /** {@link System#getProperty(String)}. */
-  @Replaces(type = "java/lang/System")
-  public static String getProperty(String name) {
-    return getProperties().getProperty(name);
-  }
-
-  /** {@link System#getProperty(String, String)}. */
-  @Replaces(type = "java/lang/System")
-  public static String getProperty(String name, String otherwise) {
-    return getProperties().getProperty(name, otherwise);
-  }
-
-  /** {@link System#setProperty}. */
-  @Replaces(type = "java/lang/System")
-  public static String setProperty(String name, String value) {
-    return (String) getProperties().setProperty(name, value);
-  }
-
-  /** {@link System#clearProperty}. */
-  @Replaces(type = "java/lang/System")
-  public static String clearProperty(String name) {
-    return (String) getProperties().remove(name);
-  }
-
-  /** {@link Boolean#getBoolean}. */
-  @Replaces(type = "java/lang/Boolean")
-  public static boolean getBoolean(String name) {
-    return Boolean.parseBoolean(getProperty(name));
-  }
-
-  /** {@link Integer#getInteger(String)}. */
-  @Replaces(type = "java/lang/Integer")
-  public static Integer getInteger(String name) {
-    return getInteger(name, null);
-  }
-
-  /** {@link Integer#getInteger(String, int)}. */
-  @Replaces(type = "java/lang/Integer")
-  public static Integer getInteger(String name, int otherwise) {
-    return getInteger(name, Integer.valueOf(otherwise));
-  }
-
-  /** {@link Integer#getInteger(String, Integer)}. */
-  @Replaces(type = "java/lang/Integer")
-  public static Integer getInteger(String name, Integer otherwise) {
-    String value = getProperty(name);
-    try {
-      return value == null ? otherwise : Integer.decode(value);
-    } catch (NumberFormatException e) {
-      return otherwise;
+  /** Replaces them; returns false if the caller is not simulated. */
+  public static boolean setProperties(Properties properties) {
+    SimulatedProcess process = Running.process();
+    if (process != null && properties != null) {
+      process.setProperties(properties);
     }
-  }
-
-  /** {@link Long#getLong(String)}. */
-  @Replaces(type = "java/lang/Long")
-  public static Long getLong(String name) {
-    return getLong(name, null);
-  }
-
-  /** {@link Long#getLong(String, long)}. */
-  @Replaces(type = "java/lang/Long")
-  public static Long getLong(String name, long otherwise) {
-    return getLong(name, Long.valueOf(otherwise));
-  }
-
-  /** {@link Long#getLong(String, Long)}. */
-  @Replaces(type = "java/lang/Long")
-  public static Long getLong(String name, Long otherwise) {
-    String value = getProperty(name);
-    try {
-      return value == null ? otherwise : Long.decode(value);
-    } catch (NumberFormatException e) {
-      return otherwise;
-    }
+    return process != null;
   }
 
   /** {@link System#getenv()}. */
@@ -197,6 +129,14 @@ public final class SystemHooks {
     return process == null ? bean.getUptime() : process.uptimeMillis();
   }
 
+  /**
+   * Returns true: the JDK's own loggers serve all processes, so they never turn to the handlers of
+   * one. They print warnings to the standard error of whoever calls them.
+   */
+  public static boolean keepsPlainLoggers() {
+    return true;
+  }
+
   // ---- the end of a process
 
   /** Ends the process, not the JVM. */
@@ -228,7 +168,9 @@ public final class SystemHooks {
   }
 
   /** {@link Runtime#addShutdownHook}. */
-  @Replaces(type = "java/lang/Runtime")
+  @Replaces(
+      type = "java/lang/Runtime",
+      in = {Replaces.Where.PROGRAMS, Replaces.Where.JDK})
   public static void addShutdownHook(Runtime runtime, Thread hook) {
     SimulatedProcess process = Running.process();
     if (process == null) {

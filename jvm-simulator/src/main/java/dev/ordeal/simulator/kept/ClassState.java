@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.kept;
 
+import dev.ordeal.simulator.thread.Pinning;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -19,8 +20,6 @@ public final class ClassState {
   public static final String INITIALISER = ADDED + "clinit";
 
   private static final MethodType PLAIN = MethodType.methodType(void.class);
-  private static final MethodHandle PIN = continuation("pin");
-  private static final MethodHandle UNPIN = continuation("unpin");
 
   private record Slot(long offset, char type, Object first) {}
 
@@ -47,15 +46,6 @@ public final class ClassState {
     }
   }
 
-  private static MethodHandle continuation(String method) {
-    try {
-      Class<?> type = Class.forName("jdk.internal.vm.Continuation");
-      return MethodHandles.lookup().findStatic(type, method, PLAIN);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK has no Continuation." + method, e);
-    }
-  }
-
   /** Returns the state of the caller; all that is left for the JVM's initialiser to do. */
   public static ClassState of(MethodHandles.Lookup caller) {
     Class<?> type = caller.lookupClass();
@@ -77,8 +67,7 @@ public final class ClassState {
     }
     ready = true;
     try {
-      // As in a real initialiser, the thread cannot make way for others.
-      PIN.invokeExact();
+      Pinning.pin();
       try {
         for (ClassState each : before) {
           each.ensure();
@@ -87,7 +76,7 @@ public final class ClassState {
           initialiser().invokeExact();
         }
       } finally {
-        UNPIN.invokeExact();
+        Pinning.unpin();
       }
     } catch (Throwable e) {
       ready = false;

@@ -34,7 +34,6 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private final HostNetwork network;
   private final HostClock clock;
   private final HostDisk disk;
-  private final Properties properties;
   private final Map<String, String> environment;
   private final IntConsumer whenEnded;
   private final long startMillis;
@@ -44,6 +43,9 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Path> libraries = new HashMap<>();
   private final LastException lastException = new LastException();
+  private JdkState jdk = new JdkState();
+  private Properties properties;
+  private ClassLoader classes;
   private Assertions assertions = new Assertions(List.of());
   private ProgramDefect failedAssert;
   private PrintStream out;
@@ -122,6 +124,26 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Returns its system properties. */
   public Properties properties() {
     return properties;
+  }
+
+  /** Replaces its system properties. */
+  public void setProperties(Properties newProperties) {
+    properties = newProperties;
+  }
+
+  /** Returns its own static fields of the JDK. */
+  public JdkState jdk() {
+    return jdk;
+  }
+
+  /** Returns its system class loader; null if it runs tasks in place of a program. */
+  public ClassLoader classes() {
+    return classes;
+  }
+
+  /** Sets that, before its first step. */
+  public void setClasses(ClassLoader loader) {
+    classes = loader;
   }
 
   /** Returns its environment variables. */
@@ -344,6 +366,9 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     }
     locks.clear();
     beans = null;
+    // These lead to all classes of the program.
+    jdk = new JdkState();
+    classes = null;
   }
 
   @Override

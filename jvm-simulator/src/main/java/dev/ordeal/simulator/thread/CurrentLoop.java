@@ -14,7 +14,27 @@ public final class CurrentLoop {
   /** Returns the running loop if the calling thread belongs to it, and null otherwise. */
   public static ThreadLoop inside() {
     ThreadLoop running = loop;
-    return running != null && running.isInside() ? running : null;
+    if (running == null || !running.isInside()) {
+      return null;
+    }
+    return running.current() != null && running.current().isForJvm() ? null : running;
+  }
+
+  /** Lets the calling thread work for the whole JVM, as if it were not simulated. */
+  public static void beginForJvm() {
+    nestForJvm(1);
+  }
+
+  /** Ends that; calls may be nested. */
+  public static void endForJvm() {
+    nestForJvm(-1);
+  }
+
+  private static void nestForJvm(int levels) {
+    ThreadLoop running = loop;
+    if (running != null && running.current() != null && running.isInside()) {
+      running.current().nestForJvm(levels);
+    }
   }
 
   /**

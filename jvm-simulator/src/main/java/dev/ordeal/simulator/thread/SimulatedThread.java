@@ -17,6 +17,7 @@ public final class SimulatedThread implements Runnable {
   private boolean discarded;
   private boolean listed;
   private Runnable atReturn;
+  private int forJvm;
 
   SimulatedThread(int number, Thread virtual, Thread platform, ThreadOwner owner, boolean daemon) {
     this.number = number;
@@ -53,6 +54,15 @@ public final class SimulatedThread implements Runnable {
       discarded = true;
       VirtualThreads.discard(virtual);
     }
+  }
+
+  /** Returns whether it works for the whole JVM at present, and not for its process. */
+  public boolean isForJvm() {
+    return forJvm > 0;
+  }
+
+  void nestForJvm(int levels) {
+    forJvm += levels;
   }
 
   Load load() {

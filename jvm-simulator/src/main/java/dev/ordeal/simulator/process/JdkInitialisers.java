@@ -1,0 +1,76 @@
+package dev.ordeal.simulator.process;
+
+import dev.ordeal.simulator.thread.CurrentLoop;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodHandles.Lookup;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Runs class initialisers of the JDK again, each from a copy in a hidden class beside it. */
+public final class JdkInitialisers {
+  /** The method that such a copy has. */
+  public static final String METHOD = "initialise";
+
+  private static final Map<String, MethodHandle> KNOWN = new ConcurrentHashMap<>();
+  private static volatile Function<Class<?>, byte[]> copies;
+
+  private JdkInitialisers() {}
+
+  /** Called by the agent with what writes the class file of a copy. */
+  public static void prepare(Function<Class<?>, byte[]> copier) {
+    copies = copier;
+  }
+
+  static void run(String type) {
+    try {
+      method(type, METHOD).invokeExact();
+    } catch (Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  static Object defaultOf(String type) {
+    try {
+      return method(type, "initDefault").invoke();
+    } catch (Throwable e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  private static MethodHandle method(String name, String method)
+      throws ReflectiveOperationException {
+    MethodHandle known = KNOWN.get(name);
+    if (known != null) {
+      return known;
+    }
+    CurrentLoop.beginForJvm();
+    try {
+      Class<?> type =
+          Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
+      Lookup in = trusted().in(type);
+      if (method.equals(METHOD)) {
+        in = in.defineHiddenClass(copies.apply(type), true, Lookup.ClassOption.NESTMATE);
+        known = in.findStatic(in.lookupClass(), METHOD, MethodType.methodType(void.class));
+      } else {
+        known = in.findStatic(type, method, MethodType.methodType(type));
+      }
+      KNOWN.put(name, known);
+      return known;
+    } finally {
+      CurrentLoop.endForJvm();
+    }
+  }
+
+  /** Returns the JDK's own lookup, which may reach everything. */
+  public static Lookup trusted() throws ReflectiveOperationException {
+    Field field = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
+    field.setAccessible(true);
+    return (Lookup) field.get(null);
+  }
+}
