@@ -25,7 +25,7 @@ public final class Environments {
   }
 
   /**
-   * Containers that a test has started itself. A trial kills and pauses them, and leaves them
+   * Containers that a test has started itself. A trial injects faults into them, and leaves them
    * running.
    */
   public static RunningContainers containers(ContainerState... running) {
@@ -33,7 +33,7 @@ public final class Environments {
   }
 
   /**
-   * Running containers of a Compose file, one for each node. A trial kills and pauses them, and
+   * Running containers of a Compose file, one for each node. A trial injects faults into them, and
    * leaves them running.
    *
    * @param project the project's name: that of the file's directory, unless Compose was told

@@ -16,6 +16,7 @@ import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.TrialCommand;
@@ -227,8 +228,9 @@ public final class TrialLifecycle {
               need == Capability.MACHINES
                   ? "the fault '%s' needs several machines: name their container engines with --engines"
                       .formatted(fault.family())
-                  : "the fault '%s' needs '%s', which the environment '%s' cannot do"
-                          .formatted(fault.family(), need.word(), plan.environment().name())
+                  : "the fault '%s' needs '%s', which the environment '%s' cannot do%s"
+                          .formatted(
+                              fault.family(), need.word(), plan.environment().name(), toWhat(plan))
                       + otherVariants(fault, capabilities));
         }
       }
@@ -252,6 +254,14 @@ public final class TrialLifecycle {
       }
     }
     return WorkloadClients.refusal(plan.target(), script.workload());
+  }
+
+  private static String toWhat(TrialPlan plan) {
+    Set<String> settings = plan.environment().settings().keySet();
+    return settings.contains(DockerEnvironment.COMPOSE)
+            || settings.contains(DockerEnvironment.PROJECT)
+        ? " to containers of Compose"
+        : "";
   }
 
   private static String otherVariants(Fault fault, Set<Capability> capabilities) {

@@ -364,7 +364,7 @@ class DockerEnvironmentTests {
   void a_kernel_without_packet_queues_is_refused_before_a_trial_with_delays() throws Exception {
     Exec exec = new Exec(engine);
     String holder = NAME + "-n1-net";
-    NodeNetwork network = new NodeNetwork(exec, "n1", holder, address("n1"), 7, Map.of());
+    NodeNetwork network = new NodeNetwork(exec, "n1", holder, List.of(address("n1")), 7, Map.of());
     Engine named = new Engine("tcp://a:1", engine, Engine.LOOPBACK);
     KernelCheck.require(Set.of(Capability.PARTITION, Capability.DELAY), named, network);
     // Without this file, iptables has no queues, as if the kernel had none.

@@ -40,6 +40,12 @@ final class ForkedDockerHarness {
 
   /** Starts it; its standard output and error are one stream. */
   static Process start(Map<String, String> environment, String... arguments) throws IOException {
+    return start(ForkedDockerHarness.class, environment, arguments);
+  }
+
+  /** Starts another main class in the same way. */
+  static Process start(Class<?> main, Map<String, String> environment, String... arguments)
+      throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> command =
         new ArrayList<>(
@@ -48,7 +54,7 @@ final class ForkedDockerHarness {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
-                ForkedDockerHarness.class.getName()));
+                main.getName()));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(environment);

@@ -3,10 +3,12 @@ package dev.ordeal.harness.environment.docker;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealTimeLoop;
+import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Cluster;
@@ -15,27 +17,53 @@ import dev.ordeal.workload.Completion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-/**
- * A trial's view of containers that belong to somebody else. Closing it leaves them running.
- *
- * @param prefix the beginning of every key of this trial. The containers may still hold data of
- *     earlier trials, which would look like wrong answers under the same keys
- */
-record BorrowedDeployment(
-    Target target,
-    String prefix,
-    Map<String, ClientView> views,
-    Map<String, NodeContainer> processes,
-    RealCluster containers,
-    RealTimeLoop loop,
-    Optional<OwnProject> own)
-    implements Deployment {
+/** A trial's view of containers that Ordeal did not create. */
+final class BorrowedDeployment implements Deployment {
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
+
+  private final Target target;
+  private final Map<String, ClientView> views;
+  private final Map<String, NodeContainer> processes;
+  private final BorrowedContainers borrowed;
+  private final RealCluster cluster;
+  private final ExitWatcher exits;
+  private final RealTimeLoop loop = new RealTimeLoop();
+
+  /** Containers that are older than the trial may have logs of months. */
+  private final Instant logsSince;
+
+  /**
+   * The beginning of every key of this trial. Containers and the folders that they mount may hold
+   * data of earlier trials, which would look like wrong answers under the same keys.
+   */
+  private final String prefix = "ordeal" + UUID.randomUUID().toString().substring(0, 8);
+
+  BorrowedDeployment(
+      Target target,
+      Map<String, ClientView> views,
+      Map<String, NodeContainer> processes,
+      BorrowedContainers borrowed,
+      RealCluster cluster) {
+    this.target = target;
+    this.views = views;
+    this.processes = processes;
+    this.borrowed = borrowed;
+    this.cluster = cluster;
+    this.logsSince = borrowed.areOlder() ? Instant.now() : Instant.EPOCH;
+    this.exits =
+        new ExitWatcher(
+            new Machines(List.of(borrowed.engine()), cluster.nodes()),
+            processes,
+            borrowed::started);
+  }
 
   /** Puts the prefix before the key of every operation. */
   private record PrefixedClient(Client client, String prefix) implements Client {
@@ -52,14 +80,57 @@ record BorrowedDeployment(
   }
 
   @Override
+  public TrialLoop loop() {
+    return loop;
+  }
+
+  @Override
   public Cluster cluster() {
-    return containers;
+    return cluster;
   }
 
   @Override
   public CompletionStage<Map<String, String>> unready(List<String> nodes) {
     return Unready.among(
         nodes, node -> NodeQuery.unready(READY_LIMIT, () -> target.ready(views.get(node))));
+  }
+
+  @Override
+  public CompletionStage<String> version() {
+    ClientView first = views.get(cluster.nodes().get(0));
+    return NodeQuery.within(READY_LIMIT, "", () -> target.version(first));
+  }
+
+  @Override
+  public Map<String, HostPort> addresses(String port) {
+    Map<String, HostPort> addresses = new LinkedHashMap<>();
+    views.forEach((node, view) -> addresses.put(node, view.address(port)));
+    return addresses;
+  }
+
+  @Override
+  public List<String> access() {
+    return borrowed.loans().stream()
+        .map(
+            loan ->
+                "%s: container %s; %s"
+                    .formatted(loan.node(), loan.name(), views.get(loan.node()).ports()))
+        .toList();
+  }
+
+  @Override
+  public List<String> endings() {
+    return exits.endings();
+  }
+
+  @Override
+  public boolean isBroken() {
+    return failure().isPresent();
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return borrowed.moved();
   }
 
   @Override
@@ -70,21 +141,15 @@ record BorrowedDeployment(
   @Override
   public void collectLogs(Path directory) throws IOException {
     for (NodeContainer process : processes.values()) {
-      process.logs().copy(process.container(), List.of(), directory.resolve(process.node()));
+      new NodeLogs(borrowed.engine().client(), logsSince)
+          .copy(process.container(), List.of(), directory.resolve(process.node()));
     }
   }
 
-  /** Ends faults that an interrupted trial left in force. */
   @Override
   public void close() throws EnvironmentException {
-    containers.close();
-    if (own.isPresent()) {
-      own.get().remove();
-      return;
-    }
-    for (NodeContainer process : processes.values()) {
-      process.resume();
-      process.start();
-    }
+    exits.close();
+    cluster.close();
+    borrowed.close();
   }
 }

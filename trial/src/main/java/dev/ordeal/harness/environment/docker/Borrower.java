@@ -1,65 +1,231 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.RealTimeLoop;
+import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.real.NodeParts;
+import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.testcontainers.containers.ContainerState;
 
-/** Makes a cluster of containers that Ordeal did not create. */
-record Borrower(Target target, ClusterPlan plan, LaunchProgress progress, String hint) {
-  static final Set<Capability> CAPABILITIES = Set.of(Capability.KILL, Capability.PAUSE);
+/**
+ * Makes a cluster of containers that Ordeal did not create.
+ *
+ * <p>Clients connect to the containers' own addresses. A published port would change whenever a
+ * killed container starts again.
+ *
+ * @param hint ends the message about a container that cannot be a node
+ */
+record Borrower(
+    Engine engine, Target target, ClusterPlan plan, LaunchProgress progress, String hint) {
+  private static final int CONNECT_MILLIS = 500;
+  private static final int RETRY_MILLIS = 20;
+  private static final List<Capability> OF_LINKS =
+      List.of(
+          Capability.PARTITION, Capability.PARTITION_CLIENTS, Capability.DELAY, Capability.LOSS);
 
+  /**
+   * Borrows the containers, in the order of the nodes.
+   *
+   * @param own their project, if it was started for this trial and ends with it
+   * @throws EnvironmentException if that fails; they are unchanged then
+   */
   Deployment borrow(List<ContainerState> containers, Optional<OwnProject> own)
       throws EnvironmentException {
+    if (plan.nodes().size() != containers.size()) {
+      throw new EnvironmentException(
+          "the trial has %d nodes, but %d containers"
+              .formatted(plan.nodes().size(), containers.size()));
+    }
+    Optional<Capability> ofLinks = OF_LINKS.stream().filter(plan.faults()::contains).findFirst();
+    List<Loan> loans = new ArrayList<>();
     for (ContainerState container : containers) {
-      for (Port port : ContainerFactory.clientPorts(target)) {
-        HostPort address = new HostPort(RunningContainers.address(container), port.number());
-        if (!RunningContainers.accepts(address, Duration.ofSeconds(60))) {
-          throw new EnvironmentException("cannot connect to " + address + hint);
-        }
+      String node = plan.nodes().get(loans.size());
+      loans.add(loan(node, container.getContainerId(), ofLinks));
+    }
+    Set<String> shared = new TreeSet<>(loans.get(0).addresses().keySet());
+    loans.forEach(loan -> shared.retainAll(loan.addresses().keySet()));
+    if (ofLinks.isPresent() && shared.isEmpty()) {
+      throw refusal(ofLinks.get(), "a network that all containers are in");
+    }
+    Map<String, String> hosts = new LinkedHashMap<>();
+    for (Loan loan : loans) {
+      hosts.put(loan.node(), host(loan, Duration.ofSeconds(own.isPresent() ? 60 : 5)));
+    }
+    Labels labels = new Labels(plan.cluster(), HarnessId.own());
+    BorrowedContainers borrowed =
+        new BorrowedContainers(
+            engine, labels, new HelperContainers(engine, labels, progress), loans, own);
+    try {
+      borrowed.take();
+      return deploy(borrowed, hosts, ofLinks.map(fault -> shared.iterator().next()));
+    } catch (EnvironmentException | RuntimeException e) {
+      throw Uninterrupted.get(() -> borrowed.failed(e));
+    }
+  }
+
+  private Loan loan(String node, String container, Optional<Capability> ofLinks)
+      throws EnvironmentException {
+    InspectContainerResponse found = engine.client().inspectContainerCmd(container).exec();
+    Loan loan =
+        new Loan(engine.client(), node, found.getId(), Loan.addresses(found), ofLinks.isPresent());
+    requireRunning(loan);
+    if (loan.addresses().isEmpty()) {
+      throw EnvironmentException.refusal(
+          "container %s has no IPv4 address of its own (network mode %s)%s"
+              .formatted(loan.name(), found.getHostConfig().getNetworkMode(), hint));
+    }
+    for (Capability ending : List.of(Capability.KILL, Capability.SHUTDOWN)) {
+      if (plan.faults().contains(ending)
+          && Boolean.TRUE.equals(found.getHostConfig().getAutoRemove())) {
+        throw refusal(
+            ending, "containers that outlast their process, and " + loan.name() + " has --rm");
       }
     }
-    Map<String, ContainerState> byNode = new LinkedHashMap<>();
-    for (int i = 0; i < containers.size(); i++) {
-      byNode.put(plan.nodes().get(i), containers.get(i));
+    if (ofLinks.isPresent()
+        && found.getNetworkSettings().getNetworks().values().stream()
+            .anyMatch(each -> !Objects.toString(each.getGlobalIPv6Address(), "").isEmpty())) {
+      throw refusal(
+          ofLinks.get(), "networks without IPv6, and " + loan.name() + " is in one with it");
     }
-    Map<String, ClientView> views =
+    return loan;
+  }
+
+  private static EnvironmentException refusal(Capability fault, String need) {
+    return EnvironmentException.refusal("the fault '%s' needs %s".formatted(fault.word(), need));
+  }
+
+  private void requireRunning(Loan loan) throws EnvironmentException {
+    InspectContainerResponse.ContainerState state = loan.inspect().getState();
+    if (Boolean.TRUE.equals(state.getPaused())) {
+      throw new EnvironmentException("container %s is paused%s".formatted(loan.name(), hint));
+    }
+    if (loan.started().isEmpty()) {
+      throw new EnvironmentException(
+          "container %s has exited with code %s: %s%s"
+              .formatted(
+                  loan.name(),
+                  state.getExitCodeLong(),
+                  new NodeLogs(engine.client()).lastLine(loan.container()),
+                  hint));
+    }
+  }
+
+  /** Returns the address on which a container accepts clients. */
+  private String host(Loan loan, Duration limit) throws EnvironmentException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    List<Port> ports = ContainerFactory.clientPorts(target);
+    do {
+      for (String host : loan.addresses().values()) {
+        if (ports.stream()
+            .allMatch(port -> accepts(new HostPort(host, port.number()), Duration.ofMillis(200)))) {
+          return host;
+        }
+      }
+      requireRunning(loan);
+    } while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted());
+    throw new EnvironmentException(
+        "cannot connect to port %s of container %s at %s: the system must listen on all of its addresses, and these must be reachable from this machine, which they are not with a remote engine, rootless Docker or Docker Desktop%s"
+            .formatted(
+                String.join(" and ", ports.stream().map(port -> "" + port.number()).toList()),
+                loan.name(),
+                String.join(", ", loan.addresses().values()),
+                hint));
+  }
+
+  /**
+   * Builds the deployment.
+   *
+   * @param network that of probes; empty if no fault changes links
+   */
+  private Deployment deploy(
+      BorrowedContainers borrowed, Map<String, String> hosts, Optional<String> network)
+      throws EnvironmentException {
+    Map<String, ClientView> direct =
         ClusterLauncher.views(
-            target,
-            plan,
-            (node, port) ->
-                new HostPort(RunningContainers.address(byNode.get(node)), port.number()));
+            target, plan, (node, port) -> new HostPort(hosts.get(node), port.number()));
+    Optional<ClientRelays> clients =
+        plan.faults().contains(Capability.PARTITION_CLIENTS)
+            ? Optional.of(ClientRelays.open(plan, direct))
+            : Optional.empty();
+    Optional<RealLinks> links = Optional.empty();
+    if (network.isPresent()) {
+      BorrowedLinks between =
+          borrowed.link(
+              new BorrowedLinks.Probing(
+                  plan.cluster(), network.get(), ContainerFactory.probePort(target)),
+              clients);
+      KernelCheck.require(plan.faults(), engine, between.any());
+      links = Optional.of(new RealLinks(between, between, clients.isPresent()));
+    }
+    Map<String, ClientView> views = clients.map(ClientRelays::views).orElse(direct);
     Map<String, NodeContainer> processes = new LinkedHashMap<>();
-    byNode.forEach(
-        (node, container) ->
-            processes.put(node, RunningContainers.process(target, container, views.get(node))));
-    List<NodeParts> nodes =
-        plan.nodes().stream()
-            .map(node -> new NodeParts(processes.get(node), views.get(node)))
-            .toList();
+    List<NodeParts> nodes = new ArrayList<>();
+    for (Loan loan : borrowed.loans()) {
+      ClientView view = views.get(loan.node());
+      NodeContainer process =
+          new NodeContainer(
+              engine.client(),
+              loan.node(),
+              (port, limit) -> accepts(new HostPort(hosts.get(loan.node()), port), limit),
+              loan.container(),
+              ContainerFactory.clientPorts(target).get(0).number(),
+              limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty(),
+              () -> borrowed.start(loan));
+      processes.put(loan.node(), process);
+      nodes.add(new NodeParts(process, view));
+    }
     return new BorrowedDeployment(
         target,
-        plan.cluster(),
         views,
         processes,
+        borrowed,
         new RealCluster(
-            target, nodes, List.of(plan.nodes()), Optional.empty(), CAPABILITIES, EngineError::of),
-        new RealTimeLoop(),
-        own);
+            target,
+            nodes,
+            List.of(plan.nodes()),
+            links,
+            RunningContainers.CAPABILITIES,
+            EngineError::of));
+  }
+
+  private static boolean accepts(HostPort address, Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    do {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+        return true;
+      } catch (IOException notYet) {
+        try {
+          Thread.sleep(RETRY_MILLIS);
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+          return false;
+        }
+      }
+    } while (System.nanoTime() < deadline);
+    return false;
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
@@ -91,7 +92,7 @@ final class ClusterLauncher {
         .forEach(
             (node, container) ->
                 processes.put(node, process(networks.get(node), container, views.get(node))));
-    ExitWatcher exits = new ExitWatcher(machines, plan.cluster(), processes);
+    ExitWatcher exits = new ExitWatcher(machines, processes, node -> {});
     try {
       startAll(processes);
     } catch (EnvironmentException | RuntimeException e) {
@@ -162,13 +163,18 @@ final class ClusterLauncher {
 
   private NodeContainer process(NodeNetwork network, String container, ClientView view) {
     int clientPort = ContainerFactory.clientPorts(target).get(0).number();
+    DockerClient client = machines.of(network.node()).client();
     return new NodeContainer(
-        machines.of(network.node()).client(),
+        client,
         network.node(),
         network::awaitAccepts,
         container,
         clientPort,
-        limit -> isReady(view, limit));
+        limit -> isReady(view, limit),
+        () -> {
+          client.startContainerCmd(container).exec();
+          return Optional.empty();
+        });
   }
 
   private void startAll(Map<String, NodeContainer> processes) throws EnvironmentException {

@@ -90,7 +90,8 @@ public record ComposeFile(List<Path> files) {
     return command;
   }
 
-  private static List<String> program() throws EnvironmentException {
+  /** Returns the command that runs Compose. */
+  static List<String> program() throws EnvironmentException {
     List<String> errors = new ArrayList<>();
     for (List<String> program : PROGRAMS) {
       try {

@@ -133,7 +133,8 @@ final class ComposeServices {
           "the trial has %d nodes, but the services have %d containers: leave out --nodes, or choose with --services"
               .formatted(plan.nodes().size(), count()));
     }
-    Borrower borrower = new Borrower(target, plan, progress, services.isEmpty() ? WHICH : "");
+    Borrower borrower =
+        new Borrower(engine, target, plan, progress, services.isEmpty() ? WHICH : "");
     if (file.isEmpty()) {
       return borrower.borrow(joined(), Optional.empty());
     }

@@ -58,12 +58,15 @@ final class ContainerFactory {
     this.plan = plan;
     this.labels = labels;
     this.images = images;
-    // The lowest port from 7 (echo) upwards that the target does not use.
-    this.probePort =
-        IntStream.iterate(7, port -> port + 1)
-            .filter(port -> target.ports().stream().noneMatch(used -> used.number() == port))
-            .findFirst()
-            .orElseThrow();
+    this.probePort = probePort(target);
+  }
+
+  /** Returns the lowest port from 7 (echo) upwards that the target does not use. */
+  static int probePort(Target target) {
+    return IntStream.iterate(7, port -> port + 1)
+        .filter(port -> target.ports().stream().noneMatch(used -> used.number() == port))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Returns the trial's labels. */
@@ -147,7 +150,7 @@ final class ContainerFactory {
                     port.getPort(),
                     new HostPort(host, Integer.parseInt(hostPorts[0].getHostPortSpec()))));
     NodeNetwork holder =
-        new NodeNetwork(new Exec(client), node, container, address, probePort, published);
+        new NodeNetwork(new Exec(client), node, container, List.of(address), probePort, published);
     if (machines.areSeveral()) {
       holder.forwardPublishedPorts();
     }

@@ -117,7 +117,9 @@ public final class DockerEnvironment implements Environment {
 
   @Override
   public Set<Capability> capabilities() {
-    return compose.isPresent() ? Borrower.CAPABILITIES : capabilities(addresses.size() > 1);
+    return compose.isPresent()
+        ? RunningContainers.CAPABILITIES
+        : capabilities(addresses.size() > 1);
   }
 
   /** Returns what can be done to clusters on one or on several machines. */

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.Leftover;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,11 @@ final class DockerLeftovers {
     DockerCleanup cleanup = new DockerCleanup(engine.client());
     List<Leftover> found = new ArrayList<>();
     try {
+      for (InspectVolumeResponse note : cleanup.volumesWith(Loan.CONTAINER)) {
+        if (isDead(note.getLabels())) {
+          found.add(faults(note.getLabels(), engine));
+        }
+      }
       // Processes go first, because they use the containers of networks and disks.
       Comparator<Container> order =
           Comparator.comparing(
@@ -64,6 +70,15 @@ final class DockerLeftovers {
           engine.named("cannot list the leftovers of trials: " + EngineError.of(e)), e);
     }
     return found;
+  }
+
+  /** Returns the faults that may be in force in a borrowed container. */
+  private static Found faults(Map<String, String> note, Engine engine) {
+    Loan loan = Loan.noted(engine.client(), note);
+    Labels own = new Labels(note.get(Labels.TRIAL), HarnessId.own());
+    return new Found(
+        "the faults of container %.12s%s".formatted(loan.container(), of(note, engine)),
+        () -> loan.giveBack(new HelperContainers(engine, own, LaunchProgress.NONE)));
   }
 
   private static boolean isDead(Map<String, String> labels) {

@@ -4,9 +4,11 @@ import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventType;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,29 +16,40 @@ import org.slf4j.LoggerFactory;
 final class ExitWatcher implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ExitWatcher.class);
 
-  private final Map<String, NodeContainer> processes;
+  private final Map<String, NodeContainer> byContainer = new HashMap<>();
+  private final Consumer<String> started;
   private final List<ResultCallback.Adapter<Event>> events;
   private final List<String> exits = new CopyOnWriteArrayList<>();
   private volatile boolean closed;
 
-  /** Starts to watch these processes, by node. */
-  ExitWatcher(Machines machines, String trial, Map<String, NodeContainer> processes) {
-    this.processes = processes;
-    this.events = machines.engines().stream().map(engine -> watch(engine, trial)).toList();
+  /**
+   * Starts to watch these processes, by node.
+   *
+   * @param started is told the node whenever one starts
+   */
+  ExitWatcher(Machines machines, Map<String, NodeContainer> processes, Consumer<String> started) {
+    processes.values().forEach(process -> byContainer.put(process.container(), process));
+    this.started = started;
+    this.events = machines.engines().stream().map(this::watch).toList();
   }
 
-  private ResultCallback.Adapter<Event> watch(Engine engine, String trial) {
+  private ResultCallback.Adapter<Event> watch(Engine engine) {
     return engine
         .client()
         .eventsCmd()
-        .withLabelFilter(Map.of(Labels.TRIAL, trial, Labels.ROLE, Labels.PROCESS))
+        .withContainerFilter(byContainer.keySet().toArray(String[]::new))
         .withEventTypeFilter(EventType.CONTAINER)
-        .withEventFilter("die")
+        .withEventFilter("die", "start")
         .exec(
             new ResultCallback.Adapter<>() {
               @Override
               public void onNext(Event event) {
-                ended(event);
+                NodeContainer process = byContainer.get(event.getActor().getId());
+                if ("start".equals(event.getAction())) {
+                  started.accept(process.node());
+                } else {
+                  ended(process, event);
+                }
               }
 
               @Override
@@ -50,10 +63,9 @@ final class ExitWatcher implements AutoCloseable {
             });
   }
 
-  private void ended(Event event) {
+  private void ended(NodeContainer process, Event event) {
     Map<String, String> attributes = event.getActor().getAttributes();
-    NodeContainer process = processes.get(attributes.get(Labels.NODE));
-    if (process != null && !process.exitWasExpected()) {
+    if (!process.exitWasExpected()) {
       String exit =
           process.node()
               + " exited by itself with exit code "

@@ -38,6 +38,7 @@ final class NodeContainer implements RealNode {
   private final String container;
   private final int clientPort;
   private final Readiness readiness;
+  private final Starter starter;
   private final AtomicInteger expectedExits = new AtomicInteger();
   private volatile boolean tearingDown;
 
@@ -48,13 +49,22 @@ final class NodeContainer implements RealNode {
       PortCheck ports,
       String container,
       int clientPort,
-      Readiness readiness) {
+      Readiness readiness,
+      Starter starter) {
+    this.starter = starter;
     this.client = client;
     this.node = node;
     this.ports = ports;
     this.container = container;
     this.clientPort = clientPort;
     this.readiness = readiness;
+  }
+
+  /** Starts the container again. */
+  @FunctionalInterface
+  interface Starter {
+    /** Returns what it saw of the node's network, if that had to be made anew. */
+    Optional<Effect> start();
   }
 
   /** Connects to the node. */
@@ -218,16 +228,17 @@ final class NodeContainer implements RealNode {
 
   @Override
   public Effect start() {
-    String did = "was already running";
-    if (state() == State.ENDED) {
-      try {
-        client.startContainerCmd(container).exec();
-      } catch (NotModifiedException startedMeanwhile) {
-        // It runs, as requested.
-      }
-      did = "started";
+    if (state() != State.ENDED) {
+      return answers("was already running");
     }
-    return answers(did);
+    Optional<Effect> network = Optional.empty();
+    try {
+      network = starter.start();
+    } catch (NotModifiedException startedMeanwhile) {
+      // It runs, as requested.
+    }
+    Effect started = answers("started");
+    return network.map(started::and).orElse(started);
   }
 
   private Effect answers(String did) {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -24,9 +25,16 @@ final class NodeLogs {
   private static final int LIMIT_SECONDS = 60;
 
   private final DockerClient client;
+  private final Instant since;
 
   NodeLogs(DockerClient client) {
+    this(client, Instant.EPOCH);
+  }
+
+  /** Reads only the output since then. */
+  NodeLogs(DockerClient client, Instant since) {
     this.client = client;
+    this.since = since;
   }
 
   /** Returns the last line of the container's output, or a note that it is empty. */
@@ -104,6 +112,7 @@ final class NodeLogs {
     try (frames) {
       var command =
           client.logContainerCmd(container).withStdOut(true).withStdErr(true).withTimestamps(true);
+      command.withSince((int) since.getEpochSecond());
       if (lines != Integer.MAX_VALUE) {
         command.withTail(lines).withTimestamps(false);
       }

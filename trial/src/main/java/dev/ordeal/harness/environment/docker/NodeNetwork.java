@@ -19,32 +19,33 @@ import java.util.concurrent.TimeUnit;
  * the process is killed or paused.
  */
 final class NodeNetwork {
-  private static final String PROGRAM = "ordeal-network";
+  static final String PROGRAM = "ordeal-network";
   private static final Duration LIMIT = Duration.ofSeconds(8);
 
   private final Exec exec;
   private final String node;
   private final String container;
-  private final String address;
+  private final List<String> addresses;
   private final int probePort;
   private final Map<Integer, HostPort> published;
 
   /**
    * Describes the network once its container runs.
    *
+   * @param addresses one in each network of the node, first that in which probes travel
    * @param published the address on this machine for each published port
    */
   NodeNetwork(
       Exec exec,
       String node,
       String container,
-      String address,
+      List<String> addresses,
       int probePort,
       Map<Integer, HostPort> published) {
     this.exec = exec;
     this.node = node;
     this.container = container;
-    this.address = address;
+    this.addresses = List.copyOf(addresses);
     this.probePort = probePort;
     this.published = Map.copyOf(published);
   }
@@ -60,7 +61,12 @@ final class NodeNetwork {
 
   /** Returns the node's IP address in the trial's network. */
   String address() {
-    return address;
+    return addresses.get(0);
+  }
+
+  /** Returns its addresses in all of its networks. */
+  List<String> addresses() {
+    return addresses;
   }
 
   /** Returns the address on this machine for a published port. */
@@ -73,7 +79,7 @@ final class NodeNetwork {
    * listens. On a network of several machines, they arrive at another address.
    */
   void forwardPublishedPorts() {
-    run(LIMIT, List.of("forward", address));
+    run(LIMIT, List.of("forward", address()));
   }
 
   /** Replaces all rules in one transaction; {@code network.pl} defines their syntax. */
@@ -116,7 +122,7 @@ final class NodeNetwork {
   boolean awaitAccepts(int port, Duration limit) {
     String seconds = Long.toString(Math.max(1, limit.toSeconds()));
     try {
-      run(limit.plus(LIMIT), List.of("await", address, Integer.toString(port), seconds));
+      run(limit.plus(LIMIT), List.of("await", address(), Integer.toString(port), seconds));
       return true;
     } catch (Exec.ExecFailure nothingListens) {
       return false;

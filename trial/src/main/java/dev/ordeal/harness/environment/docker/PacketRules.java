@@ -6,17 +6,22 @@ import dev.ordeal.nemesis.Impairment.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Keeps track of cut and impaired links, and applies both as packet rules on each node.
  *
  * <p>The receiver drops or delays incoming packets by the sender's address. The opposite direction
- * is not affected.
+ * is not affected. While a receiver has no network to hold its rules, its senders drop what these
+ * would apply to.
  */
 final class PacketRules {
   private static final int ALL = 1_000_000;
@@ -25,6 +30,7 @@ final class PacketRules {
   private final Map<String, NodeNetwork> networks;
   private final Executor workers;
   private final Map<Kind, Impairment> impairments = new EnumMap<>(Kind.class);
+  private final Set<String> absent = new HashSet<>();
   private Grudge grudge = new Grudge(Map.of());
 
   /** Creates rules for these networks, by node. */
@@ -51,6 +57,28 @@ final class PacketRules {
     return apply();
   }
 
+  /** Says which nodes have a network now; the next change reports errors that last. */
+  void only(Set<String> present) {
+    Map<String, List<String>> before = new HashMap<>();
+    present.forEach(node -> before.put(node, rules(node)));
+    absent.addAll(networks.keySet());
+    absent.removeAll(present);
+    apply(node -> !rules(node).equals(before.get(node)));
+  }
+
+  /** Gives a node's new network its rules. */
+  void applyTo(NodeNetwork network) {
+    network.apply(rules(network.node()));
+  }
+
+  Grudge grudge() {
+    return grudge;
+  }
+
+  List<Impairment> impairments() {
+    return List.copyOf(impairments.values());
+  }
+
   /** Returns whether the link from a sender to a receiver is not cut. */
   boolean reaches(String sender, String receiver) {
     return grudge.reaches(sender, receiver);
@@ -62,13 +90,19 @@ final class PacketRules {
   }
 
   private Map<String, String> apply() {
+    return apply(node -> true);
+  }
+
+  private Map<String, String> apply(Predicate<String> to) {
     Map<String, String> outcomes =
         Parallel.each(
             workers,
-            networks.keySet(),
+            networks.keySet().stream()
+                .filter(node -> !absent.contains(node) && to.test(node))
+                .toList(),
             node -> {
               try {
-                networks.get(node).apply(rules(node));
+                applyTo(networks.get(node));
                 return "";
               } catch (RuntimeException e) {
                 return EngineError.of(e);
@@ -79,12 +113,17 @@ final class PacketRules {
     return errors;
   }
 
-  private List<String> rules(String receiver) {
+  private List<String> rules(String node) {
     List<String> rules = new ArrayList<>();
     networks.forEach(
-        (sender, network) -> {
-          if (!sender.equals(receiver)) {
-            rulesFor(sender, receiver).forEach(rule -> rules.add(network.address() + "=" + rule));
+        (other, network) -> {
+          if (!other.equals(node)) {
+            for (String address : network.addresses()) {
+              rulesFor(other, node).forEach(rule -> rules.add(address + "=" + rule));
+              if (absent.contains(other) && rulesFor(node, other).findAny().isPresent()) {
+                rules.add(address + "=mute");
+              }
+            }
           }
         });
     return rules;

@@ -5,7 +5,9 @@
  * {@link dev.ordeal.harness.environment.docker.DockerEnvironment}, {@link
  * dev.ordeal.harness.environment.docker.NodeNetwork}, {@link
  * dev.ordeal.harness.environment.docker.NodeContainer} and {@link
- * dev.ordeal.harness.environment.docker.CutLinks}. Nothing here depends on a particular target.
+ * dev.ordeal.harness.environment.docker.CutLinks}. {@link
+ * dev.ordeal.harness.environment.docker.Borrower} does the same with containers of Compose or of a
+ * test. Nothing here depends on a particular target.
  *
  * <p>This package is internal.
  */

@@ -9,7 +9,8 @@
 #                            address, at random unless N is a million. ADDRESS=delay:MICROS:JITTER
 #                            delays each packet by MICROS and up to JITTER more, and keeps their
 #                            order. When a delay ends or changes, held packets are released at once;
-#                            a cut drops them.
+#                            a cut drops them. ADDRESS=mute drops all packets to an address.
+#   release                  removes the chain with all rules
 #   send NONCE COUNT PORT ADDRESS...   sends probes and prints how many were sent to each address
 #   heard NONCE PORT         prints "heard ADDRESS COUNT MICROS", with the travel time of the fastest
 #                            probe, and "dropped ADDRESS PACKETS"
@@ -73,8 +74,8 @@ sub tool {
 sub make_chain {
     my $found = '';
     for my $tool ('iptables', 'iptables-legacy') {
-        next unless run_quietly("$tool -w 5 -N $CHAIN");
-        run_quietly("$tool -w 5 -I INPUT 1 -j $CHAIN") or die "cannot add to INPUT\n";
+        next unless run_quietly("$tool -w 5 -N $CHAIN") || run_quietly("$tool -w 5 -F $CHAIN");
+        run_quietly("$tool -w 5 -I $_ 1 -j $CHAIN") or die "cannot add to $_\n" for 'INPUT', 'OUTPUT';
         $found = $tool;
         last;
     }
@@ -83,6 +84,15 @@ sub make_chain {
     print $out "$found\n";
     close $out;
     rename "$TOOL.new", $TOOL or die "$TOOL: $!\n";
+}
+
+sub release {
+    for my $tool ('iptables', 'iptables-legacy') {
+        next unless run_quietly("$tool -w 5 -F $CHAIN");
+        for my $from ('INPUT', 'OUTPUT') { 1 while run_quietly("$tool -w 5 -D $from -j $CHAIN") }
+        run_quietly("$tool -w 5 -X $CHAIN") or die "cannot remove the chain $CHAIN\n";
+        return;
+    }
 }
 
 # Returns the monotonic time, which all containers of a machine share; perl-base has no module for
@@ -300,8 +310,11 @@ sub rules {
     my (@lines, @delays);
     for (@_) {
         my ($from, $rule) = split /=/;
-        my $queue = unpack 'x2 n', inet_aton($from);    # unique within the network
-        if ($rule =~ /^drop:(\d+)$/) {
+        my ($network, $host) = unpack 'n n', inet_aton($from);
+        my $queue = (($network << 8) + $host) % 65_536;    # unique among the engine's usual networks
+        if ($rule eq 'mute') {
+            push @lines, "-A $CHAIN -d $from -j DROP\n";
+        } elsif ($rule =~ /^drop:(\d+)$/) {
             my $chance = $1 >= 1_000_000
                 ? '' : sprintf '-m statistic --mode random --probability %.6f ', $1 / 1e6;
             push @lines, "-A $CHAIN -s $from $chance-j DROP\n";
@@ -400,5 +413,5 @@ $SIG{PIPE} = 'IGNORE';    # the other side may be gone
 my ($verb, @rest) = @ARGV;
 my %verbs = (
     hold => \&hold, rules => \&rules, send => \&send_probes, heard => \&heard, await => \&await,
-    forward => \&forward);
-($verbs{$verb // ''} || die "usage: ordeal-network hold|rules|send|heard|forward|await ...\n")->(@rest);
+    forward => \&forward, release => \&release);
+($verbs{$verb // ''} || die "usage: ordeal-network hold|rules|send|heard|forward|await|release ...\n")->(@rest);

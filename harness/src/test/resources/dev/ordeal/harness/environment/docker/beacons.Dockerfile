@@ -1,0 +1,3 @@
+FROM debian:bookworm-slim
+COPY beacon.pl /beacon.pl
+RUN mkdir /data && rm /bin/sh /bin/dash /bin/bash

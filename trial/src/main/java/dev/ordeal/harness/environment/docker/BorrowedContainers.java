@@ -1,0 +1,164 @@
+package dev.ordeal.harness.environment.docker;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.nemesis.Evidence.Effect;
+import dev.ordeal.nemesis.Evidence.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The borrowed containers of a trial and all that it adds to them, until they are given back. */
+final class BorrowedContainers {
+  private static final Logger log = LoggerFactory.getLogger(BorrowedContainers.class);
+
+  private final Engine engine;
+  private final Labels labels;
+  private final HelperContainers helpers;
+  private final List<Loan> loans;
+  private final Optional<OwnProject> own;
+  private final ExecutorService workers = DockerEnvironment.workers();
+  private final List<Loan> noted = new ArrayList<>();
+  private Optional<BorrowedLinks> links = Optional.empty();
+  private Optional<ClientRelays> clients = Optional.empty();
+  private volatile Optional<String> moved = Optional.empty();
+  private boolean isClosed;
+
+  /**
+   * Changes nothing yet.
+   *
+   * @param own their project, if it is removed in place of being given back
+   */
+  BorrowedContainers(
+      Engine engine,
+      Labels labels,
+      HelperContainers helpers,
+      List<Loan> loans,
+      Optional<OwnProject> own) {
+    this.engine = engine;
+    this.labels = labels;
+    this.helpers = helpers;
+    this.loans = List.copyOf(loans);
+    this.own = own;
+  }
+
+  Engine engine() {
+    return engine;
+  }
+
+  List<Loan> loans() {
+    return loans;
+  }
+
+  /** Returns whether the containers existed before the trial. */
+  boolean areOlder() {
+    return own.isEmpty();
+  }
+
+  /** Notes the loans, and builds what a fault should not have to wait for. */
+  synchronized void take() throws EnvironmentException {
+    for (Loan loan : loans) {
+      log.info("{} is container {}", loan.node(), loan.name());
+      if (own.isEmpty()) {
+        loan.note(labels);
+        noted.add(loan);
+      }
+    }
+    if (loans.size() > 1) {
+      helpers.image();
+    }
+  }
+
+  /** Prepares for faults of links. */
+  synchronized BorrowedLinks link(BorrowedLinks.Probing probing, Optional<ClientRelays> relays) {
+    clients = relays;
+    links = Optional.of(new BorrowedLinks(loans, probing, helpers, workers, relays));
+    return links.get();
+  }
+
+  /** Starts a container; returns what there is to say of its network. */
+  synchronized Optional<Effect> start(Loan loan) {
+    if (isClosed) {
+      throw new IllegalStateException("the cluster is closed");
+    }
+    Optional<Effect> seen = Optional.empty();
+    if (links.isPresent()) {
+      seen = links.get().start(loan);
+    } else {
+      loan.start(helpers);
+    }
+    return hasMoved(loan) ? moved.map(why -> new Effect(Status.PARTLY, why)) : seen;
+  }
+
+  /** Catches up with a container that has started, perhaps by its restart policy. */
+  synchronized void started(String node) {
+    try {
+      if (!isClosed) {
+        loans.stream().filter(loan -> loan.node().equals(node)).forEach(this::hasMoved);
+        links.ifPresent(BorrowedLinks::follow);
+      }
+    } catch (RuntimeException e) { // The next fault tries again, and reports it.
+      log.warn("cannot restore the packet rules of {}: {}", node, EngineError.of(e));
+    }
+  }
+
+  private boolean hasMoved(Loan loan) {
+    Map<String, String> now = Loan.addresses(loan.inspect());
+    if (now.isEmpty() || now.equals(loan.addresses())) {
+      return false;
+    }
+    moved =
+        Optional.of(
+            "container %s came back with the addresses %s in place of %s, so clients and faults miss it: give it a fixed address"
+                .formatted(loan.name(), now.values(), loan.addresses().values()));
+    return true;
+  }
+
+  /** Returns why the trial cannot go on, if a container has lost its address. */
+  Optional<String> moved() {
+    return moved;
+  }
+
+  /** Gives the containers back after a failed launch, and returns what to throw. */
+  EnvironmentException failed(Exception failure) {
+    EnvironmentException why =
+        failure instanceof EnvironmentException known
+            ? known
+            : new EnvironmentException(EngineError.of(failure), failure);
+    try {
+      close();
+      return why;
+    } catch (EnvironmentException left) {
+      return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
+    }
+  }
+
+  /** Ends the faults that are still in force, and removes what the trial has created. */
+  synchronized void close() throws EnvironmentException {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    links.ifPresent(BorrowedLinks::close);
+    clients.ifPresent(ClientRelays::close);
+    try {
+      engine.requireAnswer(DockerEngine.PATIENCE);
+      List<String> left = new ArrayList<>();
+      for (Loan loan : noted) {
+        left.addAll(DockerCleanup.attempt(loan.node(), () -> loan.giveBack(helpers)));
+      }
+      if (!left.isEmpty()) { // The notes stay, for the next attempt.
+        throw new EnvironmentException("not restored: " + String.join("; ", left));
+      }
+      new DockerCleanup(engine.client()).all(labels.ofTrial(), workers);
+      if (own.isPresent()) {
+        own.get().remove();
+      }
+    } finally {
+      workers.shutdown();
+    }
+  }
+}

@@ -1,0 +1,193 @@
+package dev.ordeal.harness.environment.docker;
+
+import dev.ordeal.harness.environment.real.RealLinks;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.Evidence.Effect;
+import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.nemesis.Grudge;
+import dev.ordeal.nemesis.Impairment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * The links between borrowed containers. A helper in each one's network namespace holds its packet
+ * rules and receives probes. That namespace ends with the container's process, so each start needs
+ * a new helper; until it has the rules, the other ends of the links enforce them.
+ */
+final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
+  private static final Duration HELPER_LIMIT = Duration.ofSeconds(10);
+
+  /** How often links are probed if a node ends or starts meanwhile. */
+  private static final int ATTEMPTS = 4;
+
+  private static final Effect DOWN =
+      new Effect(Status.UNOBSERVED, "is down; its links are probed when it starts");
+
+  /**
+   * Where probes travel.
+   *
+   * @param network the name of a network that has all nodes
+   */
+  record Probing(String trial, String network, int port) {}
+
+  private final List<Loan> loans;
+  private final Probing probing;
+  private final HelperContainers helpers;
+  private final Executor workers;
+  private final PacketRules rules;
+  private final CutLinks cuts;
+  private final ImpairedLinks impaired;
+
+  /** The latest network of each node. */
+  private final Map<String, NodeNetwork> all = new LinkedHashMap<>();
+
+  /** The networks of the nodes that run. */
+  private final Map<String, NodeNetwork> present = new LinkedHashMap<>();
+
+  /** When these were started. */
+  private Map<String, String> started = Map.of();
+
+  private boolean isClosed;
+
+  /** Starts a helper for each container. */
+  BorrowedLinks(
+      List<Loan> loans,
+      Probing probing,
+      HelperContainers helpers,
+      Executor workers,
+      Optional<ClientRelays> clients) {
+    this.loans = loans;
+    this.probing = probing;
+    this.helpers = helpers;
+    this.workers = workers;
+    ProbeSender probes = new ProbeSender(probing.trial, present, workers);
+    rules = new PacketRules(all, workers);
+    cuts = new CutLinks(present.keySet(), rules, probes, workers, clients);
+    impaired = new ImpairedLinks(present.keySet(), rules, probes, MachineClocks.SAME, workers);
+    started = running();
+    Parallel.each(workers, loans, this::attach)
+        .forEach((loan, network) -> all.put(loan.node(), network));
+    present.putAll(all);
+  }
+
+  synchronized NodeNetwork any() {
+    return all.values().iterator().next();
+  }
+
+  private NodeNetwork attach(Loan loan) {
+    String port = Integer.toString(probing.port);
+    String helper =
+        helpers.inside(loan.container(), loan.node(), List.of(NodeNetwork.PROGRAM, "hold", port));
+    List<String> addresses = new ArrayList<>(loan.addresses().values());
+    addresses.remove(loan.addresses().get(probing.network));
+    addresses.add(0, loan.addresses().get(probing.network));
+    NodeNetwork network =
+        new NodeNetwork(
+            new Exec(loan.client()), loan.node(), helper, addresses, probing.port, Map.of());
+    if (!network.awaitAccepts(probing.port, HELPER_LIMIT)) {
+      throw new IllegalStateException(
+          "the helper in the network of %s does not answer: %s"
+              .formatted(loan.name(), new NodeLogs(loan.client()).lastLine(helper)));
+    }
+    return network;
+  }
+
+  private Map<String, String> running() {
+    Map<String, String> running = new HashMap<>();
+    loans.forEach(loan -> loan.started().ifPresent(time -> running.put(loan.node(), time)));
+    return running;
+  }
+
+  /** Brings helpers and rules up to date with the nodes that have ended or started. */
+  synchronized void follow() {
+    if (isClosed) {
+      throw new IllegalStateException("the cluster is closed");
+    }
+    Map<String, String> now = running();
+    if (now.equals(started)) {
+      return;
+    }
+    present.clear();
+    for (Loan loan : loans) {
+      String node = loan.node();
+      if (now.containsKey(node) && !now.get(node).equals(started.get(node)) && !reattach(loan)) {
+        now.remove(node);
+      }
+      if (now.containsKey(node)) {
+        present.put(node, all.get(node));
+      }
+    }
+    started = now;
+    rules.only(present.keySet());
+  }
+
+  /** Returns false if the container has ended again. */
+  private boolean reattach(Loan loan) {
+    try {
+      NodeNetwork next = attach(loan);
+      rules.applyTo(next);
+      helpers.remove(all.put(loan.node(), next).container());
+      return true;
+    } catch (RuntimeException e) {
+      if (loan.started().isPresent()) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Starts a container; returns what probes show of the faults of its links, if it has any. */
+  synchronized Optional<Effect> start(Loan loan) {
+    follow();
+    loan.start(helpers);
+    follow();
+    List<Evidence> seen = new ArrayList<>();
+    if (!rules.grudge().deaf().isEmpty()) {
+      seen.add(cut(rules.grudge()));
+    }
+    rules.impairments().forEach(impairment -> seen.add(begin(impairment)));
+    return seen.stream()
+        .flatMap(evidence -> Optional.ofNullable(evidence.effects().get(loan.node())).stream())
+        .reduce(Effect::and);
+  }
+
+  @Override
+  public Evidence cut(Grudge grudge) {
+    return observed(loans.stream().map(Loan::node).toList(), () -> cuts.cut(grudge));
+  }
+
+  @Override
+  public Evidence begin(Impairment impairment) {
+    return observed(impairment.nodes(), () -> impaired.begin(impairment));
+  }
+
+  @Override
+  public Evidence end(Impairment impairment) {
+    return observed(impairment.nodes(), () -> impaired.end(impairment));
+  }
+
+  /** Probes that a dying node has missed show nothing, so the change is then made again. */
+  private synchronized Evidence observed(Iterable<String> nodes, Supplier<Evidence> change) {
+    for (int attempt = 1; ; attempt++) {
+      follow();
+      Map<String, Effect> seen = change.get().effects();
+      if (attempt == ATTEMPTS || running().equals(started)) {
+        Map<String, Effect> effects = new LinkedHashMap<>();
+        nodes.forEach(node -> effects.put(node, present.containsKey(node) ? seen.get(node) : DOWN));
+        return new Evidence(effects);
+      }
+    }
+  }
+
+  /** Waits for the current change, and refuses later ones. */
+  synchronized void close() {
+    isClosed = true;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.ordeal.harness.environment.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.HostConfig;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.LaunchProgress;
+import java.util.List;
+
+/**
+ * Starts containers with Ordeal's network tools beside borrowed ones, whose images need none. The
+ * image is built when the first is needed.
+ */
+final class HelperContainers {
+  private final DockerClient client;
+  private final Labels labels;
+  private final Images images;
+  private String image;
+
+  HelperContainers(Engine engine, Labels labels, LaunchProgress progress) {
+    this.client = engine.client();
+    this.labels = labels;
+    this.images =
+        new Images(
+            new Machines(List.of(engine), List.of("any")),
+            BuildProxies.ofThisUser(),
+            Runnable::run,
+            progress);
+  }
+
+  /** Returns the image; builds it if it does not exist. */
+  synchronized String image() throws EnvironmentException {
+    if (image == null) {
+      image = images.ofNetwork();
+    }
+    return image;
+  }
+
+  /** Starts a command in the network namespace of a running container; returns the helper's id. */
+  String inside(String container, String node, List<String> command) {
+    return start(
+        HostConfig.newHostConfig()
+            .withNetworkMode("container:" + container)
+            .withCapAdd(Capability.NET_ADMIN),
+        node,
+        command);
+  }
+
+  /** Starts a container that only occupies the next free address of a network; returns its id. */
+  String occupy(String network, String node) {
+    return start(
+        HostConfig.newHostConfig().withNetworkMode(network), node, List.of("sleep", "infinity"));
+  }
+
+  private String start(HostConfig config, String node, List<String> command) {
+    try {
+      String helper =
+          client
+              .createContainerCmd(image())
+              .withLabels(labels.of(node, Labels.NETWORK))
+              .withEntrypoint(command)
+              .withHostConfig(config)
+              .exec()
+              .getId();
+      client.startContainerCmd(helper).exec();
+      return helper;
+    } catch (EnvironmentException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  void remove(String helper) {
+    client.removeContainerCmd(helper).withForce(true).exec();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.ordeal.harness.environment.docker;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.NotFoundException;
+import com.github.dockerjava.api.exception.NotModifiedException;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import com.github.dockerjava.api.model.Network;
+import dev.ordeal.harness.environment.EnvironmentException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * A container that Ordeal did not create, and how it was found: running, and with these addresses.
+ * An empty volume notes that, so that another harness can give it back if this one is killed.
+ *
+ * @param addresses its IPv4 addresses, by the name of their network
+ * @param getsRules whether the trial may put packet rules into its network
+ */
+record Loan(
+    DockerClient client,
+    String node,
+    String container,
+    Map<String, String> addresses,
+    boolean getsRules) {
+  static final String CONTAINER = "dev.ordeal.borrowed";
+  private static final String ADDRESS = "dev.ordeal.address.";
+  private static final String RULES = "dev.ordeal.rules";
+  private static final Duration RELEASE_LIMIT = Duration.ofSeconds(20);
+
+  /** More free addresses than this are not worth filling. */
+  private static final int MOST_OCCUPIED = 32;
+
+  /** Reads the labels of the volume that {@link #note} has created. */
+  static Loan noted(DockerClient client, Map<String, String> labels) {
+    Map<String, String> addresses = new TreeMap<>();
+    labels.forEach(
+        (label, address) -> {
+          if (label.startsWith(ADDRESS)) {
+            addresses.put(label.substring(ADDRESS.length()), address);
+          }
+        });
+    return new Loan(
+        client,
+        labels.get(Labels.NODE),
+        labels.get(CONTAINER),
+        addresses,
+        Boolean.parseBoolean(labels.get(RULES)));
+  }
+
+  /** Returns the IPv4 addresses of a container, by the name of their network. */
+  static Map<String, String> addresses(InspectContainerResponse container) {
+    Map<String, String> addresses = new TreeMap<>();
+    container
+        .getNetworkSettings()
+        .getNetworks()
+        .forEach(
+            (name, network) ->
+                addresses.put(name, Objects.requireNonNullElse(network.getIpAddress(), "")));
+    addresses.values().removeIf(String::isEmpty);
+    return addresses;
+  }
+
+  /**
+   * Notes the loan in the engine.
+   *
+   * @throws EnvironmentException if another trial has borrowed the container
+   */
+  void note(Labels trial) throws EnvironmentException {
+    Map<String, String> labels = trial.ofTrial();
+    labels.put(Labels.NODE, node);
+    labels.put(CONTAINER, container);
+    labels.put(RULES, Boolean.toString(getsRules));
+    addresses.forEach((network, address) -> labels.put(ADDRESS + network, address));
+    // If the volume exists, the engine returns it as it is.
+    Map<String, String> noted =
+        client
+            .createVolumeCmd()
+            .withName("ordeal-borrowed-%.12s".formatted(container))
+            .withLabels(labels)
+            .exec()
+            .getLabels();
+    if (!labels.equals(noted)) {
+      throw new EnvironmentException(
+          "container %s is in use by the trial %s".formatted(name(), noted.get(Labels.TRIAL)));
+    }
+  }
+
+  InspectContainerResponse inspect() {
+    return client.inspectContainerCmd(container).exec();
+  }
+
+  String name() {
+    return inspect().getName().replaceFirst("^/", "");
+  }
+
+  /** Returns when its process was started; empty if none runs. Each start has a new network. */
+  Optional<String> started() {
+    InspectContainerResponse.ContainerState state = inspect().getState();
+    boolean runs =
+        Boolean.TRUE.equals(state.getRunning()) && !Boolean.TRUE.equals(state.getRestarting());
+    return runs ? Optional.of(state.getStartedAt()) : Optional.empty();
+  }
+
+  /**
+   * Starts the container with the addresses that it had. The engine gives out the lowest free one,
+   * which may be that of another stopped node, so all lower ones are occupied meanwhile. No other
+   * container may start in its networks at the same time.
+   */
+  void start(HelperContainers helpers) {
+    List<String> occupying = new ArrayList<>();
+    try {
+      for (Map.Entry<String, ContainerNetwork> each :
+          inspect().getNetworkSettings().getNetworks().entrySet()) {
+        ContainerNetwork.Ipam fixed = each.getValue().getIpamConfig();
+        boolean isFixed =
+            fixed != null && !Objects.requireNonNullElse(fixed.getIpv4Address(), "").isEmpty();
+        while (!isFixed && occupying.size() < MOST_OCCUPIED && hasLowerFree(each.getKey())) {
+          occupying.add(helpers.occupy(each.getKey(), node));
+        }
+      }
+      client.startContainerCmd(container).exec();
+    } catch (NotModifiedException startedMeanwhile) {
+      // It runs, as requested.
+    } finally {
+      occupying.forEach(helpers::remove);
+    }
+  }
+
+  private boolean hasLowerFree(String name) {
+    if (!addresses.containsKey(name)) {
+      return false;
+    }
+    Network network = client.inspectNetworkCmd().withNetworkId(name).exec();
+    Set<Long> used = new HashSet<>();
+    network.getContainers().values().forEach(each -> used.add(number(each.getIpv4Address())));
+    for (Network.Ipam.Config range : network.getIpam().getConfig()) {
+      if (range.getSubnet().contains(".")) {
+        long subnet = number(range.getSubnet());
+        used.add(subnet);
+        used.add(range.getGateway() == null ? subnet + 1 : number(range.getGateway()));
+        long lowest = Math.max(subnet, number(Objects.requireNonNullElse(range.getIpRange(), "")));
+        while (used.contains(lowest)) {
+          lowest++;
+        }
+        return lowest < number(addresses.get(name));
+      }
+    }
+    return false;
+  }
+
+  /** Returns an IPv4 address as a number, without the length of its prefix. */
+  private static long number(String address) {
+    long number = 0;
+    for (String part : address.replaceFirst("/.*", "").split("\\.", -1)) {
+      number = number * 256 + (part.isEmpty() ? 0 : Integer.parseInt(part));
+    }
+    return number;
+  }
+
+  /** Lets it run again, without packet rules. */
+  void giveBack(HelperContainers helpers) {
+    InspectContainerResponse.ContainerState state;
+    try {
+      state = inspect().getState();
+    } catch (NotFoundException removedByItsOwner) {
+      return;
+    }
+    if (!Boolean.TRUE.equals(state.getRunning())) {
+      start(helpers);
+      return;
+    }
+    if (Boolean.TRUE.equals(state.getPaused())) {
+      client.unpauseContainerCmd(container).exec();
+    }
+    if (getsRules) {
+      String helper = helpers.inside(container, node, List.of("sleep", "infinity"));
+      try {
+        new Exec(client).run(helper, RELEASE_LIMIT, List.of(NodeNetwork.PROGRAM, "release"));
+      } finally {
+        helpers.remove(helper);
+      }
+    }
+  }
+}
