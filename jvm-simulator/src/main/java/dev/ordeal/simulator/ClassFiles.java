@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -111,6 +112,10 @@ final class ClassFiles {
 
   static ClassFiles of(List<Path> classPath) {
     return KNOWN.computeIfAbsent(List.copyOf(classPath), ClassFiles::new);
+  }
+
+  ClassFiles with(Path more) {
+    return of(Stream.concat(places.stream().map(Place::path), Stream.of(more)).toList());
   }
 
   URL[] urls() {

@@ -5,15 +5,16 @@ import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.Assertions;
 import dev.ordeal.simulator.process.HostClock;
 import dev.ordeal.simulator.process.HostDisk;
+import dev.ordeal.simulator.process.JvmOptions;
 import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.process.SystemProperties;
 import dev.ordeal.simulator.thread.StuckThreads;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,6 +39,8 @@ public final class Host {
   private final List<ProgramDefect> defects = new ArrayList<>();
 
   private Assertions assertions = new Assertions(List.of());
+  private JvmOptions options = new JvmOptions(List.of());
+  private SystemProperties firstProperties = new SystemProperties();
   private SimulatedProcess process;
   private boolean poweredOff;
   private int starts;
@@ -98,6 +101,16 @@ public final class Host {
   }
 
   /**
+   * Gives the next programs options of {@code java}: {@code --add-opens}, {@code --add-exports},
+   * {@code -javaagent}, {@code -Xmx} and {@code -XX:ActiveProcessorCount} take effect here.
+   *
+   * @param words one for each option, as in {@code --add-opens=java.base/java.io=ALL-UNNAMED}
+   */
+  public void setOptions(List<String> words) {
+    options = new JvmOptions(words);
+  }
+
+  /**
    * Starts a program; its {@code main} begins with the next steps.
    *
    * @param whenEnded told the exit code when the program ends by itself or is killed
@@ -112,31 +125,49 @@ public final class Host {
             loop::now,
             line -> process.lastException().printed(line));
     PrintStream output = new PrintStream(lines, true, StandardCharsets.UTF_8);
-    begin(program.properties(), program.environment(), output, whenEnded);
-    process.properties().keySet().removeIf(key -> isOrdeals(key, program));
-    process.properties().setProperty("java.class.path", joined(program.classPath()));
+    SystemProperties properties = propertiesOfJvm();
+    properties.keySet().removeIf(name -> name.toString().startsWith("ordeal."));
+    properties.setProperty("user.dir", disk.directory().toString());
+    properties.setProperty("java.class.path", joined(program.classPath()));
+    properties.setProperty(
+        "sun.java.command",
+        (program.mainClass() + " " + String.join(" ", program.arguments())).strip());
+    properties.give(program.properties());
+    begin(properties, program.environment(), output, whenEnded);
     closeLog();
     log = lines;
-    ProgramClasses classes = ProgramClasses.of(name(), program.classPath());
-    process.setClasses(classes);
+    ProgramClasses classes = ProgramClasses.of(name(), Launcher.classPath(program, options));
+    process.setProgram(classes, options);
+    if (starts == 0) {
+      firstProperties = properties;
+    }
     int number = ++starts;
-    SimulatedProcess started = process;
+    Launcher launcher = new Launcher(process, classes, program, loop::note);
     loop.start(
-        started,
+        process,
         "start",
         () -> {
           classes.begin(number);
-          startMain(classes, program.mainClass(), program.arguments());
+          launcher.start();
         });
   }
 
-  private static boolean isOrdeals(Object property, Program program) {
-    String name = property.toString();
-    return name.startsWith("ordeal.") && !program.properties().containsKey(name);
+  private SystemProperties propertiesOfJvm() {
+    SystemProperties properties = new SystemProperties();
+    properties.putAll(System.getProperties());
+    properties.setProperty("java.io.tmpdir", disk.temporary().toString());
+    return properties;
   }
 
   private static String joined(List<Path> classPath) {
     return String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList());
+  }
+
+  /** Returns the options of its programs that have had no effect. */
+  List<String> idleOptions() {
+    List<String> idle = new ArrayList<>(options.idle());
+    firstProperties.unread().forEach(name -> idle.add("-D" + name));
+    return idle;
   }
 
   /** Writes to the program's log what is still in memory. */
@@ -167,12 +198,12 @@ public final class Host {
    * @param output receives what the tasks print
    */
   public void start(PrintStream output) {
-    begin(Map.of(), System.getenv(), output, code -> {});
+    begin(propertiesOfJvm(), System.getenv(), output, code -> {});
     process.outliveThreads();
   }
 
   private void begin(
-      Map<String, String> properties,
+      Properties properties,
       Map<String, String> environment,
       PrintStream output,
       IntConsumer whenEnded) {
@@ -184,55 +215,13 @@ public final class Host {
       network.powerOn();
     }
     disk.syncForeign();
-    Properties all = new Properties();
-    all.putAll(System.getProperties());
-    all.setProperty("java.io.tmpdir", disk.temporary().toString());
-    all.putAll(properties);
     if (process != null) {
       process.failedAssert().ifPresent(defects::add);
     }
-    process = new SimulatedProcess(loop, network, clock, disk, all, environment, output, whenEnded);
+    process =
+        new SimulatedProcess(
+            loop, network, clock, disk, properties, environment, output, whenEnded);
     process.setAssertions(assertions);
-  }
-
-  /** Starts the thread {@code main}; the program's own threads inherit from it. */
-  private void startMain(ClassLoader classes, String mainClass, List<String> arguments) {
-    SimulatedProcess started = process;
-    Thread main =
-        new Thread(
-            () -> {
-              try {
-                classes
-                    .loadClass(mainClass)
-                    .getMethod("main", String[].class)
-                    .invoke(null, (Object) arguments.toArray(new String[0]));
-              } catch (InvocationTargetException e) {
-                throw new MainFailure(e.getCause());
-              } catch (ReflectiveOperationException e) {
-                started.err().println("Error: cannot run the main class " + mainClass + ": " + e);
-                started.halt(1);
-              }
-            },
-            "main");
-    main.setDaemon(false);
-    main.setContextClassLoader(classes);
-    main.setUncaughtExceptionHandler(
-        (thread, e) -> {
-          Throwable cause = e instanceof MainFailure ? e.getCause() : e;
-          started.err().print("Exception in thread \"main\" ");
-          cause.printStackTrace(started.err());
-          started.mainFailed();
-        });
-    main.start();
-  }
-
-  /** Carries what {@code main} threw. */
-  private static final class MainFailure extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    MainFailure(Throwable cause) {
-      super(cause);
-    }
   }
 
   /** Runs a task in a new simulated thread of this host. */
@@ -294,6 +283,11 @@ public final class Host {
    */
   public Optional<String> lastException() {
     return process == null ? Optional.empty() : process.lastException().inWords();
+  }
+
+  /** Returns whether that exception is the simulator's doing, and not the program's. */
+  public boolean isLastExceptionOfSimulator() {
+    return process != null && process.lastException().isOfSimulator();
   }
 
   /** Returns what has gone wrong within its programs so far. */

@@ -21,10 +21,11 @@ import java.util.function.Supplier;
 public final class ProgramClasses extends URLClassLoader {
   private static final String ASM = "org.objectweb.asm.";
 
-  private final ClassFiles files;
   private final ClassLoader outside;
   private final Predicate<String> shared;
 
+  private final Object packages = new Object();
+  private ClassFiles files;
   private int hash;
 
   /** Where classes come from; {@code outside} is null if none are shared. */
@@ -98,6 +99,11 @@ public final class ProgramClasses extends URLClassLoader {
     }
   }
 
+  /** Adds a jar at the end of the class path. */
+  void append(Path jar) {
+    files = files.with(jar);
+  }
+
   /** Finds a class without the detours of {@link URLClassLoader}, since programs load thousands. */
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
@@ -106,7 +112,7 @@ public final class ProgramClasses extends URLClassLoader {
       throw new ClassNotFoundException(name);
     }
     int dot = name.lastIndexOf('.');
-    synchronized (files) {
+    synchronized (packages) {
       if (dot > 0 && getDefinedPackage(name.substring(0, dot)) == null) {
         define(name.substring(0, dot), file);
       }

@@ -167,6 +167,21 @@ public final class Simulation implements AutoCloseable {
   }
 
   /**
+   * Returns in words where programs have met the limits of the simulation and gone on, such as
+   * native code that can reach the real clock.
+   */
+  public List<String> notes() {
+    List<String> notes = new ArrayList<>(loop.notes());
+    List<String> idle =
+        hosts.stream().flatMap(host -> host.idleOptions().stream()).distinct().toList();
+    if (!idle.isEmpty()) {
+      notes.add(
+          "these options of java have no effect in the simulation: " + String.join(" ", idle));
+    }
+    return notes;
+  }
+
+  /**
    * Sets the budget: after so many steps the simulation stops with a {@link #problems problem}. A
    * step that computes for long or makes many system calls counts as several.
    */

@@ -20,14 +20,6 @@ class EscapeTests {
   }
 
   @Test
-  void a_program_cannot_write_to_the_folder_of_the_harness() throws Exception {
-    assertThat(Script.run("start n1 Disk relative", "wait 100"))
-        .contains(
-            "problem: n1: the program writes to the relative path a-relative-path;"
-                + " give it an absolute one");
-  }
-
-  @Test
   void asynchronous_sockets_are_refused() throws Exception {
     assertThat(Script.run("start n1 Sockets asynchronous", "wait 100"))
         .contains("problem: n1: the program uses an asynchronous socket channel");

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,8 @@ final class Script {
   private final Simulation simulation = Simulation.begin(1);
   private final Path directory = Files.createTempDirectory("simulated");
   private final Map<String, Host> hosts = new LinkedHashMap<>();
+
+  private final Map<Host, Map<String, String>> properties = new LinkedHashMap<>();
 
   private Script() throws IOException {}
 
@@ -60,6 +63,10 @@ final class Script {
       System.out.println("trace " + simulation.trace().hash());
       return;
     }
+    if (words.get(0).equals("notes")) {
+      simulation.notes().forEach(note -> System.out.println("note: " + note));
+      return;
+    }
     if (words.get(0).equals("budget")) {
       simulation.limitSteps(Long.parseLong(words.get(1)));
       return;
@@ -73,6 +80,7 @@ final class Script {
       case "watch" -> watch(host);
       case "power-off-at" -> powerOffAt(host, String.join(" ", words.subList(2, words.size())));
       case "asserts" -> host.setAssertions(words.subList(2, words.size()));
+      case "options" -> setOptions(host, words.subList(2, words.size()));
       case "exception" -> System.out.println("exception: " + host.lastException().orElse("none"));
       case "ext4" -> host.disk().actAsExt4();
       case "window" -> host.network().setWindow(Integer.parseInt(words.get(2)));
@@ -92,6 +100,16 @@ final class Script {
       case "heal" -> host.network().setCut(host(words.get(2)).network(), false);
       default -> throw new IllegalArgumentException(words.get(0));
     }
+  }
+
+  private void setOptions(Host host, List<String> options) {
+    host.setOptions(options);
+    properties.put(
+        host,
+        options.stream()
+            .filter(option -> option.startsWith("-D"))
+            .map(option -> option.substring(2).split("=", 2))
+            .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1])));
   }
 
   private void watch(Host host) {
@@ -129,7 +147,7 @@ final class Script {
     String main = "dev.ordeal.simulator.programs." + program;
     Path log = directory.resolve(host.name() + ".log");
     host.start(
-        new Program(classPath, main, all, Map.of(), Map.of(), log),
+        new Program(classPath, main, all, properties.getOrDefault(host, Map.of()), Map.of(), log),
         code -> System.out.println(host + " ended with " + code));
   }
 

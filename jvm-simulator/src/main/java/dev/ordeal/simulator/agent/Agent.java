@@ -7,6 +7,7 @@ import dev.ordeal.simulator.hook.LoaderHooks;
 import dev.ordeal.simulator.kept.ClassShapes;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
+import dev.ordeal.simulator.process.Agents;
 import dev.ordeal.simulator.process.JdkInitialisers;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.CurrentLoop;
@@ -43,6 +44,7 @@ public final class Agent {
       // The JDK will ask it in the middle of loading and linking.
       Class.forName(Keeping.class.getName());
       Class.forName(SimulatedProcess.class.getName());
+      Agents.prepare(instrumentation);
       JdkInitialisers.prepare(jdk::copyOfInitialiser);
       // Loads all that rewriting needs, which could not be loaded in the middle of it.
       ForJvm.initialiser(jdk.copyOfInitialiser(URL.class));

@@ -50,6 +50,11 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
 
   private static final String SYSTEM = "java/lang/System";
   private static final String LOADER = "java/lang/ClassLoader";
+  private static final String RUNTIME = "sun/management/RuntimeImpl";
+  private static final String THREADS = "sun/management/ThreadImpl";
+  private static final String CLASSES = "sun/management/ClassLoadingImpl";
+  private static final String FILES = "sun/nio/fs/UnixFileSystem";
+  private static final String INFOS = ")[Ljava/lang/management/ThreadInfo;";
   private static final String THREAD = "java/lang/Thread";
   private static final String VIRTUAL = "java/lang/VirtualThread";
   private static final String CLASS = "java/lang/Class";
@@ -65,7 +70,6 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
   private static final String OLDER_FILES = "java/io/UnixFileSystem";
   private static final String OUTPUT = "java/io/FileOutputStream";
   private static final String RANDOM_ACCESS = "java/io/RandomAccessFile";
-  private static final String PROVIDER = "sun/nio/fs/UnixFileSystemProvider";
   private static final String QUEUE = "java/lang/ref/ReferenceQueue";
   private static final String RESOLVER = "java/net/InetAddress$PlatformResolver";
   private static final String SETS = "java/util/ImmutableCollections*";
@@ -183,6 +187,78 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               RETURN_IF_TRUE,
               "SystemHooks.keepsPlainLoggers"),
 
+          // Its command counts. Paths are made absolute before other hooks see them.
+          first(
+              LOADER,
+              "<init>(Ljava/lang/Void;Ljava/lang/String;Ljava/lang/ClassLoader;)V",
+              PASS_RETURN,
+              "LoaderHooks.created"),
+          first(
+              LOADER,
+              "defineClass(Ljava/lang/String;[BIILjava/security/ProtectionDomain;)Ljava/lang/Class;",
+              RETURN_UNLESS_NULL,
+              "LoaderHooks.transformed"),
+          first(FILES, "defaultDirectory", PASS_RETURN, "DirectoryHooks.bytes"),
+          first(
+              FILES,
+              "needToResolveAgainstDefaultDirectory",
+              PASS_RETURN,
+              "DirectoryHooks.resolves"),
+          at(OLDER_FILES, "resolve", "userDir", PASS_RESULT, "DirectoryHooks.name"),
+          first(OLDER_FILES, "getFileForSysCalls", PASS_RETURN, "DirectoryHooks.absoluteFile"),
+          first(OLDER_FILES, "canonicalize", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
+          first(OLDER_FILES, "createFileExclusively", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
+          first("java/io/FileInputStream", "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
+          first(OUTPUT, "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
+          first(RANDOM_ACCESS, "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
+          first("java/io/DeleteOnExitHook", "add", RETURN_IF_TRUE, "DirectoryHooks.deleteOnExit"),
+
+          // Management shows a process itself and its threads.
+          first(
+              "java/lang/management/ManagementFactory",
+              "getPlatformMBeanServer",
+              RETURN_UNLESS_NULL,
+              "ManagementHooks.beans"),
+          first("java/lang/management/RuntimeMXBean", "getPid", PASS_RETURN, "ManagementHooks.pid"),
+          first(RUNTIME, "getInputArguments", RETURN_UNLESS_NULL, "ManagementHooks.options"),
+          first(RUNTIME, "getName", RETURN_UNLESS_NULL, "ManagementHooks.name"),
+          first(RUNTIME, "getStartTime", PASS_RETURN, "ManagementHooks.startTime"),
+          first(RUNTIME, "getUptime", PASS_RETURN, "ManagementHooks.uptime"),
+          first(CLASSES, "getLoadedClassCount", PASS_RETURN, "ManagementHooks.noClasses"),
+          first(CLASSES, "getTotalLoadedClassCount", PASS_RETURN, "ManagementHooks.none"),
+          first(CLASSES, "getUnloadedClassCount", PASS_RETURN, "ManagementHooks.none"),
+          first(THREAD, "getAllThreads", PASS_RETURN, "ManagementHooks.threads"),
+          first(THREAD, "getAllStackTraces", RETURN_UNLESS_NULL, "ManagementHooks.stackTraces"),
+          first(THREAD, "getThreadGroup", PASS_RETURN, "ManagementHooks.group"),
+          at(THREADS, "getAllThreadIds", "getThreads", PASS_RESULT, "ManagementHooks.threads"),
+          first(THREADS, "getThreadCount", PASS_RETURN, "ManagementHooks.threadCount"),
+          first(THREADS, "getPeakThreadCount", PASS_RETURN, "ManagementHooks.threadCount"),
+          first(THREADS, "getDaemonThreadCount", PASS_RETURN, "ManagementHooks.daemonCount"),
+          first(THREADS, "getTotalStartedThreadCount", PASS_RETURN, "ManagementHooks.startedCount"),
+          first(THREADS, "getTotalThreadAllocatedBytes", PASS_RETURN, "ManagementHooks.none"),
+          first(THREADS, "getThreadInfo([JI" + INFOS, RETURN_UNLESS_NULL, "ManagementHooks.infos"),
+          first(
+              THREADS,
+              "getThreadInfo([JZZI" + INFOS,
+              RETURN_UNLESS_NULL,
+              "ManagementHooks.infosWithLocks"),
+          first(THREADS, "dumpAllThreads(ZZI" + INFOS, RETURN_UNLESS_NULL, "ManagementHooks.dump"),
+          first(THREADS, "getCurrentThreadCpuTime", PASS_RETURN, "ManagementHooks.ownTime"),
+          first(THREADS, "getCurrentThreadUserTime", PASS_RETURN, "ManagementHooks.ownTime"),
+          first(THREADS, "getThreadCpuTime(J)J", PASS_RETURN, "ManagementHooks.timeOf"),
+          first(THREADS, "getThreadUserTime(J)J", PASS_RETURN, "ManagementHooks.timeOf"),
+
+          // Programs for JDK 11 to 21 call these as they start.
+          first(SYSTEM, "setSecurityManager", RETURN_IF_TRUE, "RemovedHooks.acceptsManager"),
+          first("java/security/Policy", "setPolicy", RETURN_IF_TRUE, "RemovedHooks.accepts"),
+          first(
+              "javax/security/auth/Subject",
+              "getSubject",
+              RETURN_UNLESS_NULL,
+              "RemovedHooks.subject"),
+          first(
+              "javax/security/auth/Subject", "getSubject", RETURN_IF_TRUE, "RemovedHooks.accepts"),
+
           // The JDK does these once for all processes.
           forJvm("sun/security/jca/ProviderConfig", "getProvider"),
 
@@ -273,11 +349,6 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_ARGUMENT_AND_RESULT,
               "TimeHooks.nanosSince"),
           first(
-              "sun/management/RuntimeImpl",
-              "getInputArguments",
-              RETURN_UNLESS_NULL,
-              "SystemHooks.optionsOfJvm"),
-          first(
               "jdk/internal/misc/Signal",
               "handle",
               RETURN_UNLESS_NULL,
@@ -304,10 +375,6 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first("sun/nio/ch/FileChannelImpl", "write", CALL_FIRST, "FileHooks.checkSpace"),
           first("java/io/FileOutputStream", "write", CALL_FIRST, "FileHooks.writing"),
           first("java/io/RandomAccessFile", "write", CALL_FIRST, "FileHooks.writingAnywhere"),
-          first("java/io/FileOutputStream", "open", CALL_FIRST, "FileHooks.openOutput"),
-          first(PROVIDER, "newByteChannel", CALL_FIRST, "FileHooks.openPath"),
-          first(PROVIDER, "newFileChannel", CALL_FIRST, "FileHooks.openPath"),
-          first("java/io/RandomAccessFile", "open", CALL_FIRST, "FileHooks.openRandom"),
           at("java/io/File", "normalizedList", "list", PASS_RESULT, "FileHooks.sortedNames"),
           at(
               "java/nio/file/Files",

@@ -192,10 +192,13 @@ final class JdkRewriter {
         case RETURN_UNLESS_NULL -> {
           pass(hook);
           hook.call(mv);
+          mv.visitInsn(Opcodes.DUP);
           mv.visitJumpInsn(Opcodes.IFNULL, rest);
-          pass(hook);
-          hook.call(mv);
           mv.visitInsn(Opcodes.ARETURN);
+          mv.visitLabel(rest);
+          mv.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {"java/lang/Object"});
+          mv.visitInsn(Opcodes.POP);
+          return;
         }
         case REPLACE_IF_SIMULATED -> {
           mv.visitVarInsn(Opcodes.ALOAD, 0);

@@ -2,13 +2,14 @@ package dev.ordeal.simulator.agent;
 
 import dev.ordeal.simulator.net.SimulatedSelectorProvider;
 import dev.ordeal.simulator.net.Sockets;
+import dev.ordeal.simulator.process.PlatformBeans;
 import dev.ordeal.simulator.process.SeededRandomProvider;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.security.Security;
 import java.util.TimeZone;
+import javax.management.JMException;
 
 /** Puts the simulated network and its randomness where the JDK asks for an implementation. */
 final class JdkServices {
@@ -16,7 +17,7 @@ final class JdkServices {
 
   // The factories are deprecated, but there is no other way to replace sockets.
   @SuppressWarnings("deprecation")
-  static void install() throws IOException {
+  static void install() throws IOException, JMException {
     System.setProperty(
         "java.nio.channels.spi.SelectorProvider", SimulatedSelectorProvider.class.getName());
     Socket.setSocketImplFactory(() -> Sockets.create(false));
@@ -28,6 +29,6 @@ final class JdkServices {
     // This sets the property user.timezone, which processes inherit.
     TimeZone.getDefault();
     // Its beans depend on the JVM's options, so create it before any simulation does.
-    ManagementFactory.getPlatformMBeanServer();
+    PlatformBeans.prepare();
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.simulator.hook.FileHooks;
 import dev.ordeal.simulator.hook.NetworkHooks;
 import dev.ordeal.simulator.hook.RandomHooks;
 import dev.ordeal.simulator.hook.Refusals;
+import dev.ordeal.simulator.hook.RemovedHooks;
 import dev.ordeal.simulator.hook.Replaces;
 import dev.ordeal.simulator.hook.SystemHooks;
 import dev.ordeal.simulator.hook.ThreadHooks;
@@ -29,6 +30,7 @@ final class Replacements {
           SystemHooks.class,
           FileHooks.class,
           NetworkHooks.class,
+          RemovedHooks.class,
           Refusals.class);
 
   private final Map<String, HookMethod> byCall = new HashMap<>();
@@ -68,7 +70,7 @@ final class Replacements {
   /** Returns what is called instead of a method; null if the method itself is. */
   HookMethod find(int opcode, String type, String name, String descriptor) {
     // Most calls go to other classes, so look at the cheapest difference first.
-    if (!type.startsWith("java/") && !type.startsWith("jdk/")) {
+    if (!type.startsWith("java/") && !type.startsWith("jdk/") && !type.startsWith("sun/")) {
       return null;
     }
     return opcode == Opcodes.INVOKESPECIAL

@@ -15,10 +15,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.spi.FileSystemProvider;
 import java.util.Arrays;
-import java.util.Set;
 
 /** Files: a process keeps no locks after its end, and a host knows what was forced to its disk. */
 public final class FileHooks {
@@ -119,33 +116,6 @@ public final class FileHooks {
     }
   }
 
-  /** Refuses to write to a relative path. */
-  public static void openOutput(FileOutputStream stream, String path) {
-    checkAbsolute(path);
-  }
-
-  /** Refuses to write to a relative path. */
-  public static void openPath(FileSystemProvider provider, Path path, Set<?> options) {
-    if (options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND)) {
-      checkAbsolute(path.toString());
-    }
-  }
-
-  /** Refuses to write to a relative path; the mode has the flags of {@code RandomAccessFile}. */
-  public static void openRandom(RandomAccessFile file, String path, int mode) {
-    if ((mode & READ_WRITE) != 0) {
-      checkAbsolute(path);
-    }
-  }
-
-  /** All hosts share the working folder, which is that of the harness. */
-  private static void checkAbsolute(String path) {
-    if (Running.process() != null && !path.startsWith("/")) {
-      throw Refusals.refused(
-          "the program writes to the relative path " + path + "; give it an absolute one");
-    }
-  }
-
   /** Learns of a file that {@link java.io.RandomAccessFile} has opened. */
   public static void openedFile(FileDescriptor descriptor) throws IOException {
     SimulatedProcess process = Running.process();
@@ -160,13 +130,13 @@ public final class FileHooks {
   /** Returns the folder for temporary files, so that other runs do not take their names. */
   public static Path temporaryPath(Path shared) {
     SimulatedProcess process = Running.process();
-    return process == null ? shared : process.disk().temporary();
+    return process == null ? shared : process.temporary();
   }
 
   /** The same for the older interface to files. */
   public static File temporaryFile(File shared) {
     SimulatedProcess process = Running.process();
-    return process == null ? shared : process.disk().temporary().toFile();
+    return process == null ? shared : process.temporary().toFile();
   }
 
   /** Learns that a program writes to a stream. Its standard output is not on the disk. */

@@ -3,14 +3,10 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
-import java.lang.management.RuntimeMXBean;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import javax.management.MBeanServer;
 
 /** What each process has for itself: properties, standard output, its own end. */
 public final class SystemHooks {
@@ -20,9 +16,9 @@ public final class SystemHooks {
 
   // ---- read in place of the fields of System
 
-  /** Returns an empty standard input, since a wait for the real one would stop all hosts. */
+  /** Returns the standard input of the process; a wait for the real one would stop all hosts. */
   public static InputStream in(InputStream real) {
-    return Running.process() == null ? real : InputStream.nullInputStream();
+    return Running.process() == null ? real : Running.process().in();
   }
 
   /** Returns the standard output of the process. */
@@ -40,6 +36,17 @@ public final class SystemHooks {
   /** Returns where to print a stack trace: to the process itself, not to this JVM. */
   public static PrintStream traceTo(Throwable thrown, PrintStream given) {
     return given == System.err ? err(given) : given;
+  }
+
+  /** Replaces the standard input of the process. */
+  @Replaces(type = "java/lang/System")
+  public static void setIn(InputStream in) {
+    SimulatedProcess process = Running.process();
+    if (process == null) {
+      System.setIn(in);
+    } else {
+      process.setIn(in);
+    }
   }
 
   /** Replaces the standard output of the process. */
@@ -102,31 +109,11 @@ public final class SystemHooks {
     return Running.process() == null ? handle.pid() : 1;
   }
 
-  /** {@link RuntimeMXBean#getPid}. */
-  @Replaces(type = "java/lang/management/RuntimeMXBean")
-  public static long getPid(RuntimeMXBean bean) {
-    return Running.process() == null ? bean.getPid() : 1;
-  }
-
-  /** Returns the process's number and its host. */
-  @Replaces(type = "java/lang/management/RuntimeMXBean")
-  public static String getName(RuntimeMXBean bean) {
+  /** {@link Runtime#availableProcessors}. */
+  @Replaces(type = "java/lang/Runtime")
+  public static int availableProcessors(Runtime runtime) {
     SimulatedProcess process = Running.process();
-    return process == null ? bean.getName() : "1@" + process;
-  }
-
-  /** Returns when the process started, in milliseconds since 1970. */
-  @Replaces(type = "java/lang/management/RuntimeMXBean")
-  public static long getStartTime(RuntimeMXBean bean) {
-    SimulatedProcess process = Running.process();
-    return process == null ? bean.getStartTime() : process.startMillis();
-  }
-
-  /** Returns for how many milliseconds the process has run. */
-  @Replaces(type = "java/lang/management/RuntimeMXBean")
-  public static long getUptime(RuntimeMXBean bean) {
-    SimulatedProcess process = Running.process();
-    return process == null ? bean.getUptime() : process.uptimeMillis();
+    return process == null ? runtime.availableProcessors() : process.processors();
   }
 
   /**
@@ -187,11 +174,6 @@ public final class SystemHooks {
     return process == null ? runtime.removeShutdownHook(hook) : process.removeShutdownHook(hook);
   }
 
-  /** Returns no options, since those of the JVM are ours; null if the caller is not simulated. */
-  public static List<String> optionsOfJvm() {
-    return Running.process() == null ? null : List.of();
-  }
-
   /**
    * Returns the handler that a program replaces by its own, which is always the one of the JVM. No
    * signals are simulated, and the real ones are not for programs. Null if the caller is not
@@ -219,19 +201,23 @@ public final class SystemHooks {
   /** Returns a fixed amount, since programs log it and some act on it. */
   @Replaces(type = "java/lang/Runtime")
   public static long freeMemory(Runtime runtime) {
-    return Running.process() == null ? runtime.freeMemory() : MEMORY / 2;
+    return Running.process() == null ? runtime.freeMemory() : heap() / 2;
   }
 
   /** Returns a fixed amount. */
   @Replaces(type = "java/lang/Runtime")
   public static long totalMemory(Runtime runtime) {
-    return Running.process() == null ? runtime.totalMemory() : MEMORY;
+    return Running.process() == null ? runtime.totalMemory() : heap();
   }
 
   /** Returns a fixed amount. */
   @Replaces(type = "java/lang/Runtime")
   public static long maxMemory(Runtime runtime) {
-    return Running.process() == null ? runtime.maxMemory() : MEMORY;
+    return Running.process() == null ? runtime.maxMemory() : heap();
+  }
+
+  private static long heap() {
+    return Running.process().options().heap().orElse(MEMORY);
   }
 
   /** Finds no reference, as if the garbage collector had not run yet. */
@@ -252,12 +238,5 @@ public final class SystemHooks {
   /** Waits for a reference without end; returns false if the caller is not simulated. */
   public static boolean sleepForever(ReferenceQueue<?> queue) throws InterruptedException {
     return sleepFor(queue, 0);
-  }
-
-  /** Returns the process's own server, since nodes register beans of the same names. */
-  @Replaces(type = "java/lang/management/ManagementFactory")
-  public static MBeanServer getPlatformMBeanServer() {
-    SimulatedProcess process = Running.process();
-    return process == null ? ManagementFactory.getPlatformMBeanServer() : process.beans();
   }
 }

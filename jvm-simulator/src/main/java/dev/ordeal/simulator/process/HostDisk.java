@@ -64,6 +64,11 @@ public final class HostDisk {
     this.changes = new DiskChanges(directory, files);
   }
 
+  /** Returns the folder that it holds. */
+  public Path directory() {
+    return directory;
+  }
+
   /** Stops keeping track of forced data. Call this before any program starts. */
   public void neverLosesPower() {
     remembers = false;

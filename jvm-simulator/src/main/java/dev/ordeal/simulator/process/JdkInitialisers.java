@@ -2,10 +2,8 @@ package dev.ordeal.simulator.process;
 
 import dev.ordeal.simulator.thread.CurrentLoop;
 import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -53,7 +51,7 @@ public final class JdkInitialisers {
     try {
       Class<?> type =
           Class.forName(name.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
-      Lookup in = trusted().in(type);
+      Lookup in = JdkInternals.TRUSTED.in(type);
       if (method.equals(METHOD)) {
         in = in.defineHiddenClass(copies.apply(type), true, Lookup.ClassOption.NESTMATE);
         known = in.findStatic(in.lookupClass(), METHOD, MethodType.methodType(void.class));
@@ -65,12 +63,5 @@ public final class JdkInitialisers {
     } finally {
       CurrentLoop.endForJvm();
     }
-  }
-
-  /** Returns the JDK's own lookup, which may reach everything. */
-  public static Lookup trusted() throws ReflectiveOperationException {
-    Field field = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
-    field.setAccessible(true);
-    return (Lookup) field.get(null);
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.process;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,6 +17,14 @@ public final class LastException {
   private static final Pattern HEAD =
       Pattern.compile("(?:Exception in thread \".*?\" )?((?:[\\w$]++\\.)++[\\w$]++(?::.*)?)");
 
+  private static final Pattern OF_SIMULATOR =
+      Pattern.compile("not possible in the simulation|^java.lang.(Verify|ClassFormat)Error");
+  private static final Pattern OWN_FRAME =
+      Pattern.compile("dev\\.ordeal\\.simulator\\.(?!programs)");
+  private static final Pattern OF_BUG =
+      Pattern.compile(
+          "java.lang.(NullPointer|ClassCast|UnsupportedOperation|\\w*IndexOutOf|Internal)");
+
   /** A message may have so many lines, and a chain so many causes. */
   private static final int MOST = 50;
 
@@ -25,12 +34,16 @@ public final class LastException {
   private String head;
   private String cause;
 
+  /** The first frame of the root cause; null until it is read. */
+  private String place;
+
   LastException() {}
 
   /** Reads a line of the output. */
   public void printed(String line) {
     if (head != null && line.startsWith(CAUSE)) {
       cause = line.substring(CAUSE.length());
+      place = null;
       lines.clear();
     } else if (line.isEmpty() || line.charAt(0) > ' ' || !FRAME.matcher(line).matches()) {
       if (lines.size() == MOST) {
@@ -39,6 +52,7 @@ public final class LastException {
       lines.add(line);
     } else {
       findHead();
+      place = place == null ? line : place;
     }
   }
 
@@ -48,6 +62,7 @@ public final class LastException {
       if (found.matches()) {
         head = found.group(1);
         cause = null;
+        place = null;
         lines.clear();
       }
     }
@@ -61,10 +76,24 @@ public final class LastException {
     }
     head = firstLine(thrown);
     cause = root == thrown ? null : firstLine(root);
+    place = Arrays.stream(root.getStackTrace()).findFirst().map(String::valueOf).orElse(null);
   }
 
   private static String firstLine(Throwable thrown) {
     return String.valueOf(thrown).lines().findFirst().orElse("");
+  }
+
+  /**
+   * Returns whether the simulator has refused something, has spoilt a class, or has thrown what the
+   * JDK would not.
+   */
+  public boolean isOfSimulator() {
+    String root = cause == null ? head : cause;
+    return root != null
+        && (OF_SIMULATOR.matcher(root).find()
+            || (place != null
+                && OWN_FRAME.matcher(place).find()
+                && OF_BUG.matcher(root).lookingAt()));
   }
 
   /** Returns its first line, with that of its root cause; empty if there was none. */

@@ -5,22 +5,25 @@ import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import dev.ordeal.simulator.thread.ThreadOwner;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import javax.management.MBeanServer;
-import javax.management.MBeanServerFactory;
 
 /**
  * A running program on a simulated host. It has all that programs in one JVM would share otherwise:
@@ -36,9 +39,12 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private final HostDisk disk;
   private final Map<String, String> environment;
   private final IntConsumer whenEnded;
+  private final String directory;
+  private final String temporary;
   private final long startMillis;
   private final long startNanos;
   private final List<Thread> shutdownHooks = new ArrayList<>();
+  private final Set<Path> toDelete = new LinkedHashSet<>();
   private final List<FileLock> locks = new ArrayList<>();
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Path> libraries = new HashMap<>();
@@ -46,8 +52,11 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private JdkState jdk = new JdkState();
   private Properties properties;
   private ClassLoader classes;
+  private JvmOptions options = new JvmOptions(List.of());
+  private Agents agents = new Agents();
   private Assertions assertions = new Assertions(List.of());
   private ProgramDefect failedAssert;
+  private InputStream in = InputStream.nullInputStream();
   private PrintStream out;
   private PrintStream err;
   private ForkJoinPool commonPool;
@@ -78,6 +87,8 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     this.clock = clock;
     this.disk = disk;
     this.properties = properties;
+    this.directory = properties.getProperty("user.dir");
+    this.temporary = properties.getProperty("java.io.tmpdir");
     this.environment = Map.copyOf(environment);
     this.out = output;
     this.err = output;
@@ -141,9 +152,40 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     return classes;
   }
 
-  /** Sets that, before its first step. */
-  public void setClasses(ClassLoader loader) {
+  /** Makes it a program, before its first step. */
+  public void setProgram(ClassLoader loader, JvmOptions given) {
     classes = loader;
+    options = given;
+  }
+
+  /** Returns the options of its command. */
+  public JvmOptions options() {
+    return options;
+  }
+
+  /** Returns the transformers of its Java agents. */
+  public Agents agents() {
+    return agents;
+  }
+
+  /** Returns its working folder. */
+  public String directory() {
+    return directory;
+  }
+
+  /** Returns its folder for temporary files. */
+  public Path temporary() {
+    return Path.of(temporary);
+  }
+
+  /** Returns how many processors it is told of. */
+  public int processors() {
+    return options.processors().orElse(Runtime.getRuntime().availableProcessors());
+  }
+
+  /** Deletes a file at an orderly exit. */
+  public void deleteOnExit(Path file) {
+    toDelete.add(file);
   }
 
   /** Returns its environment variables. */
@@ -154,6 +196,16 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Counts one more of a kind; returns how many there were before. */
   public int count(String kind) {
     return counts.merge(kind, 1, Integer::sum) - 1;
+  }
+
+  /** Returns its standard input, which is empty. */
+  public InputStream in() {
+    return in;
+  }
+
+  /** Replaces its standard input. */
+  public void setIn(InputStream newIn) {
+    in = newIn;
   }
 
   /** Returns its standard output. */
@@ -179,7 +231,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Returns its own pool in place of the JVM's common one, whose threads die with a process. */
   public ForkJoinPool commonPool() {
     if (commonPool == null) {
-      commonPool = new ForkJoinPool(Runtime.getRuntime().availableProcessors());
+      commonPool = new ForkJoinPool(processors());
     }
     return commonPool;
   }
@@ -206,10 +258,10 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     return libraries.get(file).toString();
   }
 
-  /** Returns its own server of management beans, empty at first. */
+  /** Returns its own server of management beans. */
   public MBeanServer beans() {
     if (beans == null) {
-      beans = MBeanServerFactory.newMBeanServer();
+      beans = PlatformBeans.newServer();
     }
     return beans;
   }
@@ -307,6 +359,9 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
       for (Thread hook : shutdownHooks) {
         join(hook);
       }
+      List<Path> files = new ArrayList<>(toDelete);
+      Collections.reverse(files);
+      files.forEach(file -> file.toFile().delete());
       end(code);
     }
     stay();
@@ -368,6 +423,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     beans = null;
     // These lead to all classes of the program.
     jdk = new JdkState();
+    agents = new Agents();
     classes = null;
   }
 

@@ -18,6 +18,7 @@ public final class SimulatedThread implements Runnable {
   private boolean listed;
   private Runnable atReturn;
   private int forJvm;
+  private long steps;
 
   SimulatedThread(int number, Thread virtual, Thread platform, ThreadOwner owner, boolean daemon) {
     this.number = number;
@@ -63,6 +64,16 @@ public final class SimulatedThread implements Runnable {
 
   void nestForJvm(int levels) {
     forJvm += levels;
+  }
+
+  /** Returns how often it ran. */
+  public long steps() {
+    return steps;
+  }
+
+  void countStep() {
+    steps++;
+    owner.countStep();
   }
 
   Load load() {

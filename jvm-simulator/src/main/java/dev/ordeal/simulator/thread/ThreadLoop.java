@@ -2,8 +2,10 @@ package dev.ordeal.simulator.thread;
 
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
@@ -73,6 +75,7 @@ public final class ThreadLoop {
   private final Queue<Runnable> arrived = new ConcurrentLinkedQueue<>();
   private final Consumer<String> problems;
   private final Budget budget = new Budget(this::report);
+  private final Set<String> notes = new LinkedHashSet<>();
   private final StepTrace trace = new StepTrace();
   private Thread runner;
   private SimulatedThread current;
@@ -252,6 +255,16 @@ public final class ThreadLoop {
     problems.accept(problem);
   }
 
+  /** Tells where a program does not see what it would on a real machine; the run goes on. */
+  public void note(String difference) {
+    notes.add(difference);
+  }
+
+  /** Returns what was noted, each once. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
   /** Tells that a thread outside of the simulation wakes one of its threads. */
   public void wokenFromOutside(SimulatedThread thread) {
     problems.accept(
@@ -383,7 +396,7 @@ public final class ThreadLoop {
   }
 
   /** Returns the threads of an owner that have not ended. */
-  List<SimulatedThread> threads(ThreadOwner owner) {
+  public List<SimulatedThread> threads(ThreadOwner owner) {
     List<SimulatedThread> living = new ArrayList<>();
     for (int i = 0; i < byId.size(); i++) {
       SimulatedThread thread = byId.get(i);
@@ -461,7 +474,7 @@ public final class ThreadLoop {
       return;
     }
     trace.step(now, thread);
-    thread.owner().countStep();
+    thread.countStep();
     Preemption.begin(interleaving.slice(), load.ticksUntilBusy());
     step(thread);
     long ticks = Load.STEP_TICKS + Preemption.worked();

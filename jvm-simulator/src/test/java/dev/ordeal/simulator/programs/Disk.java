@@ -47,7 +47,6 @@ public final class Disk {
         }
       }
       case "watch" -> folder.getFileSystem().newWatchService().close();
-      case "relative" -> Files.write(Path.of("a-relative-path"), new byte[1]);
       case "size" -> System.out.println("size " + Files.size(folder.resolve("file")));
       case "lock" -> lock(folder.resolve("lock"));
       case "pages" -> appendPages(folder.resolve("pages"));

@@ -15,6 +15,9 @@ public interface SimulatedPrograms {
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 
+  /** Says whether the program, the client or the simulator keeps a node from serving, and why. */
+  String blame(String node);
+
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
 }

@@ -146,7 +146,14 @@ final class TrialRunner {
         + Unready.text(unready)
         + ")"
         + (endings.isEmpty() ? "" : "; " + endings.get(0))
+        + blame(List.copyOf(unready.keySet()))
         + "; see the nodes' logs";
+  }
+
+  private String blame(List<String> nodes) {
+    return deployment instanceof SimulatedPrograms programs && !nodes.isEmpty()
+        ? ". " + programs.blame(nodes.get(0))
+        : "";
   }
 
   /** Returns when clients and nemesis began, in the scheduler's time; 0 before. */
@@ -385,7 +392,10 @@ final class TrialRunner {
       finish(
           new TrialException(
               TrialException.Kind.NEVER_READY,
-              "the cluster cannot become ready: " + ending + "; see the nodes' logs"));
+              "the cluster cannot become ready: "
+                  + ending
+                  + blame(deployment.exited())
+                  + "; see the nodes' logs"));
     }
     if (over) {
       return;

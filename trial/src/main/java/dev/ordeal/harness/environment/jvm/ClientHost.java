@@ -31,6 +31,7 @@ final class ClientHost {
   private final Target target;
   private final Map<String, Host> nodes;
   private final String workload;
+  private boolean broken;
 
   /**
    * Creates the host.
@@ -69,10 +70,18 @@ final class ClientHost {
 
   private CompletionStage<Boolean> ready(String node) {
     try {
-      return target.ready(view(node));
+      return target
+          .ready(view(node))
+          .whenComplete((answer, problem) -> broken |= problem instanceof LinkageError);
     } catch (LinkageError e) {
+      broken = true;
       return CompletableFuture.failedFuture(new IllegalStateException("the client fails: " + e));
     }
+  }
+
+  /** Returns whether the client's own classes have failed in such a question. */
+  boolean isBroken() {
+    return broken;
   }
 
   /** Asks the node for the leader of each group; an empty map if it does not answer in time. */

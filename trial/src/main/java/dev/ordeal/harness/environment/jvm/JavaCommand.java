@@ -1,5 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.target.Launch;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,99 +17,151 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * A command that starts a Java program, taken apart. Options that only tune the JVM have no meaning
- * in a simulation and are left out.
+ * A command that starts a Java program, taken apart.
  *
  * @param classPath jars and folders
  * @param mainClass the class whose {@code main} is called
- * @param properties the properties given with {@code -D}
- * @param assertions the options that turn {@code assert} on and off
+ * @param options those of the JVM, each as one word and with absolute paths
  * @param arguments what follows the main class
  */
 record JavaCommand(
-    List<Path> classPath,
-    String mainClass,
-    Map<String, String> properties,
-    List<String> assertions,
-    List<String> arguments) {
-
+    List<Path> classPath, String mainClass, List<String> options, List<String> arguments) {
   private static final List<String> CLASS_PATH_OPTIONS =
       List.of("-cp", "-classpath", "--class-path");
 
-  /** These let a program use parts of the JDK; the simulator's JVM opens the usual ones itself. */
-  private static final List<String> MODULE_OPTIONS =
-      List.of("--add-opens", "--add-exports", "--add-modules", "--add-reads");
+  /** Their value may be the next word. */
+  private static final List<String> WITH_VALUE =
+      List.of(
+          "--add-opens", "--add-exports", "--add-modules", "--add-reads", "--enable-native-access");
 
   private static final List<String> ASSERTION_OPTIONS =
       List.of("-ea", "-da", "-enableassertions", "-disableassertions");
 
-  private static final List<String> TUNING =
-      List.of("-X", "-esa", "-dsa", "-server", "-client", "--enable-native-access");
+  /** These decide which classes the program has, so it cannot run without them. */
+  private static final List<String> REFUSED =
+      List.of(
+          "-p",
+          "--module-path",
+          "-m",
+          "--module",
+          "--patch-module",
+          "--upgrade-module-path",
+          "--source");
+
+  private static final String AGENT = "-javaagent:";
 
   /** Copies the collections. */
   JavaCommand {
     classPath = List.copyOf(classPath);
-    properties = Map.copyOf(properties);
-    assertions = List.copyOf(assertions);
+    options = List.copyOf(options);
     arguments = List.copyOf(arguments);
   }
 
   /**
-   * Takes a command apart.
+   * Takes a node's command apart; its files need not be written yet.
    *
+   * @param home the node's folder, where relative paths begin
    * @throws IllegalArgumentException with one line, if it starts no Java program or has an option
    *     that cannot be simulated
    */
-  static JavaCommand parse(List<String> command) {
-    Path program = Path.of(command.get(0)).getFileName();
+  static JavaCommand parse(Launch launch, Path home) {
+    Deque<String> rest = words(launch);
+    List<Path> classPath = entries(launch.environment().getOrDefault("CLASSPATH", "."), home);
+    List<String> options = new ArrayList<>();
+    while (!rest.isEmpty()) {
+      String option = rest.remove();
+      String name = option.startsWith("--") ? option.split("=", 2)[0] : option;
+      if (option.startsWith("@")) {
+        List<String> more =
+            ArgumentFile.words(read(home.resolve(option.substring(1)), launch, home));
+        rest = new ArrayDeque<>(Stream.concat(more.stream(), rest.stream()).toList());
+      } else if (CLASS_PATH_OPTIONS.contains(name)) {
+        classPath = entries(value(option, rest), home);
+      } else if (WITH_VALUE.contains(name)) {
+        options.add(name + "=" + value(option, rest));
+      } else if (option.startsWith(AGENT)) {
+        String agent = option.substring(AGENT.length());
+        options.add(agent.startsWith("/") ? option : AGENT + home + "/" + agent);
+      } else if (option.equals("-jar")) {
+        return ofJar(home.resolve(value(option, rest)), options, List.copyOf(rest));
+      } else if (REFUSED.contains(name)) {
+        throw new IllegalArgumentException(
+            "its nodes are started by java with "
+                + option
+                + ", which cannot be simulated: use -cp or -jar");
+      } else if (option.startsWith("-")) {
+        options.add(option);
+      } else {
+        return new JavaCommand(classPath, option, options, List.copyOf(rest));
+      }
+    }
+    throw new IllegalArgumentException("its command names no main class: " + launch.command());
+  }
+
+  /** Returns what follows {@code java}, behind the options from the environment. */
+  private static Deque<String> words(Launch launch) {
+    Path program = Path.of(launch.command().get(0)).getFileName();
     if (!program.toString().equals("java") && !program.toString().equals("java.exe")) {
       throw new IllegalArgumentException(
           "its nodes are started by "
               + program
               + ", but only Java programs can be simulated: use --on local or --on docker");
     }
-    Deque<String> rest = new ArrayDeque<>(command.subList(1, command.size()));
-    List<Path> classPath = new ArrayList<>();
+    Deque<String> words = new ArrayDeque<>();
+    for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+      words.addAll(ArgumentFile.words(launch.environment().getOrDefault(variable, "")));
+    }
+    words.addAll(launch.command().subList(1, launch.command().size()));
+    return words;
+  }
+
+  /** Returns the properties given with {@code -D}. */
+  Map<String, String> properties() {
     Map<String, String> properties = new LinkedHashMap<>();
-    List<String> assertions = new ArrayList<>();
-    while (!rest.isEmpty()) {
-      String option = rest.remove();
-      String name = option.startsWith("--") ? option.split("=", 2)[0] : option;
-      if (CLASS_PATH_OPTIONS.contains(name)) {
-        classPath = entries(value(option, rest));
-      } else if (option.startsWith("-D")) {
+    for (String option : options) {
+      if (option.startsWith("-D")) {
         String[] property = option.substring(2).split("=", 2);
         properties.put(property[0], property.length == 1 ? "" : property[1]);
-      } else if (ASSERTION_OPTIONS.contains(option.split(":", 2)[0])) {
-        assertions.add(option);
-      } else if (MODULE_OPTIONS.contains(name)) {
-        value(option, rest);
-      } else if (option.equals("-jar")) {
-        Path jar = Path.of(rest.remove());
-        return new JavaCommand(
-            List.of(jar), mainClass(jar), properties, assertions, List.copyOf(rest));
-      } else if (!option.startsWith("-") && !option.startsWith("@")) {
-        return new JavaCommand(classPath, option, properties, assertions, List.copyOf(rest));
-      } else if (TUNING.stream().noneMatch(option::startsWith)) {
-        throw new IllegalArgumentException(
-            "its nodes are started by java with " + option + ", which cannot be simulated");
       }
     }
-    throw new IllegalArgumentException("its command names no main class: " + command);
+    return properties;
+  }
+
+  /** Returns the options that turn {@code assert} on and off. */
+  List<String> assertions() {
+    return options.stream()
+        .filter(option -> ASSERTION_OPTIONS.contains(option.split(":", 2)[0]))
+        .toList();
   }
 
   private static String value(String option, Deque<String> rest) {
     int equals = option.indexOf('=');
+    if (equals < 0 && rest.isEmpty()) {
+      throw new IllegalArgumentException(
+          "its command ends with " + option + ", which needs a value");
+    }
     return equals >= 0 ? option.substring(equals + 1) : rest.remove();
   }
 
-  private static List<Path> entries(String classPath) {
+  private static String read(Path file, Launch launch, Path home) {
+    String name = home.relativize(file.normalize()).toString();
+    Map<String, String> own = new LinkedHashMap<>();
+    launch.files().forEach((key, text) -> own.put(WorkDirectory.CONFIG + "/" + key, text));
+    launch.dataFiles().forEach((key, text) -> own.put(WorkDirectory.DATA + "/" + key, text));
+    try {
+      return own.containsKey(name) ? own.get(name) : Files.readString(file);
+    } catch (IOException e) {
+      throw new IllegalArgumentException("its argument file cannot be read: " + e, e);
+    }
+  }
+
+  private static List<Path> entries(String classPath, Path home) {
     List<Path> entries = new ArrayList<>();
     for (String entry : classPath.split(File.pathSeparator, -1)) {
       if (entry.endsWith("*")) {
-        entries.addAll(jars(Path.of(entry.substring(0, entry.length() - 1))));
+        entries.addAll(jars(home.resolve(entry.substring(0, entry.length() - 1))));
       } else if (!entry.isEmpty()) {
-        entries.add(Path.of(entry));
+        entries.add(home.resolve(entry));
       }
     }
     return entries;
@@ -122,18 +176,25 @@ record JavaCommand(
     }
   }
 
-  private static String mainClass(Path jar) {
+  private static JavaCommand ofJar(Path jar, List<String> given, List<String> arguments) {
+    Attributes manifest;
     try (JarFile file = new JarFile(jar.toFile())) {
-      String name =
-          file.getManifest() == null
-              ? null
-              : file.getManifest().getMainAttributes().getValue(Attributes.Name.MAIN_CLASS);
-      if (name == null) {
-        throw new IllegalArgumentException(jar + " names no main class in its manifest");
-      }
-      return name;
+      manifest =
+          file.getManifest() == null ? new Attributes() : file.getManifest().getMainAttributes();
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot read " + jar + ": " + e.getMessage(), e);
     }
+    String main = manifest.getValue(Attributes.Name.MAIN_CLASS);
+    if (main == null) {
+      throw new IllegalArgumentException(jar + " names no main class in its manifest");
+    }
+    List<String> options = new ArrayList<>(given);
+    for (String kind : List.of("opens", "exports")) {
+      String packages = manifest.getValue("Add-" + kind);
+      for (String each : ArgumentFile.words(packages == null ? "" : packages)) {
+        options.add("--add-" + kind + "=" + each + "=ALL-UNNAMED");
+      }
+    }
+    return new JavaCommand(List.of(jar), main.strip(), options, arguments);
   }
 }

@@ -81,7 +81,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         Path home = directory.nodeDirectory(node);
         Launch launch = target.launch(new SimulatedView(node, addresses, target.ports(), home));
         directory.makeNode(node, launch.files());
-        host.getValue().setAssertions(world.assertions(JavaCommand.parse(launch.command())));
+        host.getValue().setAssertions(world.assertions(JavaCommand.parse(launch, home)));
         machines.put(
             node, new JvmMachine(loop, host.getValue(), launch, home, target.ports(), clients));
       }
@@ -116,7 +116,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
           .orElse(new EnvironmentException(cannot + e.getMessage(), e));
     }
     try {
-      JavaCommand.parse(launch.command());
+      JavaCommand.parse(launch, nowhere);
     } catch (RuntimeException e) {
       throw EnvironmentException.refusal(cannot + e.getMessage(), e);
     }
@@ -217,6 +217,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public void watch(Predicate<ProgramEvent> listener) {
     simulation.watch(listener);
+  }
+
+  @Override
+  public String blame(String node) {
+    return machines.get(node).blame();
   }
 
   @Override

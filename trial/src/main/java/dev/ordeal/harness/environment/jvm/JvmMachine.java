@@ -63,7 +63,8 @@ final class JvmMachine implements Machine {
     this.directory = directory;
     this.clientPorts = ports.stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
     this.clients = clients;
-    JavaCommand command = JavaCommand.parse(launch.command());
+    JavaCommand command = JavaCommand.parse(launch, directory);
+    host.setOptions(command.options());
     this.program =
         new Program(
             command.classPath(),
@@ -115,6 +116,21 @@ final class JvmMachine implements Machine {
   /** Returns the last exception of the present or last process, in one line. */
   Optional<String> lastException() {
     return host.lastException();
+  }
+
+  /** Says whose fault it is that the node does not serve, and quotes its last exception. */
+  String blame() {
+    String quoted = lastException().map(line -> "; its last exception: " + line).orElse("");
+    if (host.isLastExceptionOfSimulator()) {
+      return "The simulator is at fault: it cannot run " + name() + quoted;
+    }
+    if (!isListening()) {
+      String state = lives() ? " does not listen on all its client ports" : " has ended";
+      return "The program or its configuration is at fault: " + name() + state + quoted;
+    }
+    return clients.isBroken()
+        ? "The client is at fault: its classes cannot be loaded"
+        : name() + " listens, so the program or the client's question is at fault" + quoted;
   }
 
   /** Returns how its processes ended by themselves, in words. */

@@ -1,0 +1,191 @@
+package dev.ordeal.simulator.hook;
+
+import dev.ordeal.simulator.process.JdkInternals;
+import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.SimulatedThread;
+import java.lang.invoke.MethodHandle;
+import java.lang.management.ThreadInfo;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.management.MBeanServer;
+
+/**
+ * What a process learns of itself and its threads. A hook that returns null leaves the answer to
+ * the JDK, and one that takes {@code real} gets the JDK's answer.
+ */
+public final class ManagementHooks {
+  /** What each step of a thread counts as. */
+  private static final long STEP_NANOS = 100;
+
+  /** Looked up on first use. */
+  private static final class Info {
+    private static final MethodHandle NEW =
+        JdkInternals.method(
+            ThreadInfo.class,
+            "<init>",
+            Thread.class,
+            int.class,
+            Object.class,
+            Thread.class,
+            long.class,
+            long.class,
+            long.class,
+            long.class,
+            StackTraceElement[].class);
+  }
+
+  private ManagementHooks() {}
+
+  /** Returns the process's own server of beans. */
+  public static MBeanServer beans() {
+    SimulatedProcess process = Running.process();
+    return process == null ? null : process.beans();
+  }
+
+  /** Returns the options of its command. */
+  public static List<String> options() {
+    SimulatedProcess process = Running.process();
+    return process == null ? null : process.options().all();
+  }
+
+  /** Returns its number, which is 1 as in a container. */
+  public static long pid(long real) {
+    return Running.process() == null ? real : 1;
+  }
+
+  /** Returns its number and its host. */
+  public static String name() {
+    SimulatedProcess process = Running.process();
+    return process == null ? null : "1@" + process;
+  }
+
+  /** Returns when it started, in milliseconds since 1970. */
+  public static long startTime(long real) {
+    SimulatedProcess process = Running.process();
+    return process == null ? real : process.startMillis();
+  }
+
+  /** Returns for how many milliseconds it has run. */
+  public static long uptime(long real) {
+    SimulatedProcess process = Running.process();
+    return process == null ? real : process.uptimeMillis();
+  }
+
+  /** Returns 0 for a count of classes, which depends on what the JVM ran before. */
+  public static int noClasses(int real) {
+    return Running.process() == null ? real : 0;
+  }
+
+  /** The same for larger counts. */
+  public static long none(long real) {
+    return Running.process() == null ? real : 0;
+  }
+
+  /** Returns its platform threads. */
+  public static Thread[] threads(Thread[] real) {
+    SimulatedProcess process = Running.process();
+    return process == null
+        ? real
+        : Running.loop().threads(process).stream()
+            .filter(thread -> thread.visible() != thread.virtual())
+            .map(SimulatedThread::visible)
+            .toArray(Thread[]::new);
+  }
+
+  /** Returns how many they are. */
+  public static int threadCount(int real) {
+    return Running.process() == null ? real : threads(null).length;
+  }
+
+  /** The same where the JDK counts all that ever started. */
+  public static long startedCount(long real) {
+    return Running.process() == null ? real : threads(null).length;
+  }
+
+  /** Returns how many of them are daemons. */
+  public static int daemonCount(int real) {
+    return Running.process() == null
+        ? real
+        : (int) Stream.of(threads(null)).filter(Thread::isDaemon).count();
+  }
+
+  /** Returns the group of a thread, also if its counterpart is asked. */
+  public static ThreadGroup group(ThreadGroup real, Thread thread) {
+    SimulatedThread simulated = Running.loop() == null ? null : Running.loop().find(thread);
+    if (simulated == null || simulated.visible() == simulated.virtual()) {
+      return real;
+    }
+    return thread == simulated.virtual() ? simulated.visible().getThreadGroup() : real;
+  }
+
+  /** {@link Thread#getAllStackTraces}. */
+  public static Map<Thread, StackTraceElement[]> stackTraces() {
+    if (Running.process() == null) {
+      return null;
+    }
+    Map<Thread, StackTraceElement[]> all = new LinkedHashMap<>();
+    Stream.of(threads(null)).forEach(thread -> all.put(thread, thread.getStackTrace()));
+    return all;
+  }
+
+  /** Describes threads by their ids, without their locks. */
+  public static ThreadInfo[] infos(Object bean, long[] ids, int depth) {
+    return Running.process() == null
+        ? null
+        : LongStream.of(ids).mapToObj(id -> info(byId(id), depth)).toArray(ThreadInfo[]::new);
+  }
+
+  /** The same where locks were asked for. */
+  public static ThreadInfo[] infosWithLocks(
+      Object bean, long[] ids, boolean monitors, boolean locks, int depth) {
+    return infos(bean, ids, depth);
+  }
+
+  /** The same for all threads. */
+  public static ThreadInfo[] dump(Object bean, boolean monitors, boolean locks, int depth) {
+    return Running.process() == null
+        ? null
+        : Stream.of(threads(null)).map(thread -> info(thread, depth)).toArray(ThreadInfo[]::new);
+  }
+
+  private static Thread byId(long id) {
+    return Stream.of(threads(null)).filter(each -> each.getId() == id).findAny().orElse(null);
+  }
+
+  private static ThreadInfo info(Thread thread, int depth) {
+    if (thread == null) {
+      return null;
+    }
+    // The flags of the JVM's tool interface.
+    int state =
+        switch (thread.getState()) {
+          case BLOCKED -> 0x401;
+          case WAITING -> 0x91;
+          case TIMED_WAITING -> 0xa1;
+          default -> 0x5;
+        };
+    StackTraceElement[] stack = depth == 0 ? new StackTraceElement[0] : thread.getStackTrace();
+    Object frames = Arrays.copyOf(stack, Math.min(depth, stack.length));
+    return (ThreadInfo)
+        JdkInternals.call(Info.NEW, thread, state, null, null, 0L, -1L, 0L, -1L, frames);
+  }
+
+  /** Returns the processor time of the calling thread, in nanoseconds. */
+  public static long ownTime(long real) {
+    SimulatedThread thread = Running.thread();
+    return thread == null ? real : thread.steps() * STEP_NANOS;
+  }
+
+  /** Returns that of a thread by its id; -1 if there is none. */
+  public static long timeOf(long real, Object bean, long id) {
+    if (Running.process() == null) {
+      return real;
+    }
+    Thread thread = byId(id);
+    return thread == null ? -1 : Running.loop().find(thread).steps() * STEP_NANOS;
+  }
+}

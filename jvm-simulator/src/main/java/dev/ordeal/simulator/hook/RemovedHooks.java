@@ -1,0 +1,49 @@
+package dev.ordeal.simulator.hook;
+
+import dev.ordeal.simulator.process.JdkInternals;
+import java.lang.invoke.MethodHandle;
+import javax.security.auth.Subject;
+
+/** What programs for JDK 11 to 21 call, and JDK 25 refuses or no longer has. */
+public final class RemovedHooks {
+  /** Looked up on first use; this class is compiled for Java 17. */
+  private static final class Later {
+    private static final MethodHandle SUBJECT = JdkInternals.method(Subject.class, "current");
+  }
+
+  private RemovedHooks() {}
+
+  /** Returns whether the caller is simulated, and so is spared the JDK's exception. */
+  public static boolean accepts() {
+    return Running.process() != null;
+  }
+
+  /** The same for a security manager, which is never asked. */
+  public static boolean acceptsManager(Object manager) {
+    if (accepts() && manager != null) {
+      Running.loop().note("the program's security manager is never asked, since JDK 25 has none");
+    }
+    return accepts();
+  }
+
+  /** Returns the subject of {@code Subject.doAs}; null if there is none. */
+  public static Subject subject() {
+    return accepts() ? (Subject) JdkInternals.call(Later.SUBJECT) : null;
+  }
+
+  /** Does what this method of {@code sun.misc.Unsafe} did until JDK 21. */
+  @Replaces(type = "sun/misc/Unsafe")
+  public static void ensureClassInitialized(Object unsafe, Class<?> type) {
+    try {
+      Class.forName(type.getName(), true, type.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      // A hidden class, which is initialised by its first use.
+    }
+  }
+
+  /** Returns true, since it does no harm to initialise a class again. */
+  @Replaces(type = "sun/misc/Unsafe")
+  public static boolean shouldBeInitialized(Object unsafe, Class<?> type) {
+    return true;
+  }
+}
