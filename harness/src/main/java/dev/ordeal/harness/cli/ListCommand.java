@@ -11,11 +11,15 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.model.Model;
 import dev.ordeal.model.Models;
 import dev.ordeal.model.Register;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.ClockFault;
+import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Skew;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Nearest;
@@ -24,8 +28,11 @@ import dev.ordeal.workload.settings.Settings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -177,7 +184,11 @@ final class ListCommand implements Callable<Integer> {
               .toList();
       case TARGETS -> registry.targets().stream().map(ListCommand::target).toList();
       case WORKLOADS -> registry.workloads().stream().map(ListCommand::workload).toList();
-      case FAULTS -> registry.faults().known().stream().map(each -> fault(each, registry)).toList();
+      case FAULTS ->
+          Stream.concat(
+                  registry.faults().known().stream().map(each -> fault(each, registry)),
+                  Stream.of(walk(registry)))
+              .toList();
       case CHECKERS -> {
         List<Row> rows = new ArrayList<>();
         rows.add(
@@ -224,18 +235,47 @@ final class ListCommand implements Callable<Integer> {
     return setting.type().text().apply(setting.standard());
   }
 
+  private static Row walk(Registry registry) {
+    return new Row(
+        WalkText.WALK,
+        "go from majority to majority and wait for the cluster, by kill and partition; or as in walk,power,delay by any of "
+            + String.join(", ", WalkText.FAULTS),
+        List.of("on " + supporters(Set.of(Capability.KILL, Capability.PARTITION), registry)));
+  }
+
+  private static String supporters(Set<Capability> needs, Registry registry) {
+    return registry.environments().stream()
+        .filter(environment -> environment.capabilities().containsAll(needs))
+        .map(Environment::name)
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Says where a fault works; for each variant, if they need different things. */
+  private static String where(Fault fault, Registry registry) {
+    List<String> variants = List.of();
+    if (fault instanceof DiskFault) {
+      variants = Arrays.stream(DiskFault.Kind.values()).map(DiskFault.Kind::word).toList();
+    } else if (fault instanceof ClockFault) {
+      variants = Arrays.stream(Skew.Kind.values()).map(Skew.Kind::word).toList();
+    }
+    Map<String, List<String>> byPlace = new LinkedHashMap<>();
+    for (String variant : variants) {
+      String place = supporters(fault.only(variant).needs(), registry);
+      byPlace.computeIfAbsent(place, first -> new ArrayList<>()).add(variant);
+    }
+    return variants.isEmpty()
+        ? "on " + supporters(fault.needs(), registry)
+        : byPlace.entrySet().stream()
+            .map(each -> String.join(", ", each.getValue()) + " on " + each.getKey())
+            .collect(Collectors.joining("; "));
+  }
+
   private static Row fault(Fault fault, Registry registry) {
-    String supporters =
-        registry.environments().stream()
-            .filter(environment -> environment.capabilities().containsAll(fault.needs()))
-            .map(Environment::name)
-            .collect(Collectors.joining(", "));
     return new Row(
         fault.family(),
         fault.description(),
         List.of(
-            "on "
-                + supporters
+            where(fault, registry)
                 + (fault.isTolerable()
                     ? ""
                     : "; not tolerated by design, so only if requested explicitly")));

@@ -324,6 +324,8 @@ class OrdealTests {
     assertThat(run("list", "bugs").out())
         .containsPattern("M09 +a new leader ignores the entries that the promises report");
     assertThat(run("list", "targets").out()).contains("--set partitions=N");
-    assertThat(run("list", "faults").out()).containsPattern("wipe .*\n.*only if requested");
+    assertThat(run("list", "faults").out())
+        .containsPattern("wipe .*\n.*only if requested")
+        .contains("\nwalk ", "slow, full, eio on sim, local, docker", "wall on sim, local, docker");
   }
 }
