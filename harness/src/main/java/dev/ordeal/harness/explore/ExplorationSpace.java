@@ -169,10 +169,22 @@ public record ExplorationSpace(
   List<String> walkFaults() {
     List<String> usable =
         WalkText.FAULTS.stream()
-            .filter(each -> faults.contains(each) || faults.contains(each.split(":", -1)[0]))
+            .filter(
+                each ->
+                    faults.contains(each)
+                        || faults.contains(each.split(":", -1)[0])
+                        || isImplied(each))
             .filter(each -> target.replicates() || !List.of("partition", "delay").contains(each))
             .toList();
     return usable.stream().anyMatch(WalkText.WAYS::contains) ? usable : List.of();
+  }
+
+  /** Walks of Java programs also have the errors of disks, which random schedules leave out. */
+  private boolean isImplied(String fault) {
+    return List.of(ALL, WalkText.WALK).contains(nemesis.strip())
+        && isOfJavaPrograms()
+        && fault.startsWith("disk:")
+        && promises(target, known, fault);
   }
 
   /**

@@ -46,8 +46,14 @@ final class WalkParameters {
     while (faults.stream().noneMatch(WalkText.WAYS::contains)) {
       faults.clear();
       for (String fault : from) {
-        boolean rare = fault.equals("pause") || fault.equals("delay");
-        if (random.nextInt(rare ? 4 : 2) == 0) {
+        int oneIn =
+            switch (fault) {
+              case "disk:full", "disk:eio" -> 10;
+              case "pause" -> 4;
+              case "delay" -> 3;
+              default -> 2;
+            };
+        if (random.nextInt(oneIn) == 0) {
           faults.add(fault);
         }
       }

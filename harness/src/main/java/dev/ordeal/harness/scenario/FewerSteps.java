@@ -3,27 +3,59 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes lists of steps shorter or simpler. */
 final class FewerSteps {
   private FewerSteps() {}
 
-  /** Returns only those faults that are still in force after these steps. */
-  static List<WalkStep> inForce(List<WalkStep> steps) {
-    List<WalkStep> left = new ArrayList<>();
-    for (WalkStep step : steps) {
-      if (step instanceof WalkStep.Back) {
-        left.replaceAll(each -> each instanceof WalkStep.Out ? without(each, step.nodes()) : each);
-      } else if (step instanceof WalkStep.Fast) {
-        left.removeIf(WalkStep.Slow.class::isInstance);
-      } else if (step instanceof WalkStep.AtEvent trap) {
-        left.add(trap.then());
-      } else if (step.fault().isPresent()) {
-        left.add(step);
+  /** Replaces some steps in a row by the few that leave the same faults in force. */
+  static List<WalkStep> skipping(List<WalkStep> steps, int from, int to) {
+    List<WalkStep> fewer = new ArrayList<>(steps.subList(0, from));
+    fewer.addAll(FaultsInForce.after(fewer).stepsTo(FaultsInForce.after(steps.subList(0, to))));
+    fewer.addAll(steps.subList(to, steps.size()));
+    return tidy(fewer);
+  }
+
+  /** Drops the steps that do nothing, and joins neighbours that do the same. */
+  static List<WalkStep> tidy(List<WalkStep> steps) {
+    List<WalkStep> tidy = new ArrayList<>();
+    for (WalkStep each : steps) {
+      FaultsInForce before = FaultsInForce.after(tidy);
+      WalkStep step = each;
+      if (each instanceof WalkStep.Back) {
+        step = each.with(each.nodes().stream().filter(before.out()::contains).toList());
       }
+      if (step instanceof WalkStep.Back
+          ? step.nodes().isEmpty()
+          : step instanceof WalkStep.Fast && !before.isSlow()) {
+        continue;
+      }
+      Optional<WalkStep> both =
+          tidy.isEmpty() ? Optional.empty() : joined(tidy.get(tidy.size() - 1), step);
+      if (both.isPresent()) {
+        tidy.remove(tidy.size() - 1);
+      }
+      tidy.add(both.orElse(step));
     }
-    left.removeIf(step -> step.nodes().isEmpty());
-    return left;
+    return tidy;
+  }
+
+  private static Optional<WalkStep> joined(WalkStep first, WalkStep second) {
+    if (first instanceof WalkStep.Wait one && second instanceof WalkStep.Wait other) {
+      return Optional.of(new WalkStep.Wait(one.nanos() + other.nanos()));
+    }
+    boolean toEach =
+        first instanceof WalkStep.Out
+            || first instanceof WalkStep.Back
+            || first instanceof WalkStep.Read;
+    if (!toEach || !first.with(second.nodes()).equals(second)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        first.with(
+            Stream.concat(first.nodes().stream(), second.nodes().stream()).distinct().toList()));
   }
 
   /** Leaves a node out of one step, and out of the step that brings it back. */

@@ -6,7 +6,6 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 
 /**
  * Shrinks a scenario of steps. Steps wait for the cluster, so most can be removed without a change
@@ -59,12 +57,13 @@ public final class StepShrinking {
   private void run() {
     while (!enough.getAsBoolean()) {
       Scenario before = best;
+      fails(best.steps());
       startLater();
       dropKinds();
-      DeltaDebugging.fewest(
-          IntStream.range(0, best.steps().size()).boxed().toList(), new Subsets()::fail);
-      dropPairs();
+      skipRanges();
       dropNodes();
+      dropSingles();
+      dropPairs();
       simplifyPlan();
       if (best.equals(before)) {
         if (best.length() <= GLANCE_LENGTH || seeds == SEEDS_MAX) {
@@ -76,23 +75,32 @@ public final class StepShrinking {
     simplifySteps();
   }
 
-  /** Tries subsets of the steps as they were when it was created. */
-  private final class Subsets {
-    private final List<WalkStep> all = best.steps();
+  /** Skips ever shorter ranges of steps. What follows a range finds the same faults in force. */
+  private void skipRanges() {
+    for (int size = best.length() / 3; size > 1; size = Math.min(size * 2 / 3, best.length() / 3)) {
+      for (int from = 0; from + 1 < best.length(); ) {
+        from += skips(from, Math.min(from + size, best.length())) ? 0 : size;
+      }
+    }
+  }
 
-    boolean fail(List<Integer> left) {
-      return left.size() < best.length() && fails(left.stream().map(all::get).toList());
+  private boolean skips(int from, int to) {
+    List<WalkStep> fewer = FewerSteps.skipping(best.steps(), from, to);
+    return fewer.size() < best.length() && fails(fewer);
+  }
+
+  private void dropSingles() {
+    for (int i = best.length() - 1; i >= 0; i = Math.min(i, best.length()) - 1) {
+      List<WalkStep> fewer = new ArrayList<>(best.steps());
+      fewer.remove(i);
+      fails(fewer);
     }
   }
 
   /** Drops the first steps, but for the faults that are still in force after them. */
   private void startLater() {
     for (int kept = 6; kept < best.length() - 4; kept += kept / 2) {
-      List<WalkStep> steps = best.steps();
-      int from = steps.size() - kept;
-      List<WalkStep> later = new ArrayList<>(FewerSteps.inForce(steps.subList(0, from)));
-      later.addAll(steps.subList(from, steps.size()));
-      if (later.size() < steps.size() && fails(later)) {
+      if (skips(0, best.length() - kept)) {
         return;
       }
     }
@@ -105,7 +113,7 @@ public final class StepShrinking {
             List.of(WalkStep.Slow.class, WalkStep.Fast.class),
             List.of(WalkStep.Read.class),
             List.of(WalkStep.Send.class),
-            List.of(WalkStep.Wait.class));
+            List.of(WalkStep.Wait.class, WalkStep.PauseClients.class));
     for (List<Class<? extends WalkStep>> kind : kinds) {
       fails(best.steps().stream().filter(step -> !kind.contains(step.getClass())).toList());
     }
@@ -171,7 +179,7 @@ public final class StepShrinking {
   }
 
   private boolean fails(List<WalkStep> steps) {
-    return fails(best.withSteps(steps));
+    return fails(best.withSteps(FewerSteps.tidy(steps)));
   }
 
   private boolean fails(Scenario candidate) {
@@ -202,10 +210,10 @@ public final class StepShrinking {
     best = Scenario.ofWalk(scenario.plan(), run.course(), scenario.expected());
     failing.add(best);
     long failedAt = CandidateRunner.failedAt(run);
-    fails(
-        run.course().steps().stream()
-            .filter(step -> step.atNanos() <= failedAt)
-            .map(step -> StepText.read(step.line(), scenario.plan().nodeNames()))
-            .toList());
+    int needed =
+        (int) run.course().steps().stream().filter(step -> step.atNanos() <= failedAt).count();
+    if (needed < best.length()) {
+      fails(best.steps().subList(0, needed));
+    }
   }
 }

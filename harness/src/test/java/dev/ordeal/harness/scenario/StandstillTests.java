@@ -68,6 +68,26 @@ class StandstillTests {
   }
 
   @Test
+  void a_node_whose_disk_fills_just_then_cannot_start() throws Exception {
+    Failure failure =
+        failure(
+            "kill n1", "after n1 truncate \"st*\": fill-disk n1", "back n1", "read n1", "wait 1s");
+
+    assertThat(failure.kind()).isEqualTo("cannot-start");
+    assertThat(failure.words()).contains("NumberFormatException");
+  }
+
+  @Test
+  void paused_clients_get_no_answer_in_time_and_go_on_afterwards() throws Exception {
+    SimulatedTrial run = run("send write n1", "pause-clients 60s", "write n1");
+
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.history().events())
+        .filteredOn(event -> "time-out".equals(event.error()))
+        .hasSize(1);
+  }
+
+  @Test
   void an_event_that_never_comes_is_no_pass() throws Exception {
     Verdict verdict = run("kill n1", "after n1 truncate #2: kill n1", "back n1").verdict();
 
@@ -117,7 +137,7 @@ class StandstillTests {
               .target(new PaxosTarget().with(Map.of("simulate", "program")))
               .on(new SimEnvironment())
               .nodes(3)
-              .nemesis("walk:6,kill,power,partition,pause,disk:slow,delay")
+              .nemesis("walk:6,kill,power,partition,pause,disk:slow,delay,disk:full,disk:eio")
               .seed(seed)
               .plan();
 

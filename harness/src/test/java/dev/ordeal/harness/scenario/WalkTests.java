@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Walks of the built-in store, and their steps as a scenario. */
 class WalkTests {
   private static final Registry REGISTRY = Registry.load();
-  private static final String EVERY_FAULT = "walk:10,kill,power,partition,pause,disk:slow,delay";
+  private static final String EVERY_FAULT =
+      "walk:10,kill,power,partition,pause,disk:slow,delay,disk:full,disk:eio";
 
   private static Trial walk(long seed) {
     return Trial.named("walk")

@@ -12,6 +12,9 @@ public interface SimulatedPrograms {
    */
   void watch(Predicate<ProgramEvent> listener);
 
+  /** Stops all threads of the clients until a time of the loop. */
+  void pauseClients(long untilNanos);
+
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 

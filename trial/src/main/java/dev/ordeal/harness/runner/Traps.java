@@ -5,8 +5,10 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,6 +43,7 @@ final class Traps implements Predicate<ProgramEvent> {
   private final List<String> nodes;
   private final List<Trap> set = new ArrayList<>();
   private final Set<EventKind> kinds = new LinkedHashSet<>();
+  private final Map<ProgramEvent.Kind, long[]> counts = new EnumMap<>(ProgramEvent.Kind.class);
   private Consumer<Trap> spring = trap -> {};
 
   Traps(List<String> nodes) {
@@ -68,11 +71,21 @@ final class Traps implements Predicate<ProgramEvent> {
     return List.copyOf(kinds);
   }
 
+  /** Returns how many such events a node has had. */
+  long count(String node, ProgramEvent.Kind kind) {
+    return counts(kind)[nodes.indexOf(node)];
+  }
+
+  private long[] counts(ProgramEvent.Kind kind) {
+    return counts.computeIfAbsent(kind, first -> new long[nodes.size()]);
+  }
+
   @Override
   public boolean test(ProgramEvent event) {
     if (!nodes.contains(event.host())) {
       return false;
     }
+    counts(event.kind())[nodes.indexOf(event.host())]++;
     EventKind.of(event).ifPresent(kinds::add);
     boolean any = false;
     for (Trap trap : List.copyOf(set)) {

@@ -29,6 +29,8 @@ final class WalkFaults {
   private static final String DELAY = "delay";
   private static final String DISK_OF = "disk of ";
 
+  private static final String FAILED_DISK_OF = "failed disk of ";
+
   private record InForce(int number, FaultInjection injection) {}
 
   private final NemesisProcess nemesis;
@@ -47,7 +49,20 @@ final class WalkFaults {
 
   /** Returns the nodes that are not taken out. */
   List<String> in() {
-    return cluster.nodes().stream().filter(node -> runs(node) && !cut.contains(node)).toList();
+    return cluster.nodes().stream()
+        .filter(node -> runs(node) && !cut.contains(node) && !hasFailedDisk(node))
+        .toList();
+  }
+
+  private boolean hasFailedDisk(String node) {
+    return inForce.containsKey(FAILED_DISK_OF + node);
+  }
+
+  /** A system may well refuse all writes while one of its disks is full. */
+  boolean isAnyDiskFull() {
+    return inForce.values().stream()
+        .anyMatch(
+            each -> DiskFault.Kind.FULL.word().equals(each.injection().details().get("kind")));
   }
 
   /** Returns whether clients may get an answer from a node, now or when it goes on. */
@@ -61,7 +76,13 @@ final class WalkFaults {
 
   void out(WalkStep.Out step, Runnable then) {
     Join all = new Join(then);
-    if (step.way() != Way.CUT) {
+    if (step.way().isOfDisk()) {
+      String kind = (step.way() == Way.FULL ? DiskFault.Kind.FULL : DiskFault.Kind.EIO).word();
+      for (String node : step.nodes().stream().filter(each -> !hasFailedDisk(each)).toList()) {
+        Map<String, Object> details = Map.of("kind", kind, "nodes", List.of(node));
+        begin(FAILED_DISK_OF + node, injection(DiskFault.FAMILY, kind + ": " + node, details), all);
+      }
+    } else if (step.way() != Way.CUT) {
       for (String node : step.nodes().stream().filter(each -> adds(step.way(), each)).toList()) {
         begin(node, injection(step.way().fault(), node, Map.of("nodes", List.of(node))), all);
       }
@@ -79,6 +100,18 @@ final class WalkFaults {
   }
 
   void back(List<String> nodes, Runnable then) {
+    List<String> failed = nodes.stream().filter(this::hasFailedDisk).toList();
+    if (!failed.isEmpty()) {
+      // Many programs stay up after an error of their disk, but wait for a restart.
+      Join mended = new Join(() -> back(nodes, then));
+      out(
+          new WalkStep.Out(Way.KILL, failed),
+          () -> {
+            failed.forEach(node -> end(FAILED_DISK_OF + node, mended));
+            mended.run();
+          });
+      return;
+    }
     Join all = new Join(then);
     if (cut.removeAll(nodes)) {
       cutAnew(all);

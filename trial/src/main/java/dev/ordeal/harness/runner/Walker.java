@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.target.Target;
@@ -12,6 +13,7 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -61,6 +63,7 @@ final class Walker implements Walk.Position {
   private long untilNanos;
   private boolean everyNodeServes = true;
   private boolean sprung;
+  private boolean stalled;
   private boolean ending;
   private boolean hasStalled;
 
@@ -77,7 +80,6 @@ final class Walker implements Walk.Position {
     this.faults = trial.faults();
     this.clients = trial.clients();
     this.walk = walk;
-    this.steps = walk.begin();
     this.nodes = trial.deployment().cluster().nodes();
     this.groups = trial.target().groups(nodes);
     this.stopped = stopped;
@@ -91,6 +93,7 @@ final class Walker implements Walk.Position {
               stopped.accept(standstill);
               done.run();
             });
+    this.steps = walk.begin(this);
   }
 
   /** Returns why a plan cannot take this walk. */
@@ -107,7 +110,7 @@ final class Walker implements Walk.Position {
             && plan.target().messageProgram().isEmpty();
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
-          .filter(WalkStep.AtEvent.class::isInstance)
+          .filter(step -> step instanceof WalkStep.AtEvent || step instanceof WalkStep.PauseClients)
           .findFirst()
           .map(step -> "'%s' needs a Java program in the simulation".formatted(StepText.of(step)));
     }
@@ -183,8 +186,9 @@ final class Walker implements Walk.Position {
   }
 
   private void next() {
-    Optional<WalkStep> step = steps.next(this);
+    Optional<WalkStep> step = steps.next();
     sprung = false;
+    stalled = false;
     if (step.isPresent()) {
       take(step.get(), goOn());
     } else if (nowNanos() < untilNanos) {
@@ -197,7 +201,7 @@ final class Walker implements Walk.Position {
   private void take(WalkStep step, Runnable then) {
     Optional<Traps.Trap> trap =
         step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
-    taken.add(new Taken(step, nowNanos(), trap));
+    note(new Taken(step, nowNanos(), trap));
     if (step instanceof WalkStep.Out out) {
       faults.out(out, then);
     } else if (step instanceof WalkStep.Back) {
@@ -208,6 +212,10 @@ final class Walker implements Walk.Position {
       faults.fast(then);
     } else if (step instanceof WalkStep.Wait wait) {
       trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
+    } else if (step instanceof WalkStep.PauseClients pause) {
+      long until = trial.recorder().schedulerTime(later(pause.nanos()));
+      ((SimulatedPrograms) trial.deployment()).pauseClients(until);
+      trial.scheduler().schedule(until, then);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Send send) {
@@ -218,6 +226,22 @@ final class Walker implements Walk.Position {
       each(step.nodes(), (node, rest) -> read(node, clients.lastReads(), rest), then);
     } else {
       then.run();
+    }
+  }
+
+  /** Waits in a row count as one. */
+  private void note(Taken next) {
+    int last = taken.size() - 1;
+    if (next.step() instanceof WalkStep.Wait wait
+        && walk.guesses()
+        && last >= 0
+        && taken.get(last).step() instanceof WalkStep.Wait before
+        && next.atNanos() >= taken.get(last).atNanos() + before.nanos()) {
+      long began = taken.get(last).atNanos();
+      WalkStep both = new WalkStep.Wait(next.atNanos() - began + wait.nanos());
+      taken.set(last, new Taken(both, began, Optional.empty()));
+    } else {
+      taken.add(next);
     }
   }
 
@@ -277,6 +301,7 @@ final class Walker implements Walk.Position {
           standstill -> {
             // Later faults may get it going again, and show a wrong answer.
             hasStalled = standstill.isPresent();
+            stalled = hasStalled;
             standstill.ifPresent(stopped);
             served.accept(standstill.isEmpty());
           });
@@ -286,6 +311,7 @@ final class Walker implements Walk.Position {
           request,
           answered -> {
             if (!answered) {
+              stalled = hasStalled;
               noteSilence(asked, what);
             }
             served.accept(answered);
@@ -297,6 +323,7 @@ final class Walker implements Walk.Position {
   private boolean isPromised() {
     return trial.deployment().trace().isPresent()
         && !hasStalled
+        && !faults.isAnyDiskFull()
         && (Standstill.servesWithMajority(trial.target()) || in().equals(nodes));
   }
 
@@ -360,6 +387,16 @@ final class Walker implements Walk.Position {
   @Override
   public boolean sprung() {
     return sprung;
+  }
+
+  @Override
+  public boolean stalled() {
+    return stalled;
+  }
+
+  @Override
+  public long events(List<String> some, ProgramEvent.Kind kind) {
+    return some.stream().mapToLong(node -> trial.traps().count(node, kind)).sum();
   }
 
   @Override

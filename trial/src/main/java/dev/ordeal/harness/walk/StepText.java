@@ -23,6 +23,9 @@ public final class StepText {
           "power",
           "cut",
           "pause",
+          "fill-disk",
+          "fail-fsync",
+          "pause-clients",
           "back",
           "slow-disk",
           "delay",
@@ -48,6 +51,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Wait wait) {
       return "wait " + TimeText.of(wait.nanos());
+    }
+    if (step instanceof WalkStep.PauseClients pause) {
+      return "pause-clients " + TimeText.of(pause.nanos());
     }
     if (step instanceof WalkStep.AtEvent trap) {
       EventKind kind = trap.kind();
@@ -95,6 +101,7 @@ public final class StepText {
       }
       case "back" -> new WalkStep.Back(nodes(first, words, nodes));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));
+      case "pause-clients" -> new WalkStep.PauseClients(TimeText.nanos(String.join(" ", words)));
       case "fast" -> {
         if (!words.isEmpty()) {
           throw new IllegalArgumentException("expected 'fast' alone, found '" + line + "'");

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,12 @@ public interface Walk {
     /** Returns whether a trap has sprung since the last step began. */
     boolean sprung();
 
+    /** Returns whether the cluster has stopped for good within the last step. */
+    boolean stalled();
+
+    /** Returns how many such events these nodes have had; none unless they are Java programs. */
+    long events(List<String> nodes, ProgramEvent.Kind kind);
+
     /** Removes all traps. */
     void removeTraps();
   }
@@ -27,11 +34,11 @@ public interface Walk {
   /** The steps of one run. */
   interface Steps {
     /** Returns the next step; empty at the end. */
-    Optional<WalkStep> next(Position position);
+    Optional<WalkStep> next();
   }
 
   /** Begins a run; each run in the same world gets the same steps. */
-  Steps begin();
+  Steps begin(Position position);
 
   /** Returns whether its traps are guesses: once one has sprung, the others are removed. */
   boolean guesses();
@@ -45,9 +52,9 @@ public interface Walk {
   /** A walk with these steps. */
   record Listed(List<WalkStep> steps, boolean drivesClients) implements Walk {
     @Override
-    public Steps begin() {
+    public Steps begin(Position position) {
       Iterator<WalkStep> rest = steps.iterator();
-      return position -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty();
+      return () -> rest.hasNext() ? Optional.of(rest.next()) : Optional.empty();
     }
 
     @Override

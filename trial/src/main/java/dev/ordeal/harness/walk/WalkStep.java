@@ -26,7 +26,9 @@ public sealed interface WalkStep {
     KILL("kill", "kill"),
     POWER("power", "power"),
     CUT("cut", "partition"),
-    PAUSE("pause", "pause");
+    PAUSE("pause", "pause"),
+    FULL("fill-disk", "disk:full"),
+    EIO("fail-fsync", "disk:eio");
 
     final String word;
     final String fault;
@@ -36,7 +38,12 @@ public sealed interface WalkStep {
       this.fault = fault;
     }
 
-    /** Returns the family of its fault. */
+    /** Returns whether the process goes on until it uses its disk, and then as it sees fit. */
+    public boolean isOfDisk() {
+      return this == FULL || this == EIO;
+    }
+
+    /** Returns its fault, as on the command line. */
     public String fault() {
       return fault;
     }
@@ -69,7 +76,7 @@ public sealed interface WalkStep {
     }
   }
 
-  /** Brings nodes back, however they were taken out. It does not wait for them. */
+  /** Brings nodes back without waiting for them; one whose disk has failed is restarted. */
   record Back(List<String> nodes) implements WalkStep {
     @Override
     public Back with(List<String> others) {
@@ -139,6 +146,19 @@ public sealed interface WalkStep {
 
     @Override
     public Wait with(List<String> others) {
+      return this;
+    }
+  }
+
+  /** Stops all clients of a simulated Java program for so long, as a garbage collection can. */
+  record PauseClients(long nanos) implements WalkStep {
+    @Override
+    public List<String> nodes() {
+      return List.of();
+    }
+
+    @Override
+    public PauseClients with(List<String> others) {
       return this;
     }
   }

@@ -20,7 +20,7 @@ public record WalkText(int roundsMax, List<String> faults) {
 
   /** All faults that a walk can use. */
   public static final List<String> FAULTS =
-      List.of("kill", "power", "partition", "pause", "disk:slow", "delay");
+      List.of("kill", "power", "partition", "pause", "disk:slow", "delay", "disk:full", "disk:eio");
 
   private static final List<String> USUAL = List.of("kill", "partition");
 

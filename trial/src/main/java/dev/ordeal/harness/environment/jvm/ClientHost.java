@@ -120,6 +120,11 @@ final class ClientHost {
     return answer;
   }
 
+  void pause(long untilNanos) {
+    host.pause();
+    loop.after(untilNanos - loop.now(), host::resume);
+  }
+
   /** Returns a client whose work is done by simulated threads. */
   Client client(int process, String node) {
     return new SimulatedClient(process, view(node));

@@ -225,6 +225,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public void pauseClients(long untilNanos) {
+    clients.pause(untilNanos);
+  }
+
+  @Override
   public Optional<String> lastException(String node) {
     return machines.get(node).lastException();
   }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -118,13 +119,30 @@ record PromptCluster(
 
   @Override
   public CompletionStage<Evidence> restore(DiskFault.Kind kind, Set<String> nodes) {
-    return kind == DiskFault.Kind.SLOW
-        ? setSlow(nodes, 0, "as fast as before")
-        : cluster.restore(kind, nodes);
+    return switch (kind) {
+      case SLOW -> setSlow(nodes, 0, "as fast as before");
+      case FULL -> onDisks(nodes, disk -> disk.setFull(false), "it has space again");
+      case EIO -> onDisks(nodes, disk -> disk.setFailing(false), "fsync works again");
+      case FLIP, TRUNCATE -> cluster.restore(kind, nodes);
+    };
+  }
+
+  @Override
+  public CompletionStage<Evidence> spoil(DiskFault.Kind kind, Set<String> nodes) {
+    return switch (kind) {
+      case FULL -> onDisks(nodes, disk -> disk.setFull(true), "no space from now on");
+      case EIO -> onDisks(nodes, disk -> disk.setFailing(true), "the next fsync fails");
+      case SLOW, FLIP, TRUNCATE -> cluster.spoil(kind, nodes);
+    };
   }
 
   private CompletionStage<Evidence> setSlow(Set<String> nodes, long nanos, String words) {
-    observer.chosen(nodes).forEach(machine -> machine.faultyDisk().setSlow(nanos, nanos));
+    return onDisks(nodes, disk -> disk.setSlow(nanos, nanos), words);
+  }
+
+  private CompletionStage<Evidence> onDisks(
+      Set<String> nodes, Consumer<MachineDisk> change, String words) {
+    observer.chosen(nodes).forEach(machine -> change.accept(machine.faultyDisk()));
     return CompletableFuture.completedFuture(Evidence.same(nodes, Status.INSTALLED, words));
   }
 

@@ -1,0 +1,116 @@
+package dev.ordeal.harness.walk;
+
+import dev.ordeal.harness.walk.WalkStep.Part;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.simulator.event.ProgramEvent.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * A round that takes the leader out while answers are on their way to it. As soon as the others
+ * have written, it gets a request and then those old answers, before it has had time to give up its
+ * office. Each phase depends on what the one before it has shown; all nodes are in at first.
+ */
+final class Deposition {
+  private static final long MILLI = 1_000_000;
+
+  /** Far longer than a node needs to handle a message, and far shorter than its time-outs. */
+  private static final long HOP_NANOS = 20 * MILLI;
+
+  private static final long ELECTION_NANOS = 30_000 * MILLI;
+  private static final WalkStep HOP = new WalkStep.Wait(HOP_NANOS);
+  private static final EventKind ANSWER = new EventKind(true, Kind.SEND, "*");
+
+  private final List<String> nodes;
+  private final Walk.Position position;
+  private final StepDraw draw;
+  private Supplier<List<WalkStep>> phase = this::watch;
+
+  Deposition(List<String> nodes, Walk.Position position, StepDraw draw) {
+    this.nodes = nodes;
+    this.position = position;
+    this.draw = draw;
+  }
+
+  /** Returns the steps of the next phase; none after the last. */
+  List<WalkStep> more() {
+    return phase.get();
+  }
+
+  /** Nobody is asked who leads: it is the one that sends most for a write. */
+  private List<WalkStep> watch() {
+    Map<String, Long> before = new HashMap<>();
+    nodes.forEach(node -> before.put(node, sends(node)));
+    Comparator<String> busy = Comparator.comparing(node -> sends(node) - before.get(node));
+    phase = () -> interrupt(List.of(Collections.max(draw.shuffled(nodes), busy)));
+    List<String> order = draw.shuffled(nodes);
+    return List.of(
+        new WalkStep.Write(order.subList(0, 1)), new WalkStep.Write(order.subList(1, 2)), HOP);
+  }
+
+  private long sends(String node) {
+    return position.events(List.of(node), Kind.SEND);
+  }
+
+  /** Lets the fault land between two messages of a request. */
+  private List<WalkStep> interrupt(List<String> leader) {
+    boolean cuts = draw.has(Way.CUT) && !(draw.has(Way.PAUSE) && draw.oneIn(3));
+    WalkStep.Out fault = new WalkStep.Out(cuts ? Way.CUT : Way.PAUSE, leader);
+    List<String> others = nodes.stream().filter(node -> !leader.contains(node)).toList();
+    boolean writes = draw.oneIn(4);
+    int hops = draw.oneIn(4) ? draw.below(4) : 1;
+    phase = () -> isolate(fault, others);
+    if (draw.has(Part.LINKS)) {
+      return List.of(
+          new WalkStep.Slow(Part.LINKS, leader, HOP_NANOS),
+          new WalkStep.Send(writes, leader),
+          new WalkStep.Wait(hops * HOP_NANOS + HOP_NANOS / 2),
+          fault,
+          new WalkStep.Fast());
+    }
+    if (position.eventKinds().isEmpty() || hops == 0) {
+      return draw.underWay(writes, leader);
+    }
+    List<WalkStep> steps = new ArrayList<>();
+    others.forEach(node -> steps.add(new WalkStep.AtEvent(node, ANSWER, 1, fault)));
+    steps.addAll(List.of(new WalkStep.Send(writes, leader), HOP));
+    return steps;
+  }
+
+  private List<WalkStep> isolate(WalkStep.Out fault, List<String> others) {
+    position.removeTraps();
+    Kind sign = position.events(others, Kind.FSYNC) > 0 ? Kind.FSYNC : Kind.LOG;
+    long until = position.nowNanos() + ELECTION_NANOS;
+    phase = () -> await(fault.nodes(), others, sign, position.events(others, sign), until);
+    WalkStep settle = new WalkStep.Wait(5 * HOP_NANOS);
+    return position.in().containsAll(fault.nodes()) ? List.of(fault, settle) : List.of(settle);
+  }
+
+  /**
+   * Waits until the idle others have a further event of a kind, as they do in an election. A write
+   * that came earlier would be passed on to the old leader, and wait there for too long.
+   */
+  private List<WalkStep> await(
+      List<String> leader, List<String> others, Kind sign, long seen, long untilNanos) {
+    boolean quiet = seen > 0 && position.events(others, sign) == seen;
+    phase =
+        quiet && position.nowNanos() < untilNanos
+            ? () -> await(leader, others, sign, seen, untilNanos)
+            : () -> overtake(leader, others);
+    return List.of(HOP);
+  }
+
+  private List<WalkStep> overtake(List<String> leader, List<String> others) {
+    phase = List::of;
+    return List.of(
+        new WalkStep.Write(draw.shuffled(others)),
+        draw.oneIn(4) ? new WalkStep.Write(leader) : new WalkStep.Read(leader),
+        new WalkStep.Back(leader),
+        new WalkStep.Read(leader));
+  }
+}

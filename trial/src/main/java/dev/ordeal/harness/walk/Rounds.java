@@ -1,0 +1,234 @@
+package dev.ordeal.harness.walk;
+
+import dev.ordeal.harness.walk.Walk.Position;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** One run of a {@link RandomWalk}: draws its rounds, each when the one before it has ended. */
+final class Rounds implements Walk.Steps {
+  private static final long MILLI = 1_000_000;
+
+  /** A cluster that has stopped so often would spend the rest of the walk on waiting. */
+  private static final int STALLS_MAX = 3;
+
+  private final RandomWalk walk;
+  private final List<String> nodes;
+  private final Position position;
+  private final StepDraw draw;
+  private final Deque<WalkStep> round = new ArrayDeque<>();
+
+  /** How many of twelve rounds are of the rarer kinds. Many walks have none, and so get deeper. */
+  private final int depositions;
+
+  private final int staircases;
+
+  /** The present round, while it has more steps to draw. */
+  private Optional<Deposition> deposition = Optional.empty();
+
+  private int rounds;
+  private int stalls;
+  private boolean isSlow;
+
+  Rounds(RandomWalk walk, Position position) {
+    this.walk = walk;
+    this.nodes = walk.nodes();
+    this.position = position;
+    this.draw = new StepDraw(walk);
+    boolean hasMinority = nodes.size() > 2;
+    this.depositions =
+        hasMinority && (draw.has(Way.CUT) || draw.has(Way.PAUSE))
+            ? draw.any(List.of(0, 0, 2, 6))
+            : 0;
+    this.staircases = hasMinority ? draw.any(List.of(0, 1, 2, 4)) : 0;
+  }
+
+  @Override
+  public Optional<WalkStep> next() {
+    if (position.stalled()) {
+      stalls++;
+      deposition = Optional.empty();
+    }
+    if (position.sprung() || position.stalled()) {
+      round.clear();
+    }
+    if (round.isEmpty() && deposition.isPresent()) {
+      round.addAll(deposition.get().more());
+      deposition = deposition.filter(each -> !round.isEmpty());
+    }
+    boolean goesOn =
+        rounds < walk.text().roundsMax()
+            && position.nowNanos() < walk.untilNanos()
+            && stalls < STALLS_MAX;
+    if (round.isEmpty() && goesOn) {
+      rounds++;
+      position.removeTraps();
+      drawRound();
+    }
+    WalkStep step = round.poll();
+    isSlow = step instanceof WalkStep.Slow || (isSlow && !(step instanceof WalkStep.Fast));
+    return Optional.ofNullable(step);
+  }
+
+  private void drawRound() {
+    if (isSlow && !position.sprung()) {
+      round.add(new WalkStep.Fast());
+    }
+    int lot = draw.below(12);
+    if (position.stalled()) {
+      // As an operator would. What a standstill has left behind shows only once it is over.
+      regroup(nodes, List.of());
+    } else if (position.sprung() || lot >= depositions + staircases) {
+      shift();
+    } else if (lot < depositions) {
+      gather();
+      deposition = Optional.of(new Deposition(nodes, position, draw));
+    } else {
+      staircase();
+    }
+  }
+
+  /** Goes from one majority to another. */
+  private void shift() {
+    List<String> in = position.in();
+    if (position.sprung() && draw.oneIn(2)) {
+      round.add(draw.aWhile(7));
+    }
+    // The victims of a trap may stay out, so that the others go on without them.
+    boolean stays = position.sprung() && isMajority(in) && draw.oneIn(2);
+    List<String> next = stays ? in : nextIn(in);
+    List<String> leaving = without(in, next);
+    List<String> coming = without(next, in);
+    boolean outFirst = coming.isEmpty() || !draw.oneIn(3);
+    if (outFirst) {
+      round.addAll(draw.out(leaving));
+    }
+    if (isSlow && position.sprung()) {
+      round.add(new WalkStep.Fast());
+    }
+    round.addAll(draw.slow(next));
+    // Most traps wait for the recovery, and the others for the operations after it.
+    boolean traps = draw.below(5) < 3;
+    boolean late = traps && draw.oneIn(6);
+    if (traps && !late) {
+      round.addAll(draw.traps(position.eventKinds(), next));
+    }
+    back(coming);
+    if (!outFirst) {
+      round.add(draw.aWhile(7));
+      round.addAll(draw.out(leaving));
+    }
+    serve(next, late);
+  }
+
+  /** Mostly a bare majority, and mostly with those that were out: they know least. */
+  private List<String> nextIn(List<String> in) {
+    List<String> order = draw.shuffled(nodes);
+    if (!draw.oneIn(4)) {
+      order.sort(Comparator.comparing(in::contains));
+    }
+    List<String> chosen = draw.oneIn(4) ? order : firstMajority(order);
+    if (chosen.size() == nodes.size() && in.size() == nodes.size()) {
+      // Nothing would happen in this round.
+      List<String> gone = draw.oneIn(2) ? nodes : List.of(draw.any(nodes));
+      round.addAll(draw.underWay(true, gone));
+      round.add(new WalkStep.Out(draw.way(), gone));
+      round.add(draw.aWhile(9));
+      back(gone);
+    }
+    return nodes.stream().filter(chosen::contains).toList();
+  }
+
+  private void serve(List<String> in, boolean traps) {
+    // Half of the rounds read first: a write can repair what a node has lost.
+    if (draw.oneIn(2)) {
+      round.add(new WalkStep.Write(draw.shuffled(in)));
+    }
+    round.add(new WalkStep.Read(in));
+    if (traps) {
+      round.addAll(draw.traps(position.eventKinds(), in));
+    }
+    if (draw.has(Way.PAUSE) && !position.eventKinds().isEmpty() && draw.oneIn(8)) {
+      round.addAll(draw.underWay(true, in));
+      round.add(new WalkStep.PauseClients((500 * MILLI) << draw.below(7)));
+    }
+    for (int i = draw.below(3) + (traps ? 1 : 0); i > 0; i--) {
+      round.add(new WalkStep.Write(List.of(draw.any(in))));
+    }
+    List<String> out = without(nodes, in);
+    if ((draw.has(Way.CUT) || draw.has(Way.PAUSE)) && !out.isEmpty() && draw.oneIn(2)) {
+      // It may still think that it leads.
+      round.add(new WalkStep.Read(out));
+    }
+  }
+
+  /** Takes nodes out one by one with a write after each, so that no two of them know the same. */
+  private void staircase() {
+    gather();
+    List<String> gone = new ArrayList<>();
+    for (String node : draw.shuffled(nodes)) {
+      List<String> left = without(without(nodes, gone), List.of(node));
+      if (isMajority(left)) {
+        gone.add(node);
+        round.add(new WalkStep.Out(draw.way(), List.of(node)));
+        round.add(new WalkStep.Write(draw.shuffled(left)));
+      }
+    }
+    regroup(without(nodes, gone), gone);
+  }
+
+  /** Takes the rest out, and brings a majority back one by one, from the one that knows least. */
+  private void regroup(List<String> last, List<String> gone) {
+    round.add(new WalkStep.Out(draw.restartIfAny(), last));
+    List<String> order = new ArrayList<>(gone);
+    order.addAll(draw.shuffled(last));
+    List<String> next = new ArrayList<>(gone.isEmpty() ? order : firstMajority(order));
+    List<String> first = List.of(next.remove(0));
+    if (draw.oneIn(3)) {
+      round.addAll(draw.traps(position.eventKinds(), first));
+    }
+    back(first);
+    for (String node : draw.shuffled(next)) {
+      round.add(draw.aWhile(8));
+      back(List.of(node));
+    }
+    next.addAll(first);
+    serve(nodes.stream().filter(next::contains).toList(), false);
+  }
+
+  /** Brings all nodes back, and lets them catch up. */
+  private void gather() {
+    List<String> out = without(nodes, position.in());
+    if (!out.isEmpty()) {
+      back(out);
+      round.add(new WalkStep.Read(out));
+    }
+    round.add(new WalkStep.Write(draw.shuffled(nodes)));
+  }
+
+  private void back(List<String> some) {
+    if (!some.isEmpty()) {
+      round.add(new WalkStep.Back(some));
+    }
+  }
+
+  private List<String> firstMajority(List<String> order) {
+    int size = 1;
+    while (!isMajority(order.subList(0, size))) {
+      size++;
+    }
+    return order.subList(0, size);
+  }
+
+  private boolean isMajority(List<String> in) {
+    return RandomWalk.isMajority(in, walk.groups());
+  }
+
+  private static List<String> without(List<String> all, List<String> some) {
+    return all.stream().filter(node -> !some.contains(node)).toList();
+  }
+}

@@ -1,0 +1,156 @@
+package dev.ordeal.harness.walk;
+
+import dev.ordeal.harness.walk.WalkStep.Part;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** Draws the small parts of which {@link Rounds} are made, from the faults that a walk may use. */
+final class StepDraw {
+  private static final long MICRO = 1_000;
+  private static final long MILLI = 1_000_000;
+
+  private final SplittableRandom random;
+  private final List<String> faults;
+  private final List<Way> ways;
+
+  StepDraw(RandomWalk walk) {
+    this.random = new SplittableRandom(walk.seed());
+    this.faults = walk.text().faults();
+    boolean cutsNothing = walk.nodes().size() == 1 && faults.contains(Way.KILL.fault);
+    this.ways =
+        Arrays.stream(Way.values())
+            .filter(way -> faults.contains(way.fault) && !(way == Way.CUT && cutsNothing))
+            .toList();
+  }
+
+  boolean has(Way way) {
+    return ways.contains(way);
+  }
+
+  boolean has(Part part) {
+    return faults.contains(part.fault);
+  }
+
+  /** Returns a way that takes a node out at once. */
+  Way way() {
+    return any(ways.stream().filter(way -> !way.isOfDisk()).toList());
+  }
+
+  /** Returns a way that ends the process, or else any other. */
+  Way restartIfAny() {
+    List<Way> ending = Stream.of(Way.KILL, Way.POWER).filter(this::has).toList();
+    return ending.isEmpty() ? way() : any(ending);
+  }
+
+  /** Returns a wait of 50 ms, or of up to so many doublings less one. */
+  WalkStep aWhile(int lengths) {
+    return new WalkStep.Wait((50 * MILLI) << below(lengths));
+  }
+
+  /** Sends an operation, and waits until some nodes know of it and others do not. */
+  List<WalkStep> underWay(boolean writes, List<String> nodes) {
+    return List.of(new WalkStep.Send(writes, nodes), new WalkStep.Wait((100 * MICRO) << below(7)));
+  }
+
+  /** Takes nodes out, each in its own way. */
+  List<WalkStep> out(List<String> leaving) {
+    List<WalkStep> steps = new ArrayList<>();
+    if (!leaving.isEmpty() && oneIn(2)) {
+      steps.addAll(underWay(oneIn(2), leaving));
+    }
+    for (String node : leaving) {
+      Way way = any(ways);
+      steps.add(new WalkStep.Out(way, List.of(node)));
+      if (way.isOfDisk() || (way == Way.CUT && oneIn(3))) {
+        // A leader that is cut off stores what nobody else gets, and a disk fails only in use.
+        steps.add(new WalkStep.Write(List.of(node)));
+      }
+    }
+    return steps;
+  }
+
+  /** Slows some disks and links of these nodes. */
+  List<WalkStep> slow(List<String> nodes) {
+    List<WalkStep> steps = new ArrayList<>();
+    for (String node : has(Part.DISK) ? nodes : List.<String>of()) {
+      if (oneIn(3)) {
+        steps.add(new WalkStep.Slow(Part.DISK, List.of(node), (50 * MILLI) << below(6)));
+      }
+    }
+    if (has(Part.LINKS) && oneIn(4)) {
+      steps.add(new WalkStep.Slow(Part.LINKS, List.of(any(nodes)), (10 * MILLI) << below(6)));
+    }
+    return steps;
+  }
+
+  /** Draws the kind before the node, so that a rare rename counts as much as all heartbeats. */
+  List<WalkStep> traps(List<EventKind> seen, List<String> nodes) {
+    if (seen.isEmpty()) {
+      return List.of();
+    }
+    Family family = any(seen.stream().map(Family::of).distinct().flatMap(Family::lots).toList());
+    EventKind kind = any(seen.stream().filter(each -> Family.of(each) == family).toList());
+    int count = 1 + below(2);
+    List<WalkStep> traps = new ArrayList<>();
+    for (String node : oneIn(3) ? List.of(any(nodes)) : nodes) {
+      Way way = any(ways);
+      List<String> victims =
+          switch (way.isOfDisk() ? 0 : below(3)) {
+            case 0 -> List.of(node);
+            case 1 -> nodes;
+            default -> nodes.stream().filter(each -> oneIn(2)).toList();
+          };
+      WalkStep.Out then = new WalkStep.Out(way, victims.isEmpty() ? List.of(node) : victims);
+      traps.add(new WalkStep.AtEvent(node, kind, count, then));
+    }
+    return traps;
+  }
+
+  int below(int bound) {
+    return random.nextInt(bound);
+  }
+
+  boolean oneIn(int cases) {
+    return below(cases) == 0;
+  }
+
+  <T> T any(List<T> options) {
+    return options.get(below(options.size()));
+  }
+
+  List<String> shuffled(List<String> some) {
+    List<String> order = new ArrayList<>();
+    some.forEach(node -> order.add(below(order.size() + 1), node));
+    return order;
+  }
+
+  /** A program has hundreds of kinds of log lines, which must not crowd out its few files. */
+  private enum Family {
+    FILES(3),
+    NETWORK(2),
+    LOG(1);
+
+    private final int weight;
+
+    Family(int weight) {
+      this.weight = weight;
+    }
+
+    static Family of(EventKind kind) {
+      return switch (kind.action()) {
+        case LOG -> LOG;
+        case SEND, CONNECT -> NETWORK;
+        default -> FILES;
+      };
+    }
+
+    Stream<Family> lots() {
+      return Collections.nCopies(weight, this).stream();
+    }
+  }
+}
