@@ -54,7 +54,6 @@ final class MeasuredSearch {
 
   private Duration searched = Duration.ZERO;
   private long trials;
-  private Optional<Finding> fresh = Optional.empty();
 
   private MeasuredSearch(
       SearchRow row, Registry registry, Duration limit, Duration shrinkLimit, Path store) {
@@ -96,11 +95,12 @@ final class MeasuredSearch {
     boolean counts = false;
     while (!counts && searched.compareTo(limit) < 0) {
       // An exploration reports only the first of like failures, so it begins anew after each.
-      searchFrom(seed + trials);
+      Optional<Finding> fresh = searchFrom(seed + trials);
       if (fresh.isPresent()) {
         examined.add(fresh.get().failure());
         Duration until = clock.read().plus(shrinkLimit);
-        FailureStore.Kept kept = store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0);
+        FailureStore.Kept kept =
+            store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0, simulator);
         counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get());
         failures.add(
             new SearchResult.Found(
@@ -117,36 +117,16 @@ final class MeasuredSearch {
   }
 
   /** Searches until the limit, or until there is a fresh failure to examine. */
-  private void searchFrom(long seed) throws TrialException, InterruptedException {
-    fresh = Optional.empty();
-    long before = trials;
-    Explorer.Bounds unlimited =
-        new Explorer.Bounds(seed, Long.MAX_VALUE, Durations.LONGEST, Integer.MAX_VALUE, 1);
-    try {
-      new Explorer(space, unlimited, new Corpus(seed, 1, List.of()), simulator)
-          .run(progress -> watch(progress, before));
-    } catch (InterruptedException e) {
-      if (!isOver()) {
-        throw e;
-      }
-    }
-  }
-
-  private void watch(ExplorationProgress progress, long trialsBefore) {
+  private Optional<Finding> searchFrom(long seed) throws TrialException, InterruptedException {
+    Explorer.Bounds first = new Explorer.Bounds(seed, Long.MAX_VALUE, Durations.LONGEST, 1, 1);
+    ExplorationProgress progress =
+        new Explorer(space, first, new Corpus(seed, 1, List.of()), simulator)
+            .onlyFor(failure -> examined.stream().filter(failure::isLike).count() < MOST_ALIKE)
+            .until(each -> clock.read().minus(aside).compareTo(limit) >= 0)
+            .run(each -> {});
     searched = clock.read().minus(aside);
-    trials = trialsBefore + progress.seeds();
-    fresh = progress.findings().stream().filter(this::isWorthExamining).findFirst();
-    if (isOver()) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private boolean isOver() {
-    return fresh.isPresent() || searched.compareTo(limit) >= 0;
-  }
-
-  private boolean isWorthExamining(Finding finding) {
-    return examined.stream().filter(finding.failure()::isLike).count() < MOST_ALIKE;
+    trials += progress.seeds();
+    return progress.findings().stream().findFirst();
   }
 
   /** With some seeds the scenario may not reach its end, which shows neither. */
@@ -154,10 +134,10 @@ final class MeasuredSearch {
     TrialPlan plan = scenario.plan();
     Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
     boolean passed = false;
-    try (TrialSimulator own = new TrialSimulator()) {
+    try {
       for (int i = 0; i < SEEDS_ON_FIXED; i++) {
         TrialPlan other = plan.change().target(fixed).seed(plan.seed() + i).plan();
-        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), own);
+        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), simulator.keepingClasses());
         if (Failure.of(run).isPresent()) {
           return false;
         }

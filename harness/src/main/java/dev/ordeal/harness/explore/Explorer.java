@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Searches for failures: runs simulated trials with different parameters on all cores until enough
@@ -54,7 +55,9 @@ public final class Explorer {
   private final List<Finding> findings = new ArrayList<>();
   private Coverage coverage = Coverage.NONE;
   private final AtomicLong chosen = new AtomicLong();
-  private boolean stopsAtBoth;
+  private Predicate<ExplorationProgress> isEnough = progress -> false;
+  private Predicate<Failure> isWanted = failure -> true;
+  private boolean isCutOff;
   private long started;
   private long finished;
   private long failed;
@@ -114,7 +117,18 @@ public final class Explorer {
    * looked for the latter in vain for a little while.
    */
   public Explorer untilBothKinds() {
-    stopsAtBoth = true;
+    return until(progress -> hasBothKinds());
+  }
+
+  /** Lets it stop, too, if a condition holds between two trials. */
+  public Explorer until(Predicate<ExplorationProgress> condition) {
+    isEnough = condition;
+    return this;
+  }
+
+  /** Lets only these failures be findings. */
+  public Explorer onlyFor(Predicate<Failure> wanted) {
+    isWanted = wanted;
     return this;
   }
 
@@ -141,6 +155,9 @@ public final class Explorer {
         while (thread.isAlive()) {
           TimeUnit.MILLISECONDS.timedJoin(thread, PROGRESS_MILLIS);
           listener.accept(progress());
+          if (cutsOff()) {
+            threads.forEach(Thread::interrupt);
+          }
         }
       }
     } catch (InterruptedException e) {
@@ -154,6 +171,17 @@ public final class Explorer {
       throw harnessFailure;
     }
     return progress();
+  }
+
+  /**
+   * Returns whether to give up the trials under way: one of a Java program can take a minute. An
+   * exploration that has finished no trial would say nothing, so it waits for one.
+   */
+  private synchronized boolean cutsOff() {
+    boolean isLate = System.nanoTime() - startNanos > bounds.time().toNanos();
+    boolean now = isLate && !isCutOff && finished > 0 && space.isOfJavaPrograms();
+    isCutOff |= now;
+    return now;
   }
 
   private synchronized void stop() {
@@ -189,7 +217,7 @@ public final class Explorer {
             && crash == null
             && started < bounds.seeds()
             && findings.size() < bounds.stopAfter()
-            && !(stopsAtBoth && hasBothKinds())
+            && !isEnough.test(progress())
             && System.nanoTime() - startNanos < bounds.time().toNanos();
     started += more ? 1 : 0;
     return more;
@@ -207,6 +235,9 @@ public final class Explorer {
   }
 
   private synchronized void done(SeedPath path, TrialException e) {
+    if (isCutOff) {
+      return;
+    }
     finished++;
     Optional<Failure> failure = Failure.of(e);
     if (failure.isPresent()) {
@@ -231,7 +262,8 @@ public final class Explorer {
   }
 
   private synchronized boolean isNew(Failure failure) {
-    return findings.stream().map(Finding::failure).noneMatch(failure::isLike);
+    return isWanted.test(failure)
+        && findings.stream().map(Finding::failure).noneMatch(failure::isLike);
   }
 
   private synchronized ExplorationProgress progress() {

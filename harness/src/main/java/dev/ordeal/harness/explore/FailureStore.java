@@ -131,7 +131,8 @@ public final class FailureStore {
     }
   }
 
-  Kept keep(Finding finding, BooleanSupplier enough, TrialSimulator simulator)
+  /** Stores a finding, with a simulator that may be warm. */
+  public Kept keep(Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException, IOException {
     TrialPlan plan = plan(finding.path());
     RunDirectory[] run = new RunDirectory[1];
