@@ -30,6 +30,9 @@ final class Rounds implements Walk.Steps {
   /** The present round, while it has more steps to draw. */
   private Optional<Deposition> deposition = Optional.empty();
 
+  /** The nodes whose disks the traps of this round would fill. */
+  private final List<String> filling = new ArrayList<>();
+
   private int rounds;
   private int stalls;
   private boolean isSlow;
@@ -70,11 +73,19 @@ final class Rounds implements Walk.Steps {
       drawRound();
     }
     WalkStep step = round.poll();
+    if (step instanceof WalkStep.AtEvent trap && trap.then().way() == Way.FULL) {
+      filling.addAll(trap.nodes());
+    }
     isSlow = step instanceof WalkStep.Slow || (isSlow && !(step instanceof WalkStep.Fast));
     return Optional.ofNullable(step);
   }
 
   private void drawRound() {
+    filling.removeAll(position.in());
+    if (position.sprung() && !filling.isEmpty()) {
+      round.addAll(draw.afterFilling(List.copyOf(filling)));
+    }
+    filling.clear();
     if (isSlow && !position.sprung()) {
       round.add(new WalkStep.Fast());
     }

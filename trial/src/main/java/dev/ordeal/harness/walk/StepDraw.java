@@ -70,8 +70,16 @@ final class StepDraw {
         // A leader that is cut off stores what nobody else gets, and a disk fails only in use.
         steps.add(new WalkStep.Write(List.of(node)));
       }
+      if (way == Way.FULL) {
+        steps.addAll(afterFilling(List.of(node)));
+      }
     }
     return steps;
+  }
+
+  /** Soon takes nodes with a full disk out altogether: many programs retry without a pause. */
+  List<WalkStep> afterFilling(List<String> nodes) {
+    return List.of(aWhile(3), new WalkStep.Out(restartIfAny(), nodes));
   }
 
   /** Slows some disks and links of these nodes. */
