@@ -23,6 +23,10 @@ import org.eclipse.aether.graph.Exclusion;
 import org.eclipse.aether.resolution.ArtifactResult;
 import org.eclipse.aether.resolution.DependencyRequest;
 import org.eclipse.aether.resolution.DependencyResolutionException;
+import org.eclipse.aether.resolution.VersionRangeRequest;
+import org.eclipse.aether.resolution.VersionRangeResolutionException;
+import org.eclipse.aether.resolution.VersionRangeResult;
+import org.eclipse.aether.transfer.MetadataNotFoundException;
 import org.eclipse.aether.util.artifact.JavaScopes;
 import org.eclipse.aether.util.filter.DependencyFilterUtils;
 
@@ -45,15 +49,12 @@ public final class Resolution implements BiFunction<List<String>, List<String>, 
         coordinates.stream()
             .map(each -> new Dependency(artifact(each), JavaScopes.RUNTIME, false, excluded))
             .toList();
-    ContextOverrides.Builder user = ContextOverrides.create().withUserSettings(true);
-    installedMaven().ifPresent(user::withMavenSystemHomeOverride);
-    try (Context maven = Runtimes.INSTANCE.getRuntime().create(user.build())) {
+    try (Context maven = maven()) {
       CollectRequest tree = new CollectRequest(wanted, List.of(), maven.remoteRepositories());
       return maven
           .repositorySystem()
           .resolveDependencies(
-              new DefaultRepositorySystemSession(maven.repositorySystemSession())
-                  .setOffline(isOffline(maven)),
+              session(maven),
               new DependencyRequest(
                   tree, DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME)))
           .getArtifactResults()
@@ -64,6 +65,40 @@ public final class Resolution implements BiFunction<List<String>, List<String>, 
     } catch (DependencyResolutionException e) {
       throw new IllegalStateException("cannot resolve the class path: " + reason(e), e);
     }
+  }
+
+  /**
+   * Returns the published versions in a range, from the oldest.
+   *
+   * @param range such as {@code group:artifact:[1.0,2.0]}
+   * @throws IllegalStateException if they cannot be listed, with one line
+   */
+  public List<String> versions(String range) {
+    try (Context maven = maven()) {
+      VersionRangeRequest request =
+          new VersionRangeRequest(artifact(range), maven.remoteRepositories(), null);
+      VersionRangeResult found =
+          maven.repositorySystem().resolveVersionRange(session(maven), request);
+      if (found.getVersions().isEmpty()
+          && found.getExceptions().stream()
+              .anyMatch(e -> !(e instanceof MetadataNotFoundException))) {
+        throw new VersionRangeResolutionException(found);
+      }
+      return found.getVersions().stream().map(Object::toString).toList();
+    } catch (VersionRangeResolutionException e) {
+      throw new IllegalStateException("cannot list the versions of " + range + ": " + reason(e), e);
+    }
+  }
+
+  private static Context maven() {
+    ContextOverrides.Builder user = ContextOverrides.create().withUserSettings(true);
+    installedMaven().ifPresent(user::withMavenSystemHomeOverride);
+    return Runtimes.INSTANCE.getRuntime().create(user.build());
+  }
+
+  private static DefaultRepositorySystemSession session(Context maven) {
+    return new DefaultRepositorySystemSession(maven.repositorySystemSession())
+        .setOffline(isOffline(maven));
   }
 
   /** Returns the home of the {@code mvn} on the PATH, unless the user names another one. */

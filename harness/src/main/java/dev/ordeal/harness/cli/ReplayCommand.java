@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -37,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -76,6 +78,24 @@ final class ReplayCommand implements Callable<Integer> {
       description = "Where the nodes run (default: as in the original trial).")
   private String on;
 
+  @Option(
+      names = "--tries",
+      paramLabel = "N",
+      description = "How often real processes try a simulated failure (default: 3).")
+  private int tries = 3;
+
+  @Option(
+      names = "--versions",
+      paramLabel = "FROM..TO|A,B",
+      description = "Simulate a failure with these versions of its system, from Maven Central.")
+  private String versions;
+
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description = "With how many seeds each of these versions must pass (default: 10).")
+  private int seeds = 10;
+
   @Mixin private ExplorationOptions options;
 
   @Option(names = "--plant", paramLabel = "ID", description = "For a seed: the planted bug.")
@@ -96,6 +116,9 @@ final class ReplayCommand implements Callable<Integer> {
 
   private final TrialSimulator simulator = new TrialSimulator();
   private Registry registry;
+
+  /** Why real processes cannot follow a simulated failure. */
+  private Optional<String> unconfirmed = Optional.empty();
 
   private interface Replay {
     TrialResult run(TrialListener listener) throws TrialException;
@@ -134,6 +157,11 @@ final class ReplayCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     registry = options.registry();
     try (simulator) {
+      checkArguments();
+      OptionalInt followedUp = followUp(out);
+      if (followedUp.isPresent()) {
+        return followedUp.getAsInt();
+      }
       Repetition again = repetition();
       if (!json && again.note().isPresent()) {
         out.println(again.note().get());
@@ -145,6 +173,10 @@ final class ReplayCommand implements Callable<Integer> {
           json
               ? JsonLine.of(summary.json())
               : summary.text() + (until == null ? compared(again, result) : ""));
+      if (!json) {
+        unconfirmed.ifPresent(
+            why -> out.println("this was one plain trial, which clears nothing: " + why));
+      }
       out.flush();
       return ExitCode.of(result.verdict().status());
     } catch (TrialException e) {
@@ -179,12 +211,17 @@ final class ReplayCommand implements Callable<Integer> {
     return text.toString();
   }
 
-  private Repetition repetition() throws IOException, ScenarioException, TrialException {
-    if (SeedPath.isOne(what)) {
-      return seed(SeedPath.parse(what));
+  private void checkArguments() throws IOException {
+    if (tries < 1 || seeds < 1) {
+      throw new IllegalArgumentException("--tries and --seeds must be at least 1");
     }
-    Path path = Path.of(what);
-    if (!Files.exists(path)) {
+    if (versions != null && isReal()) {
+      throw new IllegalArgumentException("--versions runs in the simulation: leave out --on");
+    }
+    if (SeedPath.isOne(what)) {
+      return;
+    }
+    if (!Files.exists(Path.of(what))) {
       throw new IOException("no such file or run, and not a seed such as 4711.3");
     }
     for (String option : OF_SEEDS) {
@@ -193,6 +230,60 @@ final class ReplayCommand implements Callable<Integer> {
             option + " applies only to a seed; the trial has its own");
       }
     }
+  }
+
+  private boolean isReal() {
+    return on != null && !(elsewhere() instanceof SimEnvironment);
+  }
+
+  /** Returns the exit code; empty if the trial is only to be repeated. */
+  private OptionalInt followUp(PrintWriter out)
+      throws IOException, ScenarioException, TrialException {
+    if (versions != null) {
+      SimulatedFailure failure =
+          failure()
+              .orElseThrow(
+                  () -> new IllegalArgumentException("--versions needs a simulated trial"));
+      return OptionalInt.of(new FollowUp(failure, simulator, out, json).versions(versions, seeds));
+    }
+    Optional<SimulatedFailure> failure;
+    Optional<Confirming> confirming;
+    try {
+      failure = isReal() ? failure() : Optional.empty();
+      if (failure.isEmpty()) {
+        return OptionalInt.empty();
+      }
+      confirming =
+          Confirming.of(failure.get().scenario(), elsewhere(), registry.faults(), simulator);
+    } catch (TrialException e) {
+      if (e.kind() == TrialException.Kind.INTERRUPTED) {
+        throw e;
+      }
+      unconfirmed = Optional.of("the simulation cannot show the way (" + e.getMessage() + ")");
+      return OptionalInt.empty();
+    }
+    if (confirming.isEmpty()) {
+      unconfirmed = Optional.of("the simulation has no failure to confirm");
+      return OptionalInt.empty();
+    }
+    return OptionalInt.of(
+        new FollowUp(failure.get(), simulator, out, json).confirm(confirming.get(), on, tries));
+  }
+
+  private Optional<SimulatedFailure> failure()
+      throws IOException, ScenarioException, TrialException {
+    if (!SeedPath.isOne(what)) {
+      return SimulatedFailure.read(Path.of(what), registry, store.path(), simulator);
+    }
+    FailureStore failures = new FailureStore(options.space(registry, plant), store.path(), 0);
+    return Optional.of(SimulatedFailure.of(failures.plan(SeedPath.parse(what)), simulator));
+  }
+
+  private Repetition repetition() throws IOException, ScenarioException, TrialException {
+    if (SeedPath.isOne(what)) {
+      return seed(SeedPath.parse(what));
+    }
+    Path path = Path.of(what);
     Path steps = path.resolve(ScenarioTrial.STEPS);
     if (path.endsWith("trial.json")) {
       steps = path.resolveSibling(ScenarioTrial.STEPS);

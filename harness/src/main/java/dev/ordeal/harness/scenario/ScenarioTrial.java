@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import java.io.IOException;
@@ -42,6 +43,13 @@ public final class ScenarioTrial {
       throws TrialException {
     return simulator.run(
         trial(scenario), TextReader.class, () -> ScenarioText.of(scenario, List.of()));
+  }
+
+  /** Runs a scenario until a time of the simulation, and returns the state of its nodes. */
+  public static SimulatedState look(Scenario scenario, long atNanos, TrialSimulator simulator)
+      throws TrialException {
+    return simulator.look(
+        trial(scenario), TextReader.class, () -> ScenarioText.of(scenario, List.of()), atNanos);
   }
 
   /**

@@ -112,6 +112,11 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("com.hazelcast:hazelcast");
+  }
+
+  @Override
   public String name() {
     return "hazelcast";
   }

@@ -135,6 +135,11 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("org.jgroups:jgroups-raft");
+  }
+
+  @Override
   public String name() {
     return "jgroups-raft";
   }

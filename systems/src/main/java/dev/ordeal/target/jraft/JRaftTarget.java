@@ -121,6 +121,11 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("com.alipay.sofa:jraft-core");
+  }
+
+  @Override
   public String name() {
     return "sofa-jraft";
   }

@@ -123,6 +123,11 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("org.apache.kafka:kafka_2.13");
+  }
+
+  @Override
   public String name() {
     return "kafka";
   }

@@ -102,6 +102,11 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("io.microraft:microraft");
+  }
+
+  @Override
   public String name() {
     return "microraft";
   }

@@ -116,6 +116,11 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("org.apache.ratis:ratis-server");
+  }
+
+  @Override
   public String name() {
     return "ratis";
   }

@@ -158,6 +158,11 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   }
 
   @Override
+  public Optional<String> artifact() {
+    return Optional.of("org.apache.zookeeper:zookeeper");
+  }
+
+  @Override
   public String name() {
     return "zookeeper";
   }

@@ -78,6 +78,7 @@ final class TrialRunner {
   private ClientThreads clients;
   private NemesisProcess nemesis;
   private Optional<Walker> walker = Optional.empty();
+  private Runnable stopDirector = () -> {};
   private final Traps traps;
   private final FileJournal journal = new FileJournal();
   private final Readiness readiness;
@@ -161,6 +162,10 @@ final class TrialRunner {
     return recorder == null ? 0 : recorder.schedulerTime(0);
   }
 
+  Traps traps() {
+    return traps;
+  }
+
   /** Returns whether clients and nemesis have begun. */
   boolean isBegun() {
     return recorder != null;
@@ -217,6 +222,12 @@ final class TrialRunner {
     nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
     if (script.inspection().stops()) {
       scheduler.schedule(scheduler.now() + script.inspection().untilNanos(), this::stopAsAsked);
+    }
+    if (script.director().isPresent()) {
+      stopDirector =
+          new Stage(scheduler, deployment, clients, nemesis, doubts::add)
+              .begin(script.director().get(), this::heal, () -> finish(null));
+      return;
     }
     if (script.walk().isPresent()) {
       walk(script.walk().get());
@@ -376,6 +387,7 @@ final class TrialRunner {
       over = true;
       if (clients != null) {
         walker.ifPresent(Walker::close);
+        stopDirector.run();
         clients.close();
         nemesis.close();
       }

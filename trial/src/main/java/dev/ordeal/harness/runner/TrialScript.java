@@ -23,11 +23,18 @@ import java.util.SplittableRandom;
  * @param heal which nodes recover at the end
  * @param walk the steps that take the place of the schedule, if the nemesis walks
  * @param inspection where the trial stops early, and what it keeps of its nodes
+ * @param director takes the place of the schedule and the workload's generator, on real nodes
  */
 public record TrialScript(
-    Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk, Inspection inspection) {
+    Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk, Inspection inspection, Optional<Director> director) {
   /** Separates the draw of the core from those of workload and nemesis, which share the seed. */
   private static final long CORE = 0x636f_7265L;
+
+  /** Creates a script without a director. */
+  public TrialScript(
+      Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk, Inspection inspection) {
+    this(workload, schedule, heal, walk, inspection, Optional.empty());
+  }
 
   /** Creates a script that runs to its end. */
   public TrialScript(Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk) {

@@ -96,6 +96,20 @@ public final class TrialSimulator implements AutoCloseable {
     return withWorker(worker -> search(worker, asText)).judged(plan, trial.script());
   }
 
+  /** Runs such a trial until a time of the simulation, and returns the state of its nodes. */
+  public SimulatedState look(
+      Scripted trial, Class<? extends Reader> reader, Supplier<String> text, long atNanos)
+      throws TrialException {
+    TrialPlan plan = trial.plan();
+    if (!SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
+      return SimulatedState.of(plan, trial.script(), atNanos);
+    }
+    WorkerChannel.Look look =
+        new WorkerChannel.Look(asText(plan, reader, text.get()), atNanos, keepsClasses);
+    return withWorker(worker -> worker.call(look, WorkerChannel.Looked.class, TrialListener.NONE))
+        .state();
+  }
+
   private Recording search(SimulatorWorker worker, WorkerChannel.TrialText trial)
       throws TrialException, IOException {
     WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());

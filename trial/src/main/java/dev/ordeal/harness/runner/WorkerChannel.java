@@ -42,6 +42,11 @@ final class WorkerChannel {
       Course course, Trace trace, List<Long> footprint, long begunAtNanos, long endedAtNanos)
       implements Message {}
 
+  /** Asks for the {@link SimulatedState} of a trial at a time of the simulation. */
+  record Look(TrialText trial, long atNanos, boolean keepsClasses) implements Message {}
+
+  record Looked(SimulatedState state) implements Message {}
+
   /** Asks to run a trial, and to write its history and logs to the directory of its run. */
   record Run(TrialText trial, String directory) implements Message {}
 

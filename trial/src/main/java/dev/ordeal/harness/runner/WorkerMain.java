@@ -59,6 +59,9 @@ final class WorkerMain implements TrialListener {
       if (request instanceof WorkerChannel.Search search) {
         return searched(record(search), Path.of(search.history()));
       }
+      if (request instanceof WorkerChannel.Look look) {
+        return new WorkerChannel.Looked(look(look));
+      }
       if (request instanceof WorkerChannel.Run run) {
         TrialSimulator.Scripted trial = read(run.trial()).with(run.trial().inspection());
         last =
@@ -111,6 +114,17 @@ final class WorkerMain implements TrialListener {
           return Recording.of(trial.plan(), trial.script());
         };
     return search.keepsClasses()
+        ? Keeping.run(simulation, WorkerMain::sayWhyNotKept)
+        : simulation.run();
+  }
+
+  private static SimulatedState look(WorkerChannel.Look look) throws Exception {
+    Keeping.Simulating<SimulatedState, Exception> simulation =
+        () -> {
+          TrialSimulator.Scripted trial = read(look.trial());
+          return SimulatedState.of(trial.plan(), trial.script(), look.atNanos());
+        };
+    return look.keepsClasses()
         ? Keeping.run(simulation, WorkerMain::sayWhyNotKept)
         : simulation.run();
   }

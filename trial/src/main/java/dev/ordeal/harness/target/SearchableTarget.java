@@ -34,6 +34,11 @@ public interface SearchableTarget extends Target {
     return true;
   }
 
+  /** Returns the artifact on Maven Central whose version is on trial, as {@code group:artifact}. */
+  default Optional<String> artifact() {
+    return Optional.empty();
+  }
+
   /** Returns the bugs of earlier versions that have no scenario among the {@link #findings}. */
   default List<FixedBug> fixedBugs() {
     return List.of();

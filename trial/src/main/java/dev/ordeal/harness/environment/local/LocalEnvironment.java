@@ -46,6 +46,17 @@ public final class LocalEnvironment implements Environment {
   /** Several JVMs that start at the same time on a busy machine are slow. */
   private static final Duration START = Duration.ofSeconds(30);
 
+  private final Optional<LocalEvents> events;
+
+  /** Creates the environment. */
+  public LocalEnvironment() {
+    this.events = Optional.empty();
+  }
+
+  LocalEnvironment(LocalEvents events) {
+    this.events = Optional.of(events);
+  }
+
   @Override
   public String name() {
     return "local";
@@ -136,7 +147,7 @@ public final class LocalEnvironment implements Environment {
     LocalDeployment.Parts parts = build(target, plan);
     try {
       ClientLinks clients = new ClientLinks(target, plan.workload(), parts.block(), parts.links());
-      NodeStarter starter = new NodeStarter(parts.ports(), clients);
+      NodeStarter starter = new NodeStarter(parts.ports(), clients, events);
       Map<String, String> problems = starter.start(parts.processes().values(), START);
       if (!problems.isEmpty()) {
         throw new EnvironmentException(
@@ -163,8 +174,7 @@ public final class LocalEnvironment implements Environment {
   }
 
   /** Creates addresses, directories and links; starts no process. */
-  private static LocalDeployment.Parts build(Target target, ClusterPlan plan)
-      throws EnvironmentException {
+  private LocalDeployment.Parts build(Target target, ClusterPlan plan) throws EnvironmentException {
     HarnessId harness = HarnessId.own();
     LoopbackBlock block = LoopbackBlock.take(plan.nodes(), target.ports());
     WorkDirectory directory = null;
@@ -202,6 +212,7 @@ public final class LocalEnvironment implements Environment {
         if (clocks.containsKey(node)) {
           variables.putAll(NodeClock.variables(directory.nodeDirectory(CLOCKS).toString(), node));
         }
+        events.ifPresent(watched -> watched.addTo(variables, node));
         processes.put(
             node, new NodeProcess(node, home, launch, nextVersion, variables, disks, ports::ended));
       }

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Starts several nodes in parallel and waits until they are up. */
@@ -28,8 +29,10 @@ final class NodeStarter {
 
   private final PortWatcher ports;
   private final ClientLinks clients;
+  private final Optional<LocalEvents> events;
 
-  NodeStarter(PortWatcher ports, ClientLinks clients) {
+  NodeStarter(PortWatcher ports, ClientLinks clients, Optional<LocalEvents> events) {
+    this.events = events;
     this.ports = ports;
     this.clients = clients;
   }
@@ -66,7 +69,8 @@ final class NodeStarter {
       problems.put(process.node(), ended);
       return true;
     }
-    if (ports.listens(process.node(), Port.Role.CLIENT)) {
+    if (ports.listens(process.node(), Port.Role.CLIENT)
+        || events.filter(watched -> watched.holds(process.node())).isPresent()) {
       return true;
     }
     if (late) {
@@ -93,6 +97,9 @@ final class NodeStarter {
     String problem = start(List.of(process), RESTART).get(node);
     if (problem != null) {
       return new Effect(Status.REFUSED, problem);
+    }
+    if (events.isPresent()) {
+      return new Effect(Status.INSTALLED, "process " + process.pid() + " has begun");
     }
     if (!clients.answers(node, ANSWER)) {
       return new Effect(

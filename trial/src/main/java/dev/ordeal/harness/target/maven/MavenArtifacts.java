@@ -62,6 +62,16 @@ public final class MavenArtifacts {
     return jars;
   }
 
+  /**
+   * Returns the published versions of an artifact, from the oldest.
+   *
+   * @param range such as {@code group:artifact:[1.0,2.0]}
+   * @throws IllegalStateException if they cannot be listed, with one line
+   */
+  public static List<String> versions(String range) {
+    return MavenResolver.versions(range);
+  }
+
   /** Returns the jars of a list; empty if there is no list, or a jar is gone. */
   private static Optional<List<Path>> read(Path list) {
     List<Path> jars = new ArrayList<>();

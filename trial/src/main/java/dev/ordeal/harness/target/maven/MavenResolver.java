@@ -7,6 +7,7 @@ import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.InvocationTargetException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -35,6 +36,27 @@ final class MavenResolver extends URLClassLoader {
    */
   static List<Path> resolve(List<String> coordinates, List<String> exclusions) {
     LOG.info("resolving {} with its dependencies", String.join(", ", coordinates));
+    return ask(resolution -> resolution.apply(coordinates, exclusions));
+  }
+
+  /** Returns the published versions in a range, such as {@code group:artifact:[1.0,2.0]}. */
+  @SuppressWarnings("unchecked")
+  static List<String> versions(String range) {
+    return ask(
+        resolution ->
+            (List<String>)
+                resolution
+                    .getClass()
+                    .getMethod("versions", String.class)
+                    .invoke(resolution, range));
+  }
+
+  private interface Question<T> {
+    T to(BiFunction<List<String>, List<String>, List<Path>> resolution)
+        throws ReflectiveOperationException;
+  }
+
+  private static <T> T ask(Question<T> question) {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try (Folder folder = new Folder(Files.createTempDirectory("ordeal-resolver-"));
@@ -45,7 +67,9 @@ final class MavenResolver extends URLClassLoader {
         loader.addURL(jar.toUri().toURL());
       }
       thread.setContextClassLoader(loader);
-      return loader.resolution().apply(coordinates, exclusions);
+      return question.to(loader.resolution());
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException(e.getCause().getMessage(), e);
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("cannot load Maven's resolver: " + e, e);
     } finally {

@@ -1,0 +1,88 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Faults;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Says which real node plays the part of which simulated one.
+ *
+ * @param parts the simulated nodes, in order
+ * @param players the real node for each of them
+ */
+record Cast(List<String> parts, List<String> players) {
+  private static final Pattern WORD = Pattern.compile("[\\w.-]+");
+
+  static List<String> victims(FaultInjection fault) {
+    return fault.details().get("nodes") instanceof List<?> nodes
+        ? nodes.stream().map(Object::toString).toList()
+        : List.of();
+  }
+
+  String player(String part) {
+    return players.get(parts.indexOf(part));
+  }
+
+  String part(String player) {
+    return parts.get(players.indexOf(player));
+  }
+
+  /** Gives a part to a node. The others keep their order, by which many elections break ties. */
+  Cast with(String part, String player) {
+    List<String> others = new ArrayList<>(players);
+    others.remove(player);
+    others.add(parts.indexOf(part), player);
+    return new Cast(parts, others);
+  }
+
+  /** Lets two real nodes swap their parts. */
+  Cast swapped(String one, String other) {
+    List<String> changed = new ArrayList<>(players);
+    Collections.swap(changed, players.indexOf(one), players.indexOf(other));
+    return new Cast(parts, changed);
+  }
+
+  /** Returns the client thread that is to the real node what this one is to the simulated. */
+  int thread(int simulated) {
+    int node = simulated % parts.size();
+    return simulated - node + parts.indexOf(players.get(node));
+  }
+
+  /** Returns a fault with the real nodes as its victims. */
+  FaultInjection fault(FaultInjection simulated, Faults faults) {
+    return faults.repeat(simulated.family(), words(simulated.what()), json(simulated.details()));
+  }
+
+  private String words(String text) {
+    return WORD.matcher(text)
+        .replaceAll(
+            word ->
+                Matcher.quoteReplacement(
+                    parts.contains(word.group()) ? player(word.group()) : word.group()));
+  }
+
+  private Map<String, Object> json(Map<?, ?> object) {
+    Map<String, Object> renamed = new LinkedHashMap<>();
+    object.forEach((name, value) -> renamed.put(words(name.toString()), value(value)));
+    return renamed;
+  }
+
+  private Object value(Object value) {
+    if (value instanceof Map<?, ?> object) {
+      return json(object);
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(this::value).toList();
+    }
+    if (value instanceof Integer number) {
+      return number.longValue();
+    }
+    return value instanceof String text ? words(text) : value;
+  }
+}

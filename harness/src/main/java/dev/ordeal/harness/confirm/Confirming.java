@@ -1,0 +1,232 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.harness.runner.Inspection;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.local.LocalEnvironment;
+import dev.ordeal.harness.environment.local.LocalEvents;
+import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.runner.TrialLifecycle;
+import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.Violation;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.nemesis.Schedule;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.confirmed.Confirmation;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tries whether real processes show the failure of a simulated scenario. */
+public final class Confirming {
+  /** A try, and its trial. */
+  public record Tried(Confirmation.Try outcome, TrialResult result) {}
+
+  private final Scenario scenario;
+  private final Rehearsal rehearsal;
+  private final Environment environment;
+  private final Faults faults;
+
+  private Confirming(
+      Scenario scenario, Rehearsal rehearsal, Environment environment, Faults faults) {
+    this.scenario = scenario;
+    this.rehearsal = rehearsal;
+    this.environment = environment;
+    this.faults = faults;
+  }
+
+  /**
+   * Finds out how a scenario fails in the simulation; empty if it does not.
+   *
+   * @param environment where the real processes are to run
+   * @throws TrialException if it cannot be simulated
+   */
+  public static Optional<Confirming> of(
+      Scenario scenario, Environment environment, Faults faults, TrialSimulator simulator)
+      throws TrialException {
+    Optional<Rehearsal> rehearsal = Rehearsal.of(scenario, faults, simulator.keepingClasses());
+    if (rehearsal.isEmpty()) {
+      rehearsal = Rehearsal.of(scenario, faults, simulator);
+    }
+    return rehearsal.map(each -> new Confirming(scenario, each, environment, faults));
+  }
+
+  /** Returns the failure in the simulation. */
+  public Failure failure() {
+    return rehearsal.failure();
+  }
+
+  /** Returns the steps that cannot be done in the environment, each with the reason. */
+  public List<String> obstacles() {
+    List<String> obstacles = new ArrayList<>();
+    Set<Capability> possible = environment.capabilities(scenario.plan().target());
+    for (Move.Begin begin : begins().toList()) {
+      String name = RealFaults.name(begin.fault());
+      if (!faults.parse(name).stream().allMatch(fault -> possible.containsAll(fault.needs()))) {
+        obstacles.add("it has no fault %s (%s)".formatted(name, begin.fault().what()));
+      }
+    }
+    if (!canWatch()) {
+      rehearsal.holds().stream()
+          .filter(Hold::isTrap)
+          .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs --on local"));
+    }
+    if (obstacles.isEmpty()) {
+      TrialPlan plan = plan(environment);
+      TrialLifecycle.refusal(plan, script(Optional.empty())).ifPresent(obstacles::add);
+    }
+    return obstacles;
+  }
+
+  private Stream<Move.Begin> begins() {
+    return rehearsal.moves().made().stream()
+        .filter(Move.Begin.class::isInstance)
+        .map(Move.Begin.class::cast);
+  }
+
+  private boolean canWatch() {
+    return environment instanceof LocalEnvironment
+        && scenario.plan().target().messageProgram().isEmpty();
+  }
+
+  /** Returns the kinds of events that real nodes must report. */
+  private Set<ProgramEvent.Kind> watched() {
+    Set<ProgramEvent.Kind> kinds = EnumSet.noneOf(ProgramEvent.Kind.class);
+    if (canWatch()) {
+      rehearsal.holds().forEach(hold -> kinds.add(hold.kind().action()));
+      begins().filter(RealFaults::slowsDisks).forEach(slow -> kinds.add(ProgramEvent.Kind.FSYNC));
+    }
+    return kinds;
+  }
+
+  private TrialPlan plan(Environment where) {
+    List<String> names =
+        begins()
+            .filter(begin -> !(canWatch() && RealFaults.slowsDisks(begin)))
+            .map(begin -> RealFaults.name(begin.fault()))
+            .distinct()
+            .toList();
+    List<Fault> used = names.stream().flatMap(name -> faults.parse(name).stream()).toList();
+    TrialPlan plan = scenario.plan();
+    // Any node may get the part of the one with the most clients.
+    int clients = (plan.clients() + plan.nodes() - 1) / plan.nodes() * plan.nodes();
+    return plan.change()
+        .name("confirm")
+        .on(where)
+        .clients(clients)
+        .nemesis(NemesisPlan.random(names.isEmpty() ? "none" : String.join(",", names), used))
+        .plan();
+  }
+
+  private TrialScript script(Optional<Performance> performance) {
+    TrialScript simulated = scenario.script();
+    return new TrialScript(
+        simulated.workload(),
+        Schedule.NONE,
+        simulated.heal(),
+        Optional.empty(),
+        Inspection.NONE,
+        performance.map(director -> director));
+  }
+
+  /**
+   * Tries once, with a run directory of its own.
+   *
+   * @param ofFailure the run of the simulated failure
+   * @throws TrialException if there is no verdict
+   */
+  public Tried attempt(RunDirectory ofFailure, TrialListener listener)
+      throws TrialException, IOException {
+    if (watched().isEmpty()) {
+      return attempt(environment, Optional.empty(), ofFailure, listener);
+    }
+    HeldThreads threads = new HeldThreads();
+    try (LocalEvents events = LocalEvents.open(scenario.plan().nodeNames(), watched(), threads)) {
+      return attempt(events.environment(), Optional.of(threads), ofFailure, listener);
+    } catch (EnvironmentException e) {
+      throw e.ofTrial();
+    }
+  }
+
+  private Tried attempt(
+      Environment where,
+      Optional<HeldThreads> threads,
+      RunDirectory ofFailure,
+      TrialListener listener)
+      throws TrialException, IOException {
+    TrialPlan plan = plan(where);
+    Performance performance = new Performance(rehearsal, plan, faults, threads);
+    TrialResult result = Trial.run(plan, script(Optional.of(performance)), listener);
+    RunDirectory run = result.run();
+    run.write(run.path().resolve(ScenarioTrial.STEPS), ScenarioText.of(scenario, List.of()));
+    Optional<String> seen = seen(result, performance);
+    String words =
+        seen.or(
+                () ->
+                    Failure.of(result.violations(), result.verdict())
+                        .map(other -> "Another failure: " + other.words()))
+            .or(() -> performance.standstill().map(other -> "For another reason, " + other))
+            .orElse("Clients saw nothing wrong.");
+    return new Tried(
+        new Confirmation.Try(
+            seen.isPresent(),
+            words.lines().findFirst().orElse(""),
+            performance.differences(),
+            ofFailure.pathTo(run.path())),
+        result);
+  }
+
+  /** Returns what the real nodes did, if it is the failure of the simulation. */
+  private Optional<String> seen(TrialResult result, Performance performance) throws IOException {
+    if (rehearsal.standstill().isEmpty()) {
+      return Failure.of(result.violations(), result.verdict())
+          .filter(
+              real ->
+                  failure().isWrongAnswer()
+                      ? real.isWrongAnswer()
+                      : real.kind().equals(failure().kind()))
+          .map(Failure::words);
+    }
+    Violation simulated = rehearsal.standstill().get();
+    Optional<String> real = performance.standstill();
+    int colon = simulated.observed().indexOf(": ");
+    if (real.isEmpty() || !simulated.invariant().equals(Standstill.CANNOT_START) || colon < 0) {
+      return real;
+    }
+    String node = real.get().substring(0, real.get().indexOf(' '));
+    Path log = result.run().nodes().resolve(node).resolve(Deployment.NODE_LOG);
+    String exception = withoutNumbers(simulated.observed().substring(colon + 1));
+    return new String(Files.readAllBytes(log), UTF_8)
+        .lines()
+        .filter(line -> withoutNumbers(line).contains(exception))
+        .findFirst()
+        .map(line -> real.get() + " Its log has the same exception.");
+  }
+
+  private static String withoutNumbers(String text) {
+    return text.replaceAll("\\S*[\\d/]\\S*", "").replaceAll("\\s+", " ").strip();
+  }
+}

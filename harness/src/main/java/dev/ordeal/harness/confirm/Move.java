@@ -1,0 +1,45 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.history.Event;
+import dev.ordeal.history.Operation;
+import dev.ordeal.nemesis.FaultInjection;
+import java.util.List;
+import java.util.Optional;
+
+/** What a client or the nemesis did in a simulated trial. */
+sealed interface Move {
+  /** Returns its time in the trial. */
+  long atNanos();
+
+  /**
+   * An operation.
+   *
+   * @param success its completion, if that was ok
+   */
+  record Call(long atNanos, long index, int thread, Operation operation, Optional<Event> success)
+      implements Move {
+    /** Returns whether sending it twice does no more than sending it once. */
+    boolean isRepeatable() {
+      return isRead() || operation.f().equals("write");
+    }
+
+    boolean isRead() {
+      return List.of("read", "get").contains(operation.f());
+    }
+  }
+
+  /**
+   * A fault begins.
+   *
+   * @param replaces the number of a fault that ends without a moment between the two
+   */
+  record Begin(
+      long atNanos, long index, int number, FaultInjection fault, Optional<Integer> replaces)
+      implements Move {}
+
+  /** A fault ends. */
+  record End(long atNanos, long index, int number) implements Move {}
+
+  /** Returns its place in the history. */
+  long index();
+}

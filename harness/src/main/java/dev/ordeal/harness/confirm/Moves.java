@@ -1,0 +1,109 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.History;
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Faults;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The moves of a simulated history.
+ *
+ * @param made in order, without most of the operations that only tried whether a node serves
+ * @param unanswered those that were left out since the last success
+ */
+record Moves(List<Move> made, List<Move.Call> unanswered) {
+  /** So many operations in a row without success are kept for each node. */
+  private static final int IN_VAIN_MAX = 2;
+
+  /** Reads the moves that began until a time. */
+  static Moves of(History history, long untilNanos, int clients, Faults faults) {
+    Map<Long, Event> completions = completions(history);
+    List<Move> made = new ArrayList<>();
+    List<Move.Call> unanswered = new ArrayList<>();
+    Map<String, Integer> inVain = new HashMap<>();
+    Map<Integer, FaultInjection> begun = new HashMap<>();
+    for (Event event : history.events()) {
+      if (event.type() != EventType.INVOKE || event.time() > untilNanos) {
+        continue;
+      }
+      if (event.isNemesis()) {
+        inVain.clear();
+        addFault(event, faults, begun, made);
+        continue;
+      }
+      Optional<Event> end = Optional.ofNullable(completions.get(event.index()));
+      Optional<Event> success = end.filter(each -> each.type() == EventType.OK);
+      Move.Call call =
+          new Move.Call(
+              event.time(), event.index(), event.process() % clients, event.operation(), success);
+      boolean refused = end.filter(each -> each.type() == EventType.FAIL).isPresent();
+      if (success.isPresent()) {
+        inVain.clear();
+        unanswered.clear();
+        made.add(call);
+      } else if (!refused && inVain.merge(event.node(), 1, Integer::sum) <= IN_VAIN_MAX) {
+        made.add(call);
+      } else {
+        unanswered.add(call);
+      }
+    }
+    return new Moves(made, unanswered);
+  }
+
+  /** Returns the completion of each operation, by the index of its invocation. */
+  private static Map<Long, Event> completions(History history) {
+    Map<Integer, Long> open = new HashMap<>();
+    Map<Long, Event> completions = new HashMap<>();
+    for (Event event : history.events()) {
+      if (event.type() == EventType.INVOKE) {
+        open.put(event.process(), event.index());
+      } else if (!event.isNemesis()) {
+        completions.put(open.get(event.process()), event);
+      }
+    }
+    return completions;
+  }
+
+  private static void addFault(
+      Event event, Faults faults, Map<Integer, FaultInjection> begun, List<Move> made) {
+    if (!(event.operation().value() instanceof Map<?, ?> json)
+        || !(json.get("strike") instanceof Number strike)) {
+      return; // It names the nodes that never recover, which real nodes cannot do.
+    }
+    if (event.operation().f().startsWith("stop-")) {
+      made.add(new Move.End(event.time(), event.index(), strike.intValue()));
+      return;
+    }
+    Map<String, Object> details = new LinkedHashMap<>();
+    json.forEach((name, value) -> details.put(name.toString(), value));
+    FaultInjection fault =
+        faults.repeat(details.get("fault").toString(), details.get("what").toString(), details);
+    begun.put(strike.intValue(), fault);
+    Optional<Integer> replaced = Optional.empty();
+    if (!made.isEmpty()
+        && made.get(made.size() - 1) instanceof Move.End end
+        && end.atNanos() == event.time()
+        && takesThePlace(fault, begun.get(end.number()))) {
+      made.remove(made.size() - 1);
+      replaced = Optional.of(end.number());
+    }
+    made.add(new Move.Begin(event.time(), event.index(), strike.intValue(), fault, replaced));
+  }
+
+  /** To heal the old fault first would let real nodes talk, or run, for a moment. */
+  private static boolean takesThePlace(FaultInjection fault, FaultInjection old) {
+    if (List.of("partition", "delay").contains(fault.family())) {
+      return old.family().equals(fault.family());
+    }
+    return List.of("kill", "power").contains(fault.family())
+        && List.of("kill", "pause").contains(old.family())
+        && Cast.victims(fault).equals(Cast.victims(old));
+  }
+}

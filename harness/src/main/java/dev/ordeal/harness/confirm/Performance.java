@@ -1,0 +1,306 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.confirm.HeldThreads.Armed;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.runner.Director;
+import dev.ordeal.harness.runner.SimulatedState;
+import dev.ordeal.harness.runner.Stage;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Faults;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Makes the moves of a rehearsal on real nodes, once. Before each, it waits for what the simulation
+ * had reached by then: answers, events, nodes that serve, a leader. Meanwhile the simulation's
+ * clock stands still, so no pause is shorter than it was there.
+ */
+final class Performance implements Director {
+  /** How long real nodes get to do what simulated ones did. */
+  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** How long a thread that came early to its trap waits for the moves before it. */
+  private static final long EARLY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** An operation that nobody waits for gets this time to reach its node. */
+  private static final long ARRIVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private static final long POLL_MILLIS = 2;
+  private static final long ASK_MILLIS = 200;
+
+  /** A move that was made, and the real time at which it was done. */
+  private record Made(Move move, CompletableFuture<Long> doneAt) {}
+
+  private final Rehearsal rehearsal;
+  private final List<Move> moves;
+  private final Faults faults;
+  private final Optional<HeldThreads> threads;
+  private final boolean nodesAreAlike;
+  private final List<Made> pending = new ArrayList<>();
+  private final Map<Integer, FaultInjection> inForce = new HashMap<>();
+  private final List<String> differences = new CopyOnWriteArrayList<>();
+  private volatile Optional<String> standstill = Optional.empty();
+  private Cast cast;
+  private Stage stage;
+  private RealClients clients;
+
+  /** The real time at which the simulation's clock would have begun. It only ever grows. */
+  private long origin;
+
+  /** Whether a node may have come back since the last state. */
+  private boolean healed = true;
+
+  private Map<String, String> leaders = Map.of();
+
+  /**
+   * Prepares one try.
+   *
+   * @param threads empty if the events of the nodes are not watched
+   */
+  Performance(Rehearsal rehearsal, TrialPlan plan, Faults faults, Optional<HeldThreads> threads) {
+    this.rehearsal = rehearsal;
+    this.moves = rehearsal.moves().made();
+    this.faults = faults;
+    this.threads = threads;
+    this.cast = new Cast(plan.nodeNames(), plan.nodeNames());
+    this.nodesAreAlike = plan.target().groups(plan.nodeNames()).size() == 1;
+  }
+
+  /** Returns where the real nodes did not do what the simulated ones did. */
+  List<String> differences() {
+    return differences.stream().distinct().toList();
+  }
+
+  /** Returns how the real cluster stopped for good, if it did so as in the simulation. */
+  Optional<String> standstill() {
+    return standstill;
+  }
+
+  @Override
+  public boolean direct(Stage running) throws InterruptedException {
+    stage = running;
+    clients = new RealClients(stage);
+    origin = System.nanoTime();
+    for (int n = 0; n < moves.size(); n++) {
+      awaitTurn(n);
+      for (Hold hold : rehearsal.holds()) {
+        if (hold.from() == n) {
+          threads.ifPresent(each -> each.arm(hold, cast.player(hold.node())));
+        }
+      }
+      make(n);
+    }
+    for (Made made : pending) {
+      await(made.doneAt()::isDone);
+    }
+    if (rehearsal.standstill().isPresent() && clients.anySucceeded()) {
+      standstill =
+          new RealStandstill(stage.deployment(), clients, cast)
+              .watch(rehearsal.standstill().get(), rehearsal.moves().unanswered());
+      standstill.ifPresent(stage::doubt);
+    }
+    return standstill.isEmpty();
+  }
+
+  private List<Armed> armed() {
+    return threads.map(HeldThreads::armed).orElse(List.of());
+  }
+
+  private void awaitTurn(int number) throws InterruptedException {
+    Move move = moves.get(number);
+    boolean trapped = false;
+    for (Armed each : armed()) {
+      if (each.hold().first() == number) {
+        if (await(() -> each.reachedAt().isPresent())) {
+          catchUp(each.hold().atNanos(), each.reachedAt().getAsLong());
+          trapped |= each.hold().isTrap();
+        } else {
+          differences.add("the event " + each.hold().words() + " did not come");
+        }
+      }
+    }
+    if (trapped) {
+      origin = System.nanoTime() - move.atNanos();
+      return;
+    }
+    for (Made made : List.copyOf(pending)) {
+      awaitIfDue(made, move);
+    }
+    if (rehearsal.states().containsKey(number)) {
+      awaitState(rehearsal.states().get(number), number == 0);
+    }
+    // The simulation waits for minutes at no cost.
+    origin = Math.min(origin, System.nanoTime() + PATIENCE_NANOS - move.atNanos());
+    await(() -> System.nanoTime() >= origin + move.atNanos() || isTrapAt(number + 1));
+  }
+
+  /** Returns whether a thread stands in a trap whose fault is this move. */
+  private boolean isTrapAt(int number) {
+    return armed().stream()
+        .anyMatch(
+            each ->
+                each.hold().isTrap()
+                    && each.hold().first() == number
+                    && each.reachedAt().isPresent());
+  }
+
+  /** Waits for an earlier move, if the simulation had finished it before this one. */
+  private void awaitIfDue(Made made, Move next) throws InterruptedException {
+    long simulated = made.move().atNanos();
+    if (made.move() instanceof Move.Call call) {
+      if (call.success().orElseThrow().index() > next.index()) {
+        return;
+      }
+      simulated = call.success().orElseThrow().time();
+    } else if (!(next instanceof Move.Call) && next.atNanos() - simulated < Hold.AT_ONCE_NANOS) {
+      return;
+    }
+    pending.remove(made);
+    // A fault has begun long before that is observed, but a process takes its time to start.
+    if (await(made.doneAt()::isDone) && !(made.move() instanceof Move.Begin)) {
+      catchUp(simulated, made.doneAt().join());
+    }
+  }
+
+  /** Notes that the real time has come to a time of the simulation only now. */
+  private void catchUp(long simulatedNanos, long realNanos) {
+    origin = Math.max(origin, realNanos - simulatedNanos);
+  }
+
+  private void make(int number) {
+    Move move = moves.get(number);
+    catchUp(move.atNanos(), System.nanoTime());
+    if (move instanceof Move.Call call) {
+      call(call);
+      return;
+    }
+    CompletableFuture<Void> done;
+    if (move instanceof Move.Begin begin) {
+      begin.replaces().ifPresent(this::endUnhealed);
+      FaultInjection fault = RealFaults.of(cast.fault(begin.fault(), faults), threads);
+      inForce.put(begin.number(), fault);
+      done = stage.inject(begin.number(), fault);
+    } else {
+      int ended = ((Move.End) move).number();
+      FaultInjection fault = inForce.remove(ended);
+      done = stage.end(ended, () -> fault.heal(stage.deployment().cluster()));
+      healed = true;
+    }
+    List<Armed> over = armed().stream().filter(each -> each.hold().last() == number).toList();
+    pending.add(
+        new Made(
+            move,
+            done.thenApply(
+                observed -> {
+                  over.forEach(each -> threads.orElseThrow().release(each));
+                  return System.nanoTime();
+                })));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The fault that takes its place is waited for.
+  private void endUnhealed(int number) {
+    Evidence evidence =
+        Evidence.same(
+            Cast.victims(inForce.remove(number)),
+            Evidence.Status.INSTALLED,
+            "the next fault follows");
+    stage.end(number, () -> CompletableFuture.completedFuture(evidence));
+    healed = true;
+  }
+
+  private void call(Move.Call call) {
+    CompletableFuture<Boolean> succeeded = clients.send(cast.thread(call.thread()), call);
+    if (call.success().isEmpty()) {
+      catchUp(call.atNanos(), System.nanoTime() + ARRIVAL_NANOS);
+      return;
+    }
+    String node = call.success().get().node();
+    pending.add(
+        new Made(
+            call,
+            succeeded.thenApply(
+                ok -> {
+                  if (!ok) {
+                    differences.add(node + " served no " + call.operation().f());
+                  }
+                  return System.nanoTime();
+                })));
+  }
+
+  /**
+   * What the cluster has lost since the last state is left to the clock: it may be late to know.
+   */
+  private void awaitState(SimulatedState state, boolean isFirst) throws InterruptedException {
+    Map<String, String> led = new HashMap<>(state.leaders());
+    led.values().retainAll(state.serving());
+    boolean gained = healed || !leaders.entrySet().containsAll(led.entrySet());
+    healed = false;
+    leaders = led;
+    if (!gained || state.serving().isEmpty()) {
+      return;
+    }
+    Deployment nodes = stage.deployment();
+    List<String> serving = state.serving().stream().map(cast::player).toList();
+    Map<String, String> real = new HashMap<>();
+    BooleanSupplier reached =
+        () -> {
+          real.clear();
+          real.putAll(nodes.cluster().leaders().toCompletableFuture().join());
+          real.values().retainAll(serving);
+          return real.keySet().containsAll(led.keySet())
+              && nodes.unready(serving).toCompletableFuture().join().isEmpty();
+        };
+    if (!await(reached, ASK_MILLIS)) {
+      differences.add(String.join(" ", state.serving()) + " did not all serve, with a leader");
+    } else if (nodesAreAlike) {
+      led.keySet().stream()
+          .sorted()
+          .findFirst()
+          .ifPresent(group -> lead(led.get(group), real.get(group), isFirst));
+    }
+  }
+
+  /** Gives the part of the leader to the node that leads. */
+  private void lead(String part, String leader, boolean isFirst) {
+    String player = cast.player(part);
+    if (isFirst) {
+      cast = cast.with(part, leader);
+    } else if (!player.equals(leader)) {
+      differences.add(cast.part(leader) + " came to lead in place of " + part);
+      if (inForce.values().stream()
+          .flatMap(fault -> Cast.victims(fault).stream())
+          .noneMatch(List.of(player, leader)::contains)) {
+        cast = cast.swapped(player, leader);
+      }
+    }
+  }
+
+  private boolean await(BooleanSupplier condition) throws InterruptedException {
+    return await(condition, POLL_MILLIS);
+  }
+
+  /** Gives up after a while, or if a thread that stands in a trap may be what is waited for. */
+  private boolean await(BooleanSupplier condition, long pauseMillis) throws InterruptedException {
+    long began = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      long now = System.nanoTime();
+      if (now - began > PATIENCE_NANOS + EARLY_NANOS
+          || armed().stream()
+              .filter(each -> each.hold().isTrap())
+              .anyMatch(each -> now - each.reachedAt().orElse(now) > EARLY_NANOS)) {
+        return false;
+      }
+      Thread.sleep(pauseMillis);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,101 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.target.Violation;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** Watches whether real nodes have stopped for good, in the way that simulated ones had. */
+record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
+  private static final long SECONDS = 60;
+  private static final int STARTS = 3;
+  private static final long PAUSE_MILLIS = 2_000;
+  private static final long POLL_MILLIS = 200;
+
+  /**
+   * Returns what was seen, in a sentence; empty if the nodes have recovered.
+   *
+   * @param unanswered what the simulated nodes were asked in vain
+   */
+  Optional<String> watch(Violation simulated, List<Move.Call> unanswered)
+      throws InterruptedException {
+    // Each sentence about a standstill begins with its nodes.
+    List<String> nodes =
+        Arrays.stream(simulated.observed().split(" ", -1))
+            .takeWhile(cast.parts()::contains)
+            .map(cast::player)
+            .toList();
+    String names = String.join(" ", nodes);
+    if (simulated.invariant().equals(Standstill.CANNOT_START)) {
+      return keepsExiting(nodes.get(0))
+          ? Optional.of("%s exited again at each of %d starts.".formatted(names, STARTS))
+          : Optional.empty();
+    }
+    if (!staySilent(nodes, unanswered)) {
+      return Optional.empty();
+    }
+    boolean alone = simulated.invariant().equals(Standstill.LEFT_BEHIND);
+    if (alone && !anyServes(cast.players().stream().filter(n -> !nodes.contains(n)).toList())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s ran, connected, and served no client for %d s%s."
+            .formatted(names, SECONDS, alone ? ", while other nodes were ready" : ""));
+  }
+
+  private boolean keepsExiting(String node) throws InterruptedException {
+    for (int start = 0; start < STARTS; start++) {
+      if (!exits(node)) {
+        return false;
+      }
+      deployment.cluster().start(Set.of(node)).toCompletableFuture().join();
+    }
+    return exits(node);
+  }
+
+  private boolean exits(String node) throws InterruptedException {
+    long until = System.nanoTime() + Performance.PATIENCE_NANOS;
+    while (!deployment.exited().contains(node)) {
+      if (System.nanoTime() > until || anyServes(List.of(node))) {
+        return false;
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    return true;
+  }
+
+  /** Asks as the simulation did; where that has nothing more to ask, whether a node is ready. */
+  private boolean staySilent(List<String> nodes, List<Move.Call> unanswered)
+      throws InterruptedException {
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+    Iterator<Move.Call> calls =
+        unanswered.stream()
+            .filter(call -> nodes.contains(cast.players().get(call.thread() % cast.parts().size())))
+            .iterator();
+    while (System.nanoTime() < until) {
+      if (calls.hasNext() ? succeeds(calls.next()) : anyServes(nodes)) {
+        return false;
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    return deployment.exited().stream().noneMatch(nodes::contains);
+  }
+
+  private boolean succeeds(Move.Call call) throws InterruptedException {
+    try {
+      return clients.send(cast.thread(call.thread()), call).get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("an operation has no outcome", e);
+    }
+  }
+
+  private boolean anyServes(List<String> nodes) {
+    return deployment.unready(nodes).toCompletableFuture().join().size() < nodes.size();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.runner.SimulatedState;
+import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.Violation;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.Faults;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What real nodes need to know to take the course of a simulated failure.
+ *
+ * @param standstill how the cluster has stopped for good after the moves, if that is the failure
+ * @param states by the number of a move, the cluster just before it
+ */
+record Rehearsal(
+    Failure failure,
+    Optional<Violation> standstill,
+    Moves moves,
+    List<Hold> holds,
+    Map<Integer, SimulatedState> states) {
+  /** Each state costs a run of the simulation. */
+  private static final int STATES_MAX = 40;
+
+  /** Runs a scenario, often; empty if it does not fail. */
+  static Optional<Rehearsal> of(Scenario scenario, Faults faults, TrialSimulator simulator)
+      throws TrialException {
+    SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
+    Optional<Failure> failure = Failure.of(run);
+    if (failure.isEmpty()) {
+      return Optional.empty();
+    }
+    boolean stopped = Standstill.isOne(failure.get().kind());
+    long until = stopped ? run.violations().get(0).timeNanos() : Long.MAX_VALUE;
+    Moves moves = Moves.of(run.history(), until, scenario.plan().clients(), faults);
+    List<Hold> holds = List.of();
+    if (scenario.steps().stream().anyMatch(WalkStep.AtEvent.class::isInstance)
+        || moves.made().stream().anyMatch(RealFaults::slowsDisks)) {
+      List<TimedEvent> events =
+          ScenarioTrial.look(scenario, run.endedAtNanos(), simulator).events().stream()
+              .map(e -> new TimedEvent(e.atNanos() - run.begunAtNanos(), e.event(), e.sprung()))
+              .toList();
+      holds = Hold.all(moves.made(), events, scenario.steps());
+    }
+    Map<Integer, SimulatedState> states = new HashMap<>();
+    long looked = -Hold.AT_ONCE_NANOS;
+    for (int n = 0; n < moves.made().size() && states.size() < STATES_MAX; n++) {
+      long at = moves.made().get(n).atNanos();
+      if (at - looked >= Hold.AT_ONCE_NANOS && needsState(n, moves.made().get(n), holds)) {
+        looked = at;
+        states.put(n, ScenarioTrial.look(scenario, run.begunAtNanos() + at - 1, simulator));
+      }
+    }
+    Optional<Violation> standstill =
+        stopped ? Optional.of(run.violations().get(0).violation()) : Optional.empty();
+    return Optional.of(new Rehearsal(failure.get(), standstill, moves, holds, states));
+  }
+
+  /** While a thread stands in a trap, there is no time to ask the nodes. */
+  private static boolean needsState(int number, Move move, List<Hold> holds) {
+    if (holds.stream()
+        .anyMatch(
+            hold ->
+                hold.isTrap() && Math.abs(move.atNanos() - hold.atNanos()) <= Hold.AT_ONCE_NANOS)) {
+      return number == 0;
+    }
+    return number == 0
+        || !(move instanceof Move.Call)
+        || holds.stream().anyMatch(hold -> hold.from() == number);
+  }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.harness.confirm;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.report.confirmed.Versions;
+import dev.ordeal.report.confirmed.Versions.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/**
+ * Simulates a failing scenario with other versions of its system. Timing shifts between versions,
+ * so one passes only if it does with several seeds.
+ */
+public final class VersionSweep {
+  /** The setting of a target that chooses its version. */
+  static final String SETTING = "version";
+
+  private final Scenario scenario;
+  private final Failure failure;
+  private final TrialSimulator simulator;
+
+  /** Those with which the scenario's own version fails come first. */
+  private final List<Long> seeds = new ArrayList<>();
+
+  private int failing;
+
+  private VersionSweep(Scenario scenario, Failure failure, TrialSimulator simulator) {
+    this.scenario = scenario;
+    this.failure = failure;
+    this.simulator = simulator;
+  }
+
+  /**
+   * Finds out with which of so many seeds a scenario fails; empty if it passes with its own.
+   *
+   * @throws TrialException if it cannot be simulated
+   */
+  public static Optional<VersionSweep> of(Scenario scenario, int seeds, TrialSimulator simulator)
+      throws TrialException {
+    Optional<Failure> failure = failure(ScenarioTrial.run(scenario, simulator));
+    if (failure.isEmpty()) {
+      return Optional.empty();
+    }
+    VersionSweep sweep = new VersionSweep(scenario, failure.get(), simulator);
+    long own = scenario.plan().seed();
+    sweep.seeds.add(sweep.failing++, own);
+    for (long seed :
+        LongStream.iterate(1, n -> n + 1).filter(n -> n != own).limit(seeds - 1L).toArray()) {
+      boolean shows =
+          sweep.shows(ScenarioTrial.run(seeded(scenario, seed), simulator.keepingClasses()));
+      sweep.seeds.add(shows ? sweep.failing++ : sweep.seeds.size(), seed);
+    }
+    return Optional.of(sweep);
+  }
+
+  private static Optional<Failure> failure(SimulatedTrial run) {
+    return Failure.of(run.violations(), run.verdict());
+  }
+
+  private static Scenario seeded(Scenario scenario, long seed) {
+    return scenario.with(scenario.plan().change().seed(seed).plan());
+  }
+
+  private boolean shows(SimulatedTrial run) {
+    return failure(run)
+        .filter(other -> failure.isWrongAnswer() ? other.isWrongAnswer() : other.isLike(failure))
+        .isPresent();
+  }
+
+  /**
+   * Tries versions, from the oldest.
+   *
+   * @param listener told of each version when it is done
+   * @throws TrialException if it is interrupted
+   */
+  public Versions over(List<String> versions, Consumer<Versions.Tried> listener)
+      throws TrialException {
+    List<Versions.Tried> tried = new ArrayList<>();
+    for (String version : versions) {
+      boolean follows = !tried.isEmpty() && tried.get(tried.size() - 1).outcome() == Outcome.FAILS;
+      tried.add(attempt(version, follows));
+      listener.accept(tried.get(tried.size() - 1));
+    }
+    return new Versions(tried);
+  }
+
+  /**
+   * Tries one version.
+   *
+   * @param follows whether the version before it fails; if not, new classes must repeat a failure
+   */
+  private Versions.Tried attempt(String version, boolean follows) throws TrialException {
+    String share = "fails with %d of %d seeds".formatted(failing, seeds.size());
+    String own = scenario.plan().target().version();
+    if (version.equals(own)) {
+      return new Versions.Tried(version, Outcome.FAILS, seeds.size(), "it " + share);
+    }
+    Scenario other =
+        scenario.with(
+            scenario.plan().with(scenario.plan().target().with(Map.of(SETTING, version))));
+    List<String> doubts = new ArrayList<>();
+    for (int i = 0; i < seeds.size(); i++) {
+      Scenario seeded = seeded(other, seeds.get(i));
+      try {
+        if (i == 0) {
+          // Downloads the version, which the JVM that simulates cannot do.
+          other.plan().environment().check(other.plan().target());
+        }
+        SimulatedTrial run = ScenarioTrial.run(seeded, simulator.keepingClasses());
+        if (shows(run) && !follows) {
+          run = ScenarioTrial.run(seeded, simulator);
+        }
+        if (shows(run)) {
+          return new Versions.Tried(
+              version, Outcome.FAILS, i + 1, "seed " + seeds.get(i) + ": " + sentence(run));
+        }
+        if (run.verdict().status() != Verdict.Status.VALID) {
+          doubts.add("seed " + seeds.get(i) + ": " + sentence(run));
+        }
+      } catch (TrialException | EnvironmentException e) {
+        if (e instanceof TrialException trial && trial.kind() == TrialException.Kind.INTERRUPTED) {
+          throw trial;
+        }
+        return new Versions.Tried(
+            version, Outcome.UNKNOWN, i + 1, "it does not run: " + e.getMessage());
+      }
+    }
+    String words =
+        "valid with %d of %d seeds; %s %s"
+                .formatted(seeds.size() - doubts.size(), seeds.size(), own, share)
+            + (doubts.isEmpty() ? "" : "; " + doubts.get(0));
+    return new Versions.Tried(
+        version, doubts.isEmpty() ? Outcome.PASSES : Outcome.UNKNOWN, seeds.size(), words);
+  }
+
+  private static String sentence(SimulatedTrial run) {
+    String line = run.verdict().reason().lines().findFirst().orElse("");
+    int end = line.indexOf(". ");
+    return end < 0 ? line : line.substring(0, end + 1);
+  }
+}

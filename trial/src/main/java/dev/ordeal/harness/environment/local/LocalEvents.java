@@ -1,0 +1,178 @@
+package dev.ordeal.harness.environment.local;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.log.Log;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
+
+/**
+ * Watches local processes for the events that simulated programs have. The library {@code events.c}
+ * reports each one, and its thread stands still until the listener has returned.
+ */
+public final class LocalEvents implements AutoCloseable {
+  private static final Log LOG = Log.of(LocalEvents.class);
+  private static final String SOURCE = "events.c";
+  private static final String LIBRARY = "events.so";
+
+  /** Is told of events, by many threads at once. */
+  public interface Listener {
+    /** Returns when the thread that has had the event may go on. */
+    void happened(ProgramEvent event) throws InterruptedException;
+
+    /** Returns whether a fault is about to land at an event of this node. */
+    boolean holds(String node);
+  }
+
+  private final WorkDirectory directory;
+  private final Set<ProgramEvent.Kind> kinds;
+  private final Listener listener;
+  private final List<ServerSocketChannel> sockets = new ArrayList<>();
+  private final ExecutorService threads = Executors.newCachedThreadPool(LocalEvents::daemon);
+
+  private LocalEvents(WorkDirectory directory, Set<ProgramEvent.Kind> kinds, Listener listener) {
+    this.directory = directory;
+    this.kinds = kinds;
+    this.listener = listener;
+  }
+
+  /**
+   * Begins to listen. The subject of a {@code CONNECT} is empty, and that of a {@code SEND} has at
+   * most 15 characters.
+   *
+   * @throws EnvironmentException if this machine has no C compiler
+   */
+  public static LocalEvents open(
+      List<String> nodes, Set<ProgramEvent.Kind> kinds, Listener listener)
+      throws EnvironmentException {
+    LocalEvents events;
+    try {
+      events = new LocalEvents(WorkDirectory.create("events", HarnessId.own()), kinds, listener);
+    } catch (IOException e) {
+      throw new EnvironmentException("cannot watch the nodes: " + e.getMessage(), e);
+    }
+    try {
+      events.compile();
+      for (String node : nodes) {
+        events.listen(node);
+      }
+      return events;
+    } catch (IOException e) {
+      events.close();
+      throw EnvironmentException.refusal(
+          "watching real processes needs Linux with glibc and cc (%s)".formatted(e.getMessage()),
+          e);
+    }
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work, "ordeal-events");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  private void compile() throws IOException {
+    try (InputStream source = HarnessId.class.getResourceAsStream(SOURCE)) {
+      Files.copy(source, directory.path().resolve(SOURCE));
+    }
+    ProgramOutput.of(
+        new ProcessBuilder("cc", "-shared", "-fPIC", "-o", LIBRARY, SOURCE, "-ldl")
+            .directory(directory.path().toFile()));
+  }
+
+  private Path socket(String node) {
+    return directory.path().resolve(node + ".socket");
+  }
+
+  private void listen(String node) throws IOException {
+    ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    sockets.add(server);
+    server.bind(UnixDomainSocketAddress.of(socket(node)));
+    threads.execute(
+        () -> {
+          try {
+            while (true) {
+              SocketChannel call = server.accept();
+              threads.execute(() -> answer(node, call));
+            }
+          } catch (IOException | RejectedExecutionException closed) {
+            LOG.debug("no more events of {}", node);
+          }
+        });
+  }
+
+  private void answer(String node, SocketChannel call) {
+    try (call) {
+      String[] words =
+          new String(Channels.newInputStream(call).readAllBytes(), UTF_8).split(" ", 3);
+      if (words.length < 3) {
+        return; // The process was killed while it spoke.
+      }
+      ProgramEvent.Kind kind = ProgramEvent.Kind.valueOf(words[1]);
+      List<String> subjects =
+          kind == ProgramEvent.Kind.LOG ? words[2].lines().toList() : List.of(words[2]);
+      for (String subject : subjects) {
+        listener.happened(new ProgramEvent(node, words[0].equals("after"), kind, subject));
+      }
+    } catch (IOException e) {
+      LOG.debug("an event of " + node + " was cut short", e);
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Returns the environment {@code local} with watched nodes. A restart there does not wait for the
+   * node to serve, since the next fault may be due before that.
+   */
+  public Environment environment() {
+    return new LocalEnvironment(this);
+  }
+
+  /** Adds what makes a process report its events to the variables of its environment. */
+  void addTo(Map<String, String> variables, String node) {
+    String library = directory.path().resolve(LIBRARY).toString();
+    variables.merge("LD_PRELOAD", library, (other, own) -> other + ":" + own);
+    variables.put("ORDEAL_EVENTS", socket(node).toString());
+    variables.put(
+        "ORDEAL_EVENT_KINDS", kinds.stream().map(Enum::name).collect(Collectors.joining(" ")));
+  }
+
+  boolean holds(String node) {
+    return listener.holds(node);
+  }
+
+  /** Lets all threads go on, and removes the library. */
+  @Override
+  public void close() throws EnvironmentException {
+    threads.shutdownNow();
+    for (ServerSocketChannel socket : sockets) {
+      try {
+        socket.close();
+      } catch (IOException e) {
+        LOG.debug("cannot close a socket for events", e);
+      }
+    }
+    WorkDirectory.deleteIfPresent(directory);
+  }
+}

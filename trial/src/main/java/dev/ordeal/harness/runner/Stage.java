@@ -1,0 +1,119 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Scheduler;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A running trial as its {@link Director} sees it. All that is done here is recorded. */
+public final class Stage {
+  private final Scheduler scheduler;
+  private final Deployment deployment;
+  private final ClientThreads clients;
+  private final NemesisProcess nemesis;
+  private final Consumer<String> doubts;
+
+  /** Used only in the scheduler's thread. */
+  private boolean directed = true;
+
+  Stage(
+      Scheduler scheduler,
+      Deployment deployment,
+      ClientThreads clients,
+      NemesisProcess nemesis,
+      Consumer<String> doubts) {
+    this.scheduler = scheduler;
+    this.deployment = deployment;
+    this.clients = clients;
+    this.nemesis = nemesis;
+    this.doubts = doubts;
+  }
+
+  /**
+   * Starts a director.
+   *
+   * @param goOn runs in the scheduler's thread if the director says that the trial goes on
+   * @param end runs there if not
+   * @return what stops it
+   */
+  Runnable begin(Director director, Runnable goOn, Runnable end) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                boolean goesOn = director.direct(this);
+                inTrial(
+                    () -> {
+                      directed = false;
+                      (goesOn ? goOn : end).run();
+                    });
+              } catch (InterruptedException trialIsOver) {
+                Thread.currentThread().interrupt();
+              } catch (RuntimeException e) {
+                inTrial(
+                    () -> {
+                      throw e;
+                    });
+              }
+            },
+            "ordeal-director");
+    thread.setDaemon(true);
+    thread.start();
+    return () -> {
+      directed = false;
+      thread.interrupt();
+    };
+  }
+
+  private void inTrial(Runnable task) {
+    scheduler.execute(
+        () -> {
+          if (directed) {
+            task.run();
+          }
+        });
+  }
+
+  /** Returns the nodes. */
+  public Deployment deployment() {
+    return deployment;
+  }
+
+  /** Invokes an operation in a client thread that has none pending; completes with its outcome. */
+  public CompletableFuture<EventType> invoke(int thread, Operation operation) {
+    CompletableFuture<EventType> outcome = new CompletableFuture<>();
+    inTrial(() -> clients.invoke(thread, operation, outcome::complete));
+    return outcome;
+  }
+
+  /** Injects a fault; completes when its effect has been observed. */
+  public CompletableFuture<Void> inject(int number, FaultInjection fault) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    inTrial(
+        () ->
+            nemesis.begin(
+                number,
+                fault,
+                () -> fault.inject(deployment.cluster()),
+                () -> done.complete(null)));
+    return done;
+  }
+
+  /** Ends a fault by an action; completes when its effect has been observed. */
+  public CompletableFuture<Void> end(int number, Supplier<CompletionStage<Evidence>> action) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    inTrial(() -> nemesis.end(number, action, () -> done.complete(null)));
+    return done;
+  }
+
+  /** Says in a sentence why the verdict cannot be valid. */
+  public void doubt(String why) {
+    inTrial(() -> doubts.accept(why));
+  }
+}
