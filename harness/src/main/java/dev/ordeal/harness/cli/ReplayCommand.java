@@ -215,8 +215,8 @@ final class ReplayCommand implements Callable<Integer> {
     if (tries < 1 || seeds < 1) {
       throw new IllegalArgumentException("--tries and --seeds must be at least 1");
     }
-    if (versions != null && isReal()) {
-      throw new IllegalArgumentException("--versions runs in the simulation: leave out --on");
+    if (versions != null && (isReal() || until != null)) {
+      throw new IllegalArgumentException("--versions cannot be combined with --on or --until");
     }
     if (SeedPath.isOne(what)) {
       return;
@@ -249,7 +249,7 @@ final class ReplayCommand implements Callable<Integer> {
     Optional<SimulatedFailure> failure;
     Optional<Confirming> confirming;
     try {
-      failure = isReal() ? failure() : Optional.empty();
+      failure = isReal() && until == null ? failure() : Optional.empty();
       if (failure.isEmpty()) {
         return OptionalInt.empty();
       }

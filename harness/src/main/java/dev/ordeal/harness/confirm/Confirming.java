@@ -1,6 +1,5 @@
 package dev.ordeal.harness.confirm;
 
-import dev.ordeal.harness.runner.Inspection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.Trial;
@@ -11,8 +10,12 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.docker.WatchedContainers;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
-import dev.ordeal.harness.environment.local.LocalEvents;
+import dev.ordeal.harness.environment.local.WatchedProcesses;
+import dev.ordeal.harness.environment.real.NodeEvents;
+import dev.ordeal.harness.runner.Inspection;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
@@ -92,7 +95,7 @@ public final class Confirming {
     if (!canWatch()) {
       rehearsal.holds().stream()
           .filter(Hold::isTrap)
-          .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs --on local"));
+          .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs local or docker"));
     }
     if (obstacles.isEmpty()) {
       TrialPlan plan = plan(environment);
@@ -108,7 +111,7 @@ public final class Confirming {
   }
 
   private boolean canWatch() {
-    return environment instanceof LocalEnvironment
+    return (environment instanceof LocalEnvironment || environment instanceof DockerEnvironment)
         && scenario.plan().target().messageProgram().isEmpty();
   }
 
@@ -164,8 +167,12 @@ public final class Confirming {
       return attempt(environment, Optional.empty(), ofFailure, listener);
     }
     HeldThreads threads = new HeldThreads();
-    try (LocalEvents events = LocalEvents.open(scenario.plan().nodeNames(), watched(), threads)) {
-      return attempt(events.environment(), Optional.of(threads), ofFailure, listener);
+    try (NodeEvents events = NodeEvents.open(scenario.plan().nodeNames(), watched(), threads)) {
+      Environment where =
+          environment instanceof LocalEnvironment
+              ? WatchedProcesses.of(events)
+              : WatchedContainers.of(events);
+      return attempt(where, Optional.of(threads), ofFailure, listener);
     } catch (EnvironmentException e) {
       throw e.ofTrial();
     }

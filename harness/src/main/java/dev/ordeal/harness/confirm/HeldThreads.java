@@ -1,6 +1,6 @@
 package dev.ordeal.harness.confirm;
 
-import dev.ordeal.harness.environment.local.LocalEvents;
+import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Lets threads of real nodes stand at events: in the fsyncs of slow disks, and at holds. */
-final class HeldThreads implements LocalEvents.Listener {
+final class HeldThreads implements NodeEvents.Listener {
   /** A hold whose events are being counted. */
   static final class Armed {
     private final Hold hold;

@@ -1,11 +1,9 @@
 package dev.ordeal.harness.confirm;
 
 import dev.ordeal.nemesis.Cluster;
-import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.FaultInjection;
-import dev.ordeal.nemesis.Faults;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -76,7 +74,7 @@ final class RealFaults {
   static FaultInjection of(FaultInjection fault, Optional<HeldThreads> threads) {
     return switch (name(fault)) {
       case "power" -> silentPower(fault);
-      case "disk:slow" -> threads.map(each -> slowFsyncs(fault, each)).orElse(fewWrites(fault));
+      case "disk:slow" -> threads.map(each -> slowFsyncs(fault, each)).orElse(fault);
       default -> fault;
     };
   }
@@ -120,12 +118,5 @@ final class RealFaults {
 
   private static CompletionStage<Evidence> unobserved(List<String> nodes, String words) {
     return CompletableFuture.completedFuture(Evidence.same(nodes, Status.UNOBSERVED, words));
-  }
-
-  /** The kernel can only limit the writes of a second. */
-  private static FaultInjection fewWrites(FaultInjection fault) {
-    Map<String, Object> details = new LinkedHashMap<>(fault.details());
-    details.remove(MILLIS);
-    return Faults.BUILT_IN.repeat(DiskFault.FAMILY, fault.what(), details);
   }
 }

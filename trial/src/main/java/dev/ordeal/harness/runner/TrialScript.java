@@ -26,7 +26,12 @@ import java.util.SplittableRandom;
  * @param director takes the place of the schedule and the workload's generator, on real nodes
  */
 public record TrialScript(
-    Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk, Inspection inspection, Optional<Director> director) {
+    Workload workload,
+    Schedule schedule,
+    Heal heal,
+    Optional<Walk> walk,
+    Inspection inspection,
+    Optional<Director> director) {
   /** Separates the draw of the core from those of workload and nemesis, which share the seed. */
   private static final long CORE = 0x636f_7265L;
 
@@ -47,7 +52,7 @@ public record TrialScript(
   }
 
   TrialScript with(Inspection other) {
-    return new TrialScript(workload, schedule, heal, walk, other);
+    return new TrialScript(workload, schedule, heal, walk, other, director);
   }
 
   /** Draws the script from the plan's seed. */

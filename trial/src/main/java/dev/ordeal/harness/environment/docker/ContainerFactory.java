@@ -8,6 +8,8 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.Mount;
+import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
@@ -16,6 +18,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.OtherUser;
+import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Launch;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
@@ -43,6 +47,7 @@ final class ContainerFactory {
   private final ClusterPlan plan;
   private final Labels labels;
   private final Images images;
+  private final Optional<NodeEvents> events;
   private final int probePort;
 
   ContainerFactory(
@@ -51,7 +56,9 @@ final class ContainerFactory {
       Target target,
       ClusterPlan plan,
       Labels labels,
-      Images images) {
+      Images images,
+      Optional<NodeEvents> events) {
+    this.events = events;
     this.machines = machines;
     this.workers = workers;
     this.target = target;
@@ -67,6 +74,11 @@ final class ContainerFactory {
         .filter(port -> target.ports().stream().noneMatch(used -> used.number() == port))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Returns whether a fault is about to land at an event of this node. */
+  boolean isHeld(String node) {
+    return events.filter(watched -> watched.holds(node)).isPresent();
   }
 
   /** Returns the trial's labels. */
@@ -204,8 +216,7 @@ final class ContainerFactory {
   private String process(String image, NodeNetwork network, Launch launch, NodeDisk disk) {
     String node = network.node();
     DockerClient client = machines.of(node).client();
-    List<String> environment = new ArrayList<>();
-    launch.environment().forEach((name, value) -> environment.add(name + "=" + value));
+    Map<String, String> variables = new LinkedHashMap<>(launch.environment());
     HostConfig config =
         HostConfig.newHostConfig()
             .withNetworkMode("container:" + network.container())
@@ -218,9 +229,22 @@ final class ContainerFactory {
     }
     if (plan.setsClocks()) {
       volumes.add(ClockFactory.volume(plan));
-      NodeClock.variables(ClockFactory.DIRECTORY, node)
-          .forEach((name, value) -> environment.add(name + "=" + value));
+      variables.putAll(NodeClock.variables(ClockFactory.DIRECTORY, node));
     }
+    if (events.isPresent()) {
+      events.get().addTo(variables, node);
+      // Unlike a bind, a mount is refused by an engine that does not see the directory.
+      String shared = events.get().directory().toString();
+      config.withMounts(
+          List.of(
+              new Mount()
+                  .withType(MountType.BIND)
+                  .withSource(shared)
+                  .withTarget(shared)
+                  .withReadOnly(true)));
+    }
+    List<String> environment = new ArrayList<>();
+    variables.forEach((name, value) -> environment.add(name + "=" + value));
     config.withBinds(volumes);
     String container =
         client

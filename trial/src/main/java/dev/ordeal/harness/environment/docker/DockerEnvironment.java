@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.Uninterrupted;
+import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Image;
@@ -57,6 +58,7 @@ public final class DockerEnvironment implements Environment {
   private final Optional<ComposeServices> compose;
 
   private List<Engine> engines;
+  private Optional<NodeEvents> events = Optional.empty();
 
   /** Creates the environment; it searches for an engine on first use. */
   public DockerEnvironment() {
@@ -66,6 +68,11 @@ public final class DockerEnvironment implements Environment {
   /** Creates an environment that reaches nodes by these routes only. */
   DockerEnvironment(List<NodeAccess.Route> routes) {
     this(routes, List.of(), Optional.empty());
+  }
+
+  DockerEnvironment(NodeEvents events) {
+    this();
+    this.events = Optional.of(events);
   }
 
   private DockerEnvironment(
@@ -180,7 +187,7 @@ public final class DockerEnvironment implements Environment {
       Map<String, NodeClock> clocks =
           plan.setsClocks() ? new ClockFactory(machines, plan, labels, images).create() : Map.of();
       ContainerFactory containers =
-          new ContainerFactory(machines, workers, target, plan, labels, images);
+          new ContainerFactory(machines, workers, target, plan, labels, images, events);
       return new ClusterLauncher(machines, workers, target, plan, containers, disks, clocks)
           .deploy(routes);
     } catch (EnvironmentException | RuntimeException e) {

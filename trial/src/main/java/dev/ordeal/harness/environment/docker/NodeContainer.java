@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -41,6 +42,7 @@ final class NodeContainer implements RealNode {
   private final Starter starter;
   private final AtomicInteger expectedExits = new AtomicInteger();
   private volatile boolean tearingDown;
+  private BooleanSupplier isHeld = () -> false;
 
   /** Wraps a created container; a started process must answer on the client port. */
   NodeContainer(
@@ -84,6 +86,12 @@ final class NodeContainer implements RealNode {
   @Override
   public String node() {
     return node;
+  }
+
+  /** Lets a start end early if the process stands at an event, where a fault is to land. */
+  NodeContainer startedOnce(BooleanSupplier held) {
+    isHeld = held;
+    return this;
   }
 
   String container() {
@@ -247,6 +255,9 @@ final class NodeContainer implements RealNode {
       ContainerState state = inspect();
       if (!isTrue(state.getRunning())) {
         return new Effect(Status.REFUSED, did + ", but exited by itself: " + exit(state));
+      }
+      if (isHeld.getAsBoolean()) {
+        return new Effect(Status.INSTALLED, did + "; its process has begun");
       }
       if (ports.accepts(clientPort, Duration.ofSeconds(2))) {
         String ready = readiness.within(SILENCE) ? "; ready" : "; not ready yet";

@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.local.link.LinkNetwork;
+import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.harness.environment.stdio.StdioDeployment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
@@ -46,14 +47,14 @@ public final class LocalEnvironment implements Environment {
   /** Several JVMs that start at the same time on a busy machine are slow. */
   private static final Duration START = Duration.ofSeconds(30);
 
-  private final Optional<LocalEvents> events;
+  private final Optional<NodeEvents> events;
 
   /** Creates the environment. */
   public LocalEnvironment() {
     this.events = Optional.empty();
   }
 
-  LocalEnvironment(LocalEvents events) {
+  LocalEnvironment(NodeEvents events) {
     this.events = Optional.of(events);
   }
 

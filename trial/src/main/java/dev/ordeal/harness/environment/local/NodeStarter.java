@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.local;
 
+import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -29,9 +30,9 @@ final class NodeStarter {
 
   private final PortWatcher ports;
   private final ClientLinks clients;
-  private final Optional<LocalEvents> events;
+  private final Optional<NodeEvents> events;
 
-  NodeStarter(PortWatcher ports, ClientLinks clients, Optional<LocalEvents> events) {
+  NodeStarter(PortWatcher ports, ClientLinks clients, Optional<NodeEvents> events) {
     this.events = events;
     this.ports = ports;
     this.clients = clients;

@@ -1,8 +1,7 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.harness.environment.real;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
@@ -27,11 +26,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
 /**
- * Watches local processes for the events that simulated programs have. The library {@code events.c}
+ * Watches real processes for the events that simulated programs have. The library {@code events.c}
  * reports each one, and its thread stands still until the listener has returned.
  */
-public final class LocalEvents implements AutoCloseable {
-  private static final Log LOG = Log.of(LocalEvents.class);
+public final class NodeEvents implements AutoCloseable {
+  private static final Log LOG = Log.of(NodeEvents.class);
   private static final String SOURCE = "events.c";
   private static final String LIBRARY = "events.so";
 
@@ -48,9 +47,9 @@ public final class LocalEvents implements AutoCloseable {
   private final Set<ProgramEvent.Kind> kinds;
   private final Listener listener;
   private final List<ServerSocketChannel> sockets = new ArrayList<>();
-  private final ExecutorService threads = Executors.newCachedThreadPool(LocalEvents::daemon);
+  private final ExecutorService threads = Executors.newCachedThreadPool(NodeEvents::daemon);
 
-  private LocalEvents(WorkDirectory directory, Set<ProgramEvent.Kind> kinds, Listener listener) {
+  private NodeEvents(WorkDirectory directory, Set<ProgramEvent.Kind> kinds, Listener listener) {
     this.directory = directory;
     this.kinds = kinds;
     this.listener = listener;
@@ -62,12 +61,11 @@ public final class LocalEvents implements AutoCloseable {
    *
    * @throws EnvironmentException if this machine has no C compiler
    */
-  public static LocalEvents open(
-      List<String> nodes, Set<ProgramEvent.Kind> kinds, Listener listener)
+  public static NodeEvents open(List<String> nodes, Set<ProgramEvent.Kind> kinds, Listener listener)
       throws EnvironmentException {
-    LocalEvents events;
+    NodeEvents events;
     try {
-      events = new LocalEvents(WorkDirectory.create("events", HarnessId.own()), kinds, listener);
+      events = new NodeEvents(WorkDirectory.create("events", HarnessId.own()), kinds, listener);
     } catch (IOException e) {
       throw new EnvironmentException("cannot watch the nodes: " + e.getMessage(), e);
     }
@@ -95,9 +93,15 @@ public final class LocalEvents implements AutoCloseable {
     try (InputStream source = HarnessId.class.getResourceAsStream(SOURCE)) {
       Files.copy(source, directory.path().resolve(SOURCE));
     }
-    ProgramOutput.of(
+    Process compiler =
         new ProcessBuilder("cc", "-shared", "-fPIC", "-o", LIBRARY, SOURCE, "-ldl")
-            .directory(directory.path().toFile()));
+            .directory(directory.path().toFile())
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(compiler.getInputStream().readAllBytes(), UTF_8);
+    if (compiler.onExit().join().exitValue() != 0) {
+      throw new IOException(said.lines().findFirst().orElse("cc has failed"));
+    }
   }
 
   private Path socket(String node) {
@@ -141,16 +145,13 @@ public final class LocalEvents implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the environment {@code local} with watched nodes. A restart there does not wait for the
-   * node to serve, since the next fault may be due before that.
-   */
-  public Environment environment() {
-    return new LocalEnvironment(this);
+  /** Returns the directory that the nodes must see under the same name. */
+  public Path directory() {
+    return directory.path();
   }
 
   /** Adds what makes a process report its events to the variables of its environment. */
-  void addTo(Map<String, String> variables, String node) {
+  public void addTo(Map<String, String> variables, String node) {
     String library = directory.path().resolve(LIBRARY).toString();
     variables.merge("LD_PRELOAD", library, (other, own) -> other + ":" + own);
     variables.put("ORDEAL_EVENTS", socket(node).toString());
@@ -158,7 +159,8 @@ public final class LocalEvents implements AutoCloseable {
         "ORDEAL_EVENT_KINDS", kinds.stream().map(Enum::name).collect(Collectors.joining(" ")));
   }
 
-  boolean holds(String node) {
+  /** Returns whether a fault is about to land at an event of this node. */
+  public boolean holds(String node) {
     return listener.holds(node);
   }
 

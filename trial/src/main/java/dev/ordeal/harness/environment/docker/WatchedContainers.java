@@ -1,0 +1,14 @@
+package dev.ordeal.harness.environment.docker;
+
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.real.NodeEvents;
+
+/** Makes the environment {@code docker} with nodes that report their events. */
+public final class WatchedContainers {
+  private WatchedContainers() {}
+
+  /** Returns it. Its engine must see the files of this machine. */
+  public static Environment of(NodeEvents events) {
+    return new DockerEnvironment(events);
+  }
+}
