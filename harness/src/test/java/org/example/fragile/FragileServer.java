@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
 public final class FragileServer {
   private FragileServer() {}
 
-  /** Takes a port and a folder. */
+  /** Takes a port, a folder and an address. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path file = Path.of(arguments[1], "starts");
     int starts = 1 + (Files.exists(file) ? Integer.parseInt(Files.readString(file)) : 0);
@@ -25,7 +26,8 @@ public final class FragileServer {
     if (starts >= 3) {
       Thread.sleep(Long.MAX_VALUE);
     }
-    try (ServerSocket server = new ServerSocket(Integer.parseInt(arguments[0]))) {
+    try (ServerSocket server =
+        new ServerSocket(Integer.parseInt(arguments[0]), 0, InetAddress.getByName(arguments[2]))) {
       while (true) {
         Socket client = server.accept();
         new Thread(() -> echo(client)).start();

@@ -47,7 +47,8 @@ public final class FragileTarget implements Target {
     ClassPath classes = ClassPath.of().withClassesOf(FragileServer.class);
     return Launch.of(
         JavaProgram.of(classes, FragileServer.class.getName())
-            .arguments("" + view.bind("echo").port(), view.dataDirectory())
+            .arguments(
+                "" + view.bind("echo").port(), view.dataDirectory(), view.bind("echo").host())
             .command(view));
   }
 

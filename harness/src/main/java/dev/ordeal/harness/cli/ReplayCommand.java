@@ -54,15 +54,17 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     footer = {
       "",
-      "In the simulation (sim), the trial is repeated event by event. In other environments, the"
-          + " same clients run with the same faults at the same times, but the result can differ.",
+      "In the simulation (sim), the trial is repeated event by event. With --on local or docker, real"
+          + " processes follow a simulated failure: exit code 1 if they show it, 2 if not. Other"
+          + " trials run once, with the same faults at the same times.",
       "",
       "Examples:",
       "  ordeal replay 4711.3 --plant M09              a seed that explore printed",
       "  ordeal replay results/runs/explore/latest     a run, from its trial.json",
       "  ordeal replay results/runs/explore-M09/latest/shrunk.scenario",
       "  ordeal replay trial.json                      a trial.json from anywhere",
-      "  ordeal replay results/runs/explore/latest --on local"
+      "  ordeal replay results/runs/explore/latest --on local",
+      "  ordeal replay lost-write.scenario --versions 3.8.0..3.9.4"
     })
 final class ReplayCommand implements Callable<Integer> {
   /** Options that apply only to a seed; a recorded trial contains these choices. */

@@ -125,6 +125,13 @@ public final class Confirming {
     return kinds;
   }
 
+  /** Unless a simulated disk is like ext4, no power failure undoes a rename there. */
+  private boolean commitsNames() {
+    return canWatch()
+        && !"ext4".equals(scenario.plan().environment().settings().get("disk"))
+        && begins().anyMatch(begin -> begin.fault().family().equals("power"));
+  }
+
   private TrialPlan plan(Environment where) {
     List<String> names =
         begins()
@@ -163,11 +170,14 @@ public final class Confirming {
    */
   public Tried attempt(RunDirectory ofFailure, TrialListener listener)
       throws TrialException, IOException {
-    if (watched().isEmpty()) {
+    if (watched().isEmpty() && !commitsNames()) {
       return attempt(environment, Optional.empty(), ofFailure, listener);
     }
     HeldThreads threads = new HeldThreads();
     try (NodeEvents events = NodeEvents.open(scenario.plan().nodeNames(), watched(), threads)) {
+      if (commitsNames()) {
+        events.commitNames();
+      }
       Environment where =
           environment instanceof LocalEnvironment
               ? WatchedProcesses.of(events)
@@ -225,12 +235,11 @@ public final class Confirming {
     }
     String node = real.get().substring(0, real.get().indexOf(' '));
     Path log = result.run().nodes().resolve(node).resolve(Deployment.NODE_LOG);
-    String exception = withoutNumbers(simulated.observed().substring(colon + 1));
-    return new String(Files.readAllBytes(log), UTF_8)
-        .lines()
-        .filter(line -> withoutNumbers(line).contains(exception))
-        .findFirst()
-        .map(line -> real.get() + " Its log has the same exception.");
+    String printed = withoutNumbers(new String(Files.readAllBytes(log), UTF_8));
+    return Stream.of(simulated.observed().substring(colon + 1).split(", caused by ", -1))
+            .allMatch(exception -> printed.contains(withoutNumbers(exception)))
+        ? Optional.of(real.get() + " Its log has the same exception.")
+        : Optional.empty();
   }
 
   private static String withoutNumbers(String text) {

@@ -5,6 +5,9 @@
  *
  * ORDEAL_EVENTS names a Unix socket, and ORDEAL_EVENT_KINDS the kinds that are wanted. Each event is a connection
  * with the text "before KIND SUBJECT" or "after KIND SUBJECT". The harness answers by closing it.
+ *
+ * With ORDEAL_COMMIT_NAMES, the journal of the file system is committed after each rename and deletion, as the
+ * kernel may do at any time.
  */
 #define _GNU_SOURCE
 #undef _FORTIFY_SOURCE
@@ -98,6 +101,17 @@ static int is_tcp(int descriptor) {
   return getsockopt(descriptor, SOL_SOCKET, SO_PROTOCOL, &protocol, &size) == 0 && protocol == 6;
 }
 
+static int committed(int result, const char *path) {
+  if (result == 0 && getenv("ORDEAL_COMMIT_NAMES")) {
+    char folder[PATH_MAX];
+    snprintf(folder, sizeof folder, "%.*s.", (int)(name_of(path) - path), path);
+    int descriptor = REAL(open)(folder, O_RDONLY | O_CLOEXEC);
+    REAL(fsync)(descriptor);
+    close(descriptor);
+  }
+  return result;
+}
+
 #define OPEN(name)                                                                                     \
   int name(const char *path, int flags, ...) {                                                         \
     va_list more;                                                                                      \
@@ -113,10 +127,14 @@ OPEN(open64)
 
 int fsync(int file) { return AROUND(1, "FSYNC", name_of_open(file), REAL(fsync)(file)); }
 int fdatasync(int file) { return AROUND(1, "FSYNC", name_of_open(file), REAL(fdatasync)(file)); }
-int rename(const char *from, const char *to) { return AROUND(exists(from), "RENAME", name_of(to), REAL(rename)(from, to)); }
-int unlink(const char *path) { return AROUND(exists(path), "DELETE", name_of(path), REAL(unlink)(path)); }
-int rmdir(const char *path) { return AROUND(exists(path), "DELETE", name_of(path), REAL(rmdir)(path)); }
-int remove(const char *path) { return AROUND(exists(path), "DELETE", name_of(path), REAL(remove)(path)); }
+
+int rename(const char *from, const char *to) {
+  return AROUND(exists(from), "RENAME", name_of(to), committed(REAL(rename)(from, to), to));
+}
+
+int unlink(const char *path) { return AROUND(exists(path), "DELETE", name_of(path), committed(REAL(unlink)(path), path)); }
+int rmdir(const char *path) { return AROUND(exists(path), "DELETE", name_of(path), committed(REAL(rmdir)(path), path)); }
+int remove(const char *path) { return AROUND(exists(path), "DELETE", name_of(path), committed(REAL(remove)(path), path)); }
 
 int ftruncate(int file, off_t length) {
   return AROUND(is_longer(file, length), "TRUNCATE", name_of_open(file), REAL(ftruncate)(file, length));

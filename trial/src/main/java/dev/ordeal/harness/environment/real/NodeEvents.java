@@ -46,6 +46,7 @@ public final class NodeEvents implements AutoCloseable {
   private final WorkDirectory directory;
   private final Set<ProgramEvent.Kind> kinds;
   private final Listener listener;
+  private boolean commitsNames;
   private final List<ServerSocketChannel> sockets = new ArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool(NodeEvents::daemon);
 
@@ -145,6 +146,11 @@ public final class NodeEvents implements AutoCloseable {
     }
   }
 
+  /** Lets renames and deletions of the nodes that start from now on reach the disk at once. */
+  public void commitNames() {
+    commitsNames = true;
+  }
+
   /** Returns the directory that the nodes must see under the same name. */
   public Path directory() {
     return directory.path();
@@ -154,6 +160,9 @@ public final class NodeEvents implements AutoCloseable {
   public void addTo(Map<String, String> variables, String node) {
     String library = directory.path().resolve(LIBRARY).toString();
     variables.merge("LD_PRELOAD", library, (other, own) -> other + ":" + own);
+    if (commitsNames) {
+      variables.put("ORDEAL_COMMIT_NAMES", "yes");
+    }
     variables.put("ORDEAL_EVENTS", socket(node).toString());
     variables.put(
         "ORDEAL_EVENT_KINDS", kinds.stream().map(Enum::name).collect(Collectors.joining(" ")));

@@ -1,0 +1,53 @@
+package dev.ordeal.harness.confirm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.FaultContext;
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Faults;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CastTests {
+  private static final List<String> NODES =
+      IntStream.rangeClosed(1, 11).mapToObj(i -> "n" + i).toList();
+
+  @Test
+  void the_others_keep_their_order_when_a_node_gets_the_part_of_the_leader() {
+    List<String> five = NODES.subList(0, 5);
+
+    Cast cast = new Cast(five, five).with("n5", "n3");
+
+    assertThat(cast.players()).containsExactly("n1", "n2", "n4", "n5", "n3");
+    assertThat(cast.thread(9)).isEqualTo(7);
+    assertThat(cast.swapped("n3", "n1").player("n5")).isEqualTo("n1");
+  }
+
+  @Test
+  void any_fault_hits_the_players_of_its_victims() {
+    Random random = new Random(1);
+    for (Fault fault : Faults.BUILT_IN.parse("partition,kill,pause,delay,power,disk,clock")) {
+      for (int round = 0; round < 20; round++) {
+        List<String> players = new ArrayList<>(NODES);
+        Collections.shuffle(players, random);
+        Cast cast = new Cast(NODES, players);
+        FaultInjection simulated =
+            fault.choose(new FaultContext(NODES, Map.of("group", "n1")), random);
+
+        FaultInjection real = cast.fault(simulated, Faults.BUILT_IN);
+
+        assertThat(Cast.victims(real))
+            .containsExactlyInAnyOrderElementsOf(
+                Cast.victims(simulated).stream().map(cast::player).toList());
+        assertThat(new Cast(players, NODES).fault(real, Faults.BUILT_IN).what())
+            .isEqualTo(simulated.what());
+      }
+    }
+  }
+}
