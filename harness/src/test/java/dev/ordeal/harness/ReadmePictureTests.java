@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Draws the picture of the README again; {@code -Ddocs.rewrite=true} replaces it. */
+/** Draws the picture of the tour again; {@code -Ddocs.rewrite=true} replaces it. */
 class ReadmePictureTests {
   private static final Path PICTURE = Path.of("../docs/stale-read.svg");
 

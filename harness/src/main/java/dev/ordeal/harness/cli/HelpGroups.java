@@ -26,16 +26,7 @@ final class HelpGroups {
 
   private static final List<Group> OF_TRIALS =
       List.of(
-          new Group(
-              "The system",
-              "target",
-              "set",
-              "nodes",
-              "on",
-              "compose",
-              "engines",
-              "classpath",
-              "plant"),
+          new Group("The system", "target", "set", "nodes", "on", "engines", "classpath", "plant"),
           new Group(
               "The clients",
               "workload",
@@ -47,6 +38,7 @@ final class HelpGroups {
               "client-timeout"),
           new Group("The faults", "nemesis", "interval", "heal"),
           new Group("The run"),
+          new Group("Services of Compose", "compose", "project", "services"),
           new Group(
               "Nodes on standard input and output, as for Maelstrom",
               "node",

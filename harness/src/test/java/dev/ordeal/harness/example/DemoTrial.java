@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/** The trial of the README: a planted bug lets a new leader forget a write. */
+/** The trial of the tour: a planted bug lets a new leader forget a write. */
 public final class DemoTrial {
   private DemoTrial() {}
 

@@ -18,8 +18,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Every state of a small cluster keeps the invariants, and planted bugs break them.
  *
- * <p>The larger instances run at night, with {@code -Dordeal.exhaustive=true}. The simulation page
- * of the docs has the numbers of states.
+ * <p>The search is breadth first, over the real core of three nodes with one group. Two of them
+ * start an election at any time, and the first leader gets a write. Messages arrive in any order,
+ * repeatedly or never; only a repeated prepare is left out.
+ *
+ * <p>The larger instances run at night, with {@code -Dordeal.exhaustive=true}. Each adds one thing:
+ * a second write, requests for entries, heartbeats, a restart or a change of members.
  */
 class ExhaustiveSearchTests {
 

@@ -73,7 +73,7 @@ class PlantedPlacementTests {
     return copied;
   }
 
-  /** These are the numbers of the table in docs/target-node.md. */
+  /** Of 192 replicas, when a sixth node joins and leaves. */
   @Test
   void consistent_hashing_copies_far_fewer_replicas_than_a_modulo() {
     assertThat(copied("", 5, 6)).isEqualTo(33);

@@ -17,7 +17,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Today's nodes on a copy of what a release stored, with the configurations of that release. */
+/**
+ * Today's nodes on a copy of what a release stored, with the configurations of that release.
+ *
+ * <p>Real nodes wrote the files in {@code stored}, and were killed with SIGKILL. Never change them;
+ * add a directory for each new version.
+ *
+ * <ul>
+ *   <li>{@code log-1}: three nodes of 3eb57d82, after two starts.
+ *   <li>{@code log-2}: one node of e7b52026 with format 3, with a snapshot and later writes.
+ *   <li>{@code log-4}: the same with format 4, and a session, a change, a transaction and a key
+ *       without consensus.
+ * </ul>
+ */
 final class StoredCluster implements AutoCloseable {
 
   private static final int FIRST_ADDRESS = 110;

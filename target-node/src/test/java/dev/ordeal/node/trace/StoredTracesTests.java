@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The traces that the releases wrote can still be checked. */
+/**
+ * The traces that the releases wrote can still be checked: that of n1 of {@code log-1}, without
+ * snapshots, and one of two starts of e7b52026, with them. Never change these files.
+ */
 class StoredTracesTests {
 
   @TempDir private Path directory;

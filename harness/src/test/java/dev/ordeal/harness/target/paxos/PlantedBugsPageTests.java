@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 /** docs/planted-bugs.md lists all planted bugs. */
 class PlantedBugsPageTests {
   private static final Path PAGE = Path.of("../docs/planted-bugs.md");
-  private static final Pattern ROW = Pattern.compile("\\| ([FM]\\d\\d) \\| ([^|]+) \\| [^|]*\\|");
+
+  /** An id, its sentence, and perhaps in brackets where the bug is known from. */
+  private static final Pattern ROW =
+      Pattern.compile("- \\*\\*([FM]\\d\\d)\\*\\* (.+?)(?: \\(.*\\))?");
 
   @Test
   void the_page_describes_each_bug() throws IOException {

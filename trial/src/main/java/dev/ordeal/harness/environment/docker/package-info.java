@@ -9,6 +9,12 @@
  * dev.ordeal.harness.environment.docker.Borrower} does the same with containers of Compose or of a
  * test. Nothing here depends on a particular target.
  *
+ * <p>Only the receiver drops packets, so a cut in one direction leaves the other alone. A probe is
+ * a UDP datagram that needs no reply. The receiver counts probes only after one that it has sent to
+ * itself, through the same queue, so a slow machine is never mistaken for a cut link. A loss is in
+ * force from half of the requested share, and healed below a quarter. When a delay ends, held
+ * packets leave at once and in order; a partition drops them.
+ *
  * <p>This package is internal.
  */
 package dev.ordeal.harness.environment.docker;
