@@ -65,6 +65,8 @@
     <assertj.version>3.27.7</assertj.version>
     <clojure.version>1.12.4</clojure.version>
     <commons-statistics.version>1.2</commons-statistics.version>
+    <antithesis.version>1.4.4</antithesis.version>
+    <curator.version>5.7.0</curator.version>
     <h2.version>2.5.252</h2.version>
     <!-- The CP subsystem needs a licence since 5.5; 5.4 is untested -->
     <hazelcast.version>5.3.8</hazelcast.version>

@@ -118,13 +118,6 @@ public final class Host {
    * @throws IllegalStateException if a program runs already
    */
   public void start(Program program, IntConsumer whenEnded) throws IOException {
-    Files.createDirectories(program.log().getParent());
-    TimedLines lines =
-        new TimedLines(
-            new OutputFile(program.log()),
-            loop::now,
-            line -> process.lastException().printed(line));
-    PrintStream output = new PrintStream(lines, true, StandardCharsets.UTF_8);
     SystemProperties properties = propertiesOfJvm();
     properties.keySet().removeIf(name -> name.toString().startsWith("ordeal."));
     properties.setProperty("user.dir", disk.directory().toString());
@@ -133,9 +126,7 @@ public final class Host {
         "sun.java.command",
         (program.mainClass() + " " + String.join(" ", program.arguments())).strip());
     properties.give(program.properties());
-    begin(properties, program.environment(), output, whenEnded);
-    closeLog();
-    log = lines;
+    begin(properties, program.environment(), program.log(), whenEnded);
     ProgramClasses classes = ProgramClasses.of(name(), Launcher.classPath(program, options));
     process.setProgram(classes, options);
     if (starts == 0) {
@@ -200,6 +191,29 @@ public final class Host {
   public void start(PrintStream output) {
     begin(propertiesOfJvm(), System.getenv(), output, code -> {});
     process.outliveThreads();
+  }
+
+  /** The same with a log whose lines begin with their time, as that of a program. */
+  public void start(Path output) throws IOException {
+    begin(propertiesOfJvm(), System.getenv(), output, code -> {});
+    process.outliveThreads();
+  }
+
+  /** Makes these the classes that its tasks find through the system class loader. */
+  public void setClasses(ProgramClasses classes) {
+    process.setProgram(classes, options);
+  }
+
+  private void begin(
+      Properties properties, Map<String, String> environment, Path file, IntConsumer whenEnded)
+      throws IOException {
+    Files.createDirectories(file.getParent());
+    TimedLines lines =
+        new TimedLines(
+            new OutputFile(file), loop::now, line -> process.lastException().printed(line));
+    begin(properties, environment, new PrintStream(lines, true, StandardCharsets.UTF_8), whenEnded);
+    closeLog();
+    log = lines;
   }
 
   private void begin(

@@ -74,6 +74,15 @@ public record Faults(List<Fault> known) {
    *     ones
    */
   public List<Fault> parse(String text) {
+    return parse(text, Map.of());
+  }
+
+  /**
+   * The same, where a variant may also be a node, such as n1, or one of these names for nodes.
+   *
+   * @throws IllegalArgumentException with one line, as above
+   */
+  public List<Fault> parse(String text, Map<String, List<String>> aims) {
     if (text.strip().equals("none")) {
       return List.of();
     }
@@ -86,16 +95,30 @@ public record Faults(List<Fault> known) {
         throw new IllegalArgumentException(
             "'%s' cannot be combined with other faults: found '%s'".formatted(word.strip(), text));
       }
-      Fault fault = one(word.strip());
+      Fault fault = one(word.strip(), aims);
       families.computeIfAbsent(fault.family(), family -> new ArrayList<>()).add(fault);
     }
     return families.values().stream().flatMap(List::stream).toList();
   }
 
-  private Fault one(String word) {
+  private Fault one(String word, Map<String, List<String>> aims) {
     int colon = word.indexOf(':');
     Fault fault = family(colon < 0 ? word : word.substring(0, colon));
-    return colon < 0 ? fault : fault.only(word.substring(colon + 1));
+    if (colon < 0) {
+      return fault;
+    }
+    String variant = word.substring(colon + 1);
+    try {
+      return fault.only(variant);
+    } catch (IllegalArgumentException noVariant) {
+      if (aims.containsKey(variant) || variant.matches("n[1-9]\\d*")) {
+        return new AimedFault(fault.only("one"), aims.getOrDefault(variant, List.of(variant)));
+      }
+      throw aims.isEmpty()
+          ? noVariant
+          : new IllegalArgumentException(
+              noVariant.getMessage() + ", " + String.join(", ", aims.keySet()), noVariant);
+    }
   }
 
   /**

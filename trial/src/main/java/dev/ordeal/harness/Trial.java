@@ -6,6 +6,7 @@ import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -213,7 +214,7 @@ public final class Trial implements Cloneable {
    * @throws IllegalArgumentException with one line that names the wrong word
    */
   public Trial nemesis(String text, Fault... own) {
-    NemesisPlan plan = NemesisText.parse(text, Faults.load());
+    NemesisPlan plan = nemesis(text, Faults.load()).nemesis;
     if (own.length == 0) {
       return nemesis(plan);
     }
@@ -228,6 +229,14 @@ public final class Trial implements Cloneable {
       words.add(fault.family());
     }
     return nemesis(NemesisPlan.random(String.join(",", words), all));
+  }
+
+  /**
+   * The same among these faults. To aim one at a role, as in {@code kill:shop}, choose the target
+   * first.
+   */
+  public Trial nemesis(String text, Faults known) {
+    return nemesis(NemesisText.parse(text, known, RoleTarget.aims(target)));
   }
 
   /** Says what goes wrong. */
@@ -333,7 +342,7 @@ public final class Trial implements Cloneable {
   }
 
   private static int usualNodes(Target target) {
-    return target.replicates() ? NODES : 1;
+    return target.nodeNames(target.replicates() ? NODES : 1).size();
   }
 
   /** Short trials have short faults, so that each kind occurs. */

@@ -8,6 +8,7 @@ import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.PlantedBug;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
@@ -193,7 +194,10 @@ public record ExplorationSpace(
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()
-        || (!walkFaults().isEmpty() && isOfJavaPrograms() && number % SCHEDULE_EVERY != 0);
+        || (!walkFaults().isEmpty()
+            && isOfJavaPrograms()
+            && !(target instanceof RoleTarget)
+            && number % SCHEDULE_EVERY != 0);
   }
 
   /** Returns how fast things happen in its trials. */

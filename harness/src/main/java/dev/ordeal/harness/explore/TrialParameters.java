@@ -5,7 +5,6 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.environment.sim.Conditions;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.nemesis.Heal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -154,9 +153,9 @@ record TrialParameters(
     return Trial.named("explore")
         .target(space.target(cluster.partitions(), cluster.replicas()))
         .on(world)
-        .nodes(cluster.nodes())
+        .nodes(space.target().nodeNames(cluster.nodes()).size())
         .workload(space.workload(load.keys(), load.small() ? "small" : "unique"))
-        .nemesis(NemesisText.parse(faults, space.known()))
+        .nemesis(faults, space.known())
         .heal(nemesis.faults().stream().anyMatch(MOVING_DATA::contains) ? Heal.ALL : heal)
         .interval(Duration.ofMillis(nemesis.intervalMillis()))
         .timeLimit(Duration.ofSeconds(seconds))

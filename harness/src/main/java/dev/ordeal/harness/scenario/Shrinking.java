@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;

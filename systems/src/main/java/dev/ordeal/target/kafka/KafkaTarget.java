@@ -40,7 +40,7 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
   static final String BROKER = "broker";
   static final String CONTROLLER = "controller";
 
-  private static final String CONFIG = "server.properties";
+  static final String CONFIG = "server.properties";
   private static final String HOSTS = "hosts";
   private static final String LOGGING = "log4j2.properties";
   private static final int HEAP_MEGABYTES = 256;

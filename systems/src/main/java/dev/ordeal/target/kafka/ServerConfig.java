@@ -61,6 +61,22 @@ final class ServerConfig {
         view.dataDirectory());
   }
 
+  /** Returns the lines that let applications use topics, groups and transactions as usual. */
+  static String forApplications(int brokers) {
+    return """
+        auto.create.topics.enable=true
+        default.replication.factor=%1$d
+        min.insync.replicas=%2$d
+        offsets.topic.replication.factor=%1$d
+        offsets.topic.num.partitions=1
+        transaction.state.log.replication.factor=%1$d
+        transaction.state.log.min.isr=%2$d
+        transaction.state.log.num.partitions=1
+        group.initial.rebalance.delay.ms=0
+        """
+        .formatted(Math.min(3, brokers), Math.min(3, brokers) / 2 + 1);
+  }
+
   /** Returns the lines for the settings that differ from Kafka's defaults. */
   static String changes(Settings settings) {
     return ifChanged("log.roll.ms", settings, KafkaTarget.ROLL)

@@ -19,7 +19,6 @@ import org.junit.platform.commons.JUnitException;
 /** Collects the results of a test's trials and attaches them to the test's report. */
 final class TestRun implements TrialListener {
   private static final int NAME_LENGTH_MAX = 100;
-  private static final MediaType HTML = MediaType.parse("text/html;charset=UTF-8");
 
   private final ExtensionContext test;
   private final List<TrialResult> results = new CopyOnWriteArrayList<>();
@@ -44,6 +43,11 @@ final class TestRun implements TrialListener {
             + (TrialExtension.runsOnce(test) ? "" : "." + number());
     String safe = name.replaceAll("[^A-Za-z0-9._-]", "_").replaceAll("^[.-]", "_");
     return safe.length() <= NAME_LENGTH_MAX ? safe : safe.substring(0, NAME_LENGTH_MAX);
+  }
+
+  /** Returns the run store. */
+  Path store() {
+    return test.getConfigurationParameter("ordeal.store").map(Path::of).orElse(Trial.DEFAULT_STORE);
   }
 
   /** Returns which run of the test this is, from 1; JUnit only tells it in the id. */
@@ -93,9 +97,9 @@ final class TestRun implements TrialListener {
     try {
       test.publishFile(
           name,
-          HTML,
+          MediaType.parse("text/html;charset=UTF-8"),
           file -> Files.copy(result.run().report(), file, StandardCopyOption.REPLACE_EXISTING));
-    } catch (JUnitException e) {
+    } catch (JUnitException | LinkageError e) { // JUnit 5 may lack the method.
       test.publishReportEntry("report not attached", String.valueOf(e.getMessage()));
     }
   }

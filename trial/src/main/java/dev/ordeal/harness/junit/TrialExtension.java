@@ -5,7 +5,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +32,6 @@ final class TrialExtension
         AfterTestExecutionCallback,
         TestTemplateInvocationContextProvider {
   private static final Namespace NAMESPACE = Namespace.create(TrialExtension.class);
-  private static final String STORE = "ordeal.store";
 
   @Override
   public boolean supportsTestTemplate(ExtensionContext test) {
@@ -79,10 +77,7 @@ final class TrialExtension
         test.getStore(NAMESPACE)
             .computeIfAbsent(test.getUniqueId(), id -> new TestRun(test), TestRun.class);
     Trial trial =
-        Trial.named(run.trialName())
-            .rerunBy(run::command)
-            .listener(run)
-            .store(test.getConfigurationParameter(STORE).map(Path::of).orElse(Trial.DEFAULT_STORE));
+        Trial.named(run.trialName()).rerunBy(run::command).listener(run).store(run.store());
     return test.getConfigurationParameter(Trial.SEED_PROPERTY)
         .map(seed -> trial.seed(number(seed)))
         .orElse(trial);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,12 +33,17 @@ public final class NemesisText {
    * @throws IllegalArgumentException with one line that names the wrong word and what is right
    */
   public static NemesisPlan parse(String text, Faults faults) {
+    return parse(text, faults, Map.of());
+  }
+
+  /** The same where faults may aim at these roles. */
+  public static NemesisPlan parse(String text, Faults faults, Map<String, List<String>> aims) {
     Optional<WalkText> walk = WalkText.parse(text);
     if (walk.isPresent()) {
-      return NemesisPlan.random(text, faults(String.join(",", walk.get().faults()), faults));
+      return NemesisPlan.random(text, faults(String.join(",", walk.get().faults()), faults, aims));
     }
     if (!text.contains("@")) {
-      return NemesisPlan.random(text, faults(text, faults));
+      return NemesisPlan.random(text, faults(text, faults, aims));
     }
     List<TimedFault> timetable = new ArrayList<>();
     for (String word : text.split(",", -1)) {
@@ -52,17 +58,18 @@ public final class NemesisText {
               matcher.group(1),
               Durations.parse(matcher.group(2)),
               Durations.parse(matcher.group(3)),
-              faults));
+              faults,
+              aims));
     }
     return timed(timetable);
   }
 
   /** Reads faults, and answers an unknown one with the nearest. */
-  private static List<Fault> faults(String text, Faults faults) {
+  private static List<Fault> faults(String text, Faults faults, Map<String, List<String>> aims) {
     for (String word : text.split(",", -1)) {
       checkFamily(word.strip().replaceFirst(":.*", ""), faults);
     }
-    return faults.parse(text);
+    return faults.parse(text, aims);
   }
 
   /**
@@ -86,7 +93,12 @@ public final class NemesisText {
    * @throws IllegalArgumentException with one line if the fault is unknown or has no duration
    */
   public static TimedFault fault(String name, Duration at, Duration length, Faults faults) {
-    List<Fault> named = faults(name, faults);
+    return fault(name, at, length, faults, Map.of());
+  }
+
+  private static TimedFault fault(
+      String name, Duration at, Duration length, Faults faults, Map<String, List<String>> aims) {
+    List<Fault> named = faults(name, faults, aims);
     if (named.size() != 1) {
       throw new IllegalArgumentException(
           "'" + name + "' is not a single fault: give one, such as kill:leader, for each time");

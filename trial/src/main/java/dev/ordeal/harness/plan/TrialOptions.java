@@ -87,7 +87,7 @@ public final class TrialOptions {
               ValueType.text("FAULTS"),
               "Faults to inject, comma-separated, or walk, or none",
               plan -> plan.nemesis().text(),
-              (trial, text, registry) -> trial.nemesis(NemesisText.parse(text, registry.faults()))),
+              (trial, text, registry) -> trial.nemesis(text, registry.faults())),
           new TrialOption<>(
               "heal",
               DETAIL,

@@ -85,6 +85,7 @@ final class ClientThreads {
       Scheduler scheduler,
       Recorder recorder,
       Deployment deployment,
+      List<String> nodes,
       UnaryOperator<Client> adapter,
       int threads,
       ToLongFunction<String> timeoutNanos,
@@ -97,7 +98,6 @@ final class ClientThreads {
     this.timeoutNanos = timeoutNanos;
     this.generator = generator;
     this.finalGenerator = finalGenerator;
-    List<String> nodes = deployment.cluster().nodes();
     for (int thread = 0; thread < threads; thread++) {
       slots.add(new Slot(thread, nodes.get(thread % nodes.size())));
     }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Another JVM, which simulates Java programs for this one; {@link WorkerMain} runs there. It starts
@@ -114,7 +115,9 @@ final class SimulatorWorker implements AutoCloseable {
       process =
           SimulatorJvm.find()
               .start(
-                  SimulatorJvm.inheritedOptions(),
+                  Stream.of(SimulatorJvm.inheritedOptions(), Debugging.options())
+                      .flatMap(List::stream)
+                      .toList(),
                   WorkerMain.class,
                   List.of(address.toString()),
                   streams -> streams.redirectErrorStream(true));

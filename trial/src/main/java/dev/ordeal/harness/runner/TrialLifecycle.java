@@ -196,9 +196,9 @@ public final class TrialLifecycle {
           "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
               .formatted(plan.target().name(), plan.nodes()));
     }
-    Optional<String> withoutLinks = SingleNode.refusal(plan);
-    if (withoutLinks.isPresent()) {
-      return withoutLinks;
+    Optional<String> ofNodes = SingleNode.refusal(plan).or(() -> Aims.refusal(plan, script));
+    if (ofNodes.isPresent()) {
+      return ofNodes;
     }
     Set<Capability> capabilities = plan.environment().capabilities(plan.target());
     for (Fault fault : SingleNode.nemesis(plan).faults()) {
@@ -278,6 +278,13 @@ public final class TrialLifecycle {
     Optional<String> refusal = refusal(plan, script);
     if (refusal.isPresent()) {
       throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
+    }
+    if (SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
+      try {
+        Portable.of(plan.workload());
+      } catch (IllegalArgumentException e) {
+        throw new TrialException(TrialException.Kind.REFUSED, e.getMessage(), e);
+      }
     }
     try {
       plan.environment().check(plan.target());

@@ -10,8 +10,10 @@ import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.walk.Walk;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -79,6 +82,7 @@ final class TrialRunner {
   private NemesisProcess nemesis;
   private Optional<Walker> walker = Optional.empty();
   private Runnable stopDirector = () -> {};
+  private Supplier<Course> driven = () -> Course.of(List.of());
   private final Traps traps;
   private final FileJournal journal = new FileJournal();
   private final Readiness readiness;
@@ -205,21 +209,27 @@ final class TrialRunner {
 
   private void run() {
     phase = "running";
-    LOG.info("clients and nemesis begin at {} ns of the environment's time", scheduler.now());
     recorder = new Recorder(history, scheduler);
     listener.began(scheduler.now());
     deployment.version().thenAccept(this::version);
+    nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
+    if (target instanceof SelfDriven test && deployment instanceof JvmDeployment programs) {
+      TestStage stage = new TestStage(programs, recorder, readiness, faults());
+      driven = test.drive(stage, () -> scheduler.execute(() -> finish(null)));
+      return;
+    }
+    LOG.info("clients and nemesis begin at {} ns of the environment's time", scheduler.now());
     clients =
         new ClientThreads(
             scheduler,
             recorder,
             deployment,
+            RoleTarget.servingClients(target, deployment.cluster().nodes()),
             client -> WorkloadClients.of(target, script.workload(), client),
             limits.clients(),
             this::timeoutNanos,
             script.workload().generator(),
             script.workload().finalGenerator());
-    nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
     if (script.inspection().stops()) {
       scheduler.schedule(scheduler.now() + script.inspection().untilNanos(), this::stopAsAsked);
     }
@@ -238,18 +248,22 @@ final class TrialRunner {
     scheduler.schedule(scheduler.now() + limits.timeLimitNanos(), this::heal);
   }
 
-  private void walk(Walk walk) {
+  private WalkFaults faults() {
     Cluster cluster =
         deployment.trace().isPresent() && deployment.cluster() instanceof MachineCluster<?> machines
             ? machines.prompt()
             : deployment.cluster();
+    return new WalkFaults(nemesis, cluster);
+  }
+
+  private void walk(Walk walk) {
     Walker.Parts parts =
         new Walker.Parts(
             scheduler,
             recorder,
             target,
             deployment,
-            new WalkFaults(nemesis, cluster),
+            faults(),
             new WalkClients(clients, script.workload()),
             traps);
     walker = Optional.of(new Walker(parts, walk, this::stopped));
@@ -280,7 +294,7 @@ final class TrialRunner {
 
   /** Returns what was seen besides the history; call it when the trial is over. */
   Course course() {
-    Course walked = walker.map(Walker::course).orElse(Course.of(List.of()));
+    Course walked = walker.map(Walker::course).orElseGet(driven);
     return new Course(
         Stream.concat(deployment.violations().stream(), standstills.stream().limit(1))
             .map(each -> each.since(begunAtNanos()))
@@ -371,7 +385,7 @@ final class TrialRunner {
   private void finalPhase() {
     phase = "final reads";
     clients.finish(
-        healed,
+        RoleTarget.servingClients(target, healed),
         () -> {
           phase = "coming to rest";
           List<String> unanswered = clients.unanswered();
@@ -389,6 +403,8 @@ final class TrialRunner {
         walker.ifPresent(Walker::close);
         stopDirector.run();
         clients.close();
+      }
+      if (nemesis != null) {
         nemesis.close();
       }
       whenOver.accept(why);
@@ -414,7 +430,8 @@ final class TrialRunner {
     }
     listener.progress(progress());
     // Asking simulated programs would cost more than all operations of a walk.
-    if (script.walk().isEmpty() || !(deployment instanceof SimulatedPrograms)) {
+    boolean steered = script.walk().isPresent() || target instanceof SelfDriven;
+    if (!steered || !(deployment instanceof SimulatedPrograms)) {
       deployment
           .cluster()
           .leaders()

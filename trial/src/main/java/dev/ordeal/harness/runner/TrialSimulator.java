@@ -117,7 +117,8 @@ public final class TrialSimulator implements AutoCloseable {
       Path history = directory.path().resolve("history.jsonl");
       WorkerChannel.Searched answer =
           worker.call(
-              new WorkerChannel.Search(trial, history.toString(), keepsClasses),
+              new WorkerChannel.Search(
+                  trial, history.toString(), keepsClasses && !Debugging.isOn()),
               WorkerChannel.Searched.class,
               TrialListener.NONE);
       return new Recording(
@@ -160,7 +161,12 @@ public final class TrialSimulator implements AutoCloseable {
 
   private static WorkerChannel.TrialText asText(
       TrialPlan plan, Class<? extends Reader> reader, String text) {
-    return new WorkerChannel.TrialText(reader.getName(), text, plan.target().getClass().getName());
+    return new WorkerChannel.TrialText(
+        reader.getName(),
+        text,
+        Portable.of(plan.target()),
+        Portable.of(plan.workload()),
+        Inspection.NONE);
   }
 
   private static String json(TrialPlan plan) {

@@ -12,18 +12,20 @@ import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Takes nodes out and brings them back. The history gets ordinary faults: one for each process and
  * disk, and at most one partition and one delay at a time.
  */
-final class WalkFaults {
+public final class WalkFaults {
   private static final long MILLI = 1_000_000;
   private static final String PARTITION = Way.CUT.fault();
   private static final String DELAY = "delay";
@@ -33,9 +35,36 @@ final class WalkFaults {
 
   private record InForce(int number, FaultInjection injection) {}
 
+  private record Link(String from, String to) {}
+
+  /** A fault that is over already. */
+  private record Past(String family, List<String> nodes, CompletionStage<Evidence> seen)
+      implements FaultInjection {
+    @Override
+    public String what() {
+      return String.join(" ", nodes);
+    }
+
+    @Override
+    public Map<String, Object> details() {
+      return Map.of("nodes", nodes);
+    }
+
+    @Override
+    public CompletionStage<Evidence> inject(Cluster cluster) {
+      return seen;
+    }
+
+    @Override
+    public CompletionStage<Evidence> heal(Cluster cluster) {
+      return seen;
+    }
+  }
+
   private final NemesisProcess nemesis;
   private final Cluster cluster;
   private final Set<String> cut = new TreeSet<>();
+  private final Set<Link> held = new LinkedHashSet<>();
 
   /** By what they act on: a node, its disk, or the links. */
   private final Map<String, InForce> inForce = new TreeMap<>();
@@ -48,7 +77,7 @@ final class WalkFaults {
   }
 
   /** Returns the nodes that are not taken out. */
-  List<String> in() {
+  public List<String> in() {
     return cluster.nodes().stream()
         .filter(node -> runs(node) && !cut.contains(node) && !hasFailedDisk(node))
         .toList();
@@ -66,7 +95,7 @@ final class WalkFaults {
   }
 
   /** Returns whether clients may get an answer from a node, now or when it goes on. */
-  boolean lives(String node) {
+  public boolean lives(String node) {
     return runs(node) || inForce.get(node).injection().family().equals(Way.PAUSE.fault());
   }
 
@@ -74,7 +103,8 @@ final class WalkFaults {
     return !inForce.containsKey(node);
   }
 
-  void out(WalkStep.Out step, Runnable then) {
+  /** Takes nodes out. */
+  public void out(WalkStep.Out step, Runnable then) {
     Join all = new Join(then);
     if (step.way().isOfDisk()) {
       String kind = (step.way() == Way.FULL ? DiskFault.Kind.FULL : DiskFault.Kind.EIO).word();
@@ -99,7 +129,8 @@ final class WalkFaults {
         || severity.indexOf(way.fault()) > severity.indexOf(inForce.get(node).injection().family());
   }
 
-  void back(List<String> nodes, Runnable then) {
+  /** Brings nodes back, however they were taken out. */
+  public void back(List<String> nodes, Runnable then) {
     List<String> failed = nodes.stream().filter(this::hasFailedDisk).toList();
     if (!failed.isEmpty()) {
       // Many programs stay up after an error of their disk, but wait for a restart.
@@ -120,25 +151,89 @@ final class WalkFaults {
     all.run();
   }
 
+  /** Ends the cut of nodes, and leaves their processes as they are. */
+  public void rejoin(List<String> nodes, Runnable then) {
+    recut(cut.removeAll(nodes), then);
+  }
+
+  /** Starts or resumes the processes of nodes, and leaves their links as they are. */
+  public void goOn(List<String> nodes, Runnable then) {
+    Join all = new Join(then);
+    nodes.forEach(node -> end(node, all));
+    all.run();
+  }
+
+  /** Cuts one direction of some links. */
+  public void hold(List<String> from, List<String> to, Runnable then) {
+    recut(held.addAll(links(from, to)), then);
+  }
+
+  /** Ends a {@link #hold}. */
+  public void release(List<String> from, List<String> to, Runnable then) {
+    recut(held.removeAll(links(from, to)), then);
+  }
+
+  private static List<Link> links(List<String> from, List<String> to) {
+    return from.stream()
+        .flatMap(
+            one ->
+                to.stream().filter(other -> !other.equals(one)).map(other -> new Link(one, other)))
+        .toList();
+  }
+
+  private void recut(boolean changed, Runnable then) {
+    Join all = new Join(then);
+    if (changed) {
+      cutAnew(all);
+    }
+    all.run();
+  }
+
+  /** Records a fault that has taken no time. */
+  public void note(String family, List<String> nodes, String seen) {
+    CompletableFuture<Evidence> effect =
+        CompletableFuture.completedFuture(Evidence.same(nodes, Evidence.Status.INSTALLED, seen));
+    nemesis.begin(++numbers, new Past(family, nodes, effect), () -> effect, () -> {});
+    nemesis.end(numbers, () -> effect, () -> {});
+  }
+
+  /** Returns whether any fault has begun. */
+  public boolean hasHadAny() {
+    return numbers > 0;
+  }
+
   /** Starts nodes that have exited by themselves; that is no fault, and ends none. */
-  void restart(Set<String> nodes) {
+  public void restart(Set<String> nodes) {
     cluster.start(nodes);
   }
 
   private void cutAnew(Join all) {
-    if (cut.isEmpty()) {
+    if (cut.isEmpty() && held.isEmpty()) {
       end(PARTITION, all);
       return;
     }
     List<List<String>> sides = new ArrayList<>();
     cut.forEach(node -> sides.add(List.of(node)));
     sides.add(cluster.nodes().stream().filter(node -> !cut.contains(node)).toList());
-    Grudge grudge = Grudge.between(sides);
-    Map<String, Object> details = Map.of("nodes", List.copyOf(cut), "deaf", grudge.toJson());
-    begin(PARTITION, injection(PARTITION, "alone: " + String.join(" ", cut), details), all);
+    Map<String, Set<String>> deaf = new LinkedHashMap<>();
+    Grudge.between(sides).deaf().forEach((to, from) -> deaf.put(to, new LinkedHashSet<>(from)));
+    Set<String> nodes = new TreeSet<>(cut);
+    List<String> what = new ArrayList<>();
+    if (!cut.isEmpty()) {
+      what.add("alone: " + String.join(" ", cut));
+    }
+    for (Link link : held) {
+      deaf.computeIfAbsent(link.to(), any -> new LinkedHashSet<>()).add(link.from());
+      nodes.add(link.from());
+      what.add("held: " + link.from() + " to " + link.to());
+    }
+    Map<String, Object> details =
+        Map.of("nodes", List.copyOf(nodes), "deaf", new Grudge(deaf).toJson());
+    begin(PARTITION, injection(PARTITION, String.join(", ", what), details), all);
   }
 
-  void slow(WalkStep.Slow step, Runnable then) {
+  /** Makes disks or links slow. */
+  public void slow(WalkStep.Slow step, Runnable then) {
     Join all = new Join(then);
     long millis = Math.max(1, step.nanos() / MILLI);
     if (step.part() == WalkStep.Part.LINKS) {
@@ -163,7 +258,7 @@ final class WalkFaults {
   }
 
   /** Ends all that is slow. */
-  void fast(Runnable then) {
+  public void fast(Runnable then) {
     Join all = new Join(then);
     end(DELAY, all);
     cluster.nodes().forEach(node -> end(DISK_OF + node, all));

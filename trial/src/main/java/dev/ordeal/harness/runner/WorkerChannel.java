@@ -24,14 +24,11 @@ final class WorkerChannel {
   /** A request, a call of the listener while it is carried out, or its answer. */
   sealed interface Message {}
 
-  /** A trial as text, with the class of its {@link TrialSimulator.Reader} and of its target. */
-  record TrialText(String reader, String text, String target, Inspection inspection) {
-    TrialText(String reader, String text, String target) {
-      this(reader, text, target, Inspection.NONE);
-    }
-
+  /** A trial as text, with the class of its {@link TrialSimulator.Reader}. */
+  record TrialText(
+      String reader, String text, Portable target, Portable workload, Inspection inspection) {
     TrialText with(Inspection other) {
-      return new TrialText(reader, text, target, other);
+      return new TrialText(reader, text, target, workload, other);
     }
   }
 

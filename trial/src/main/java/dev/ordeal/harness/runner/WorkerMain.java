@@ -7,19 +7,24 @@ import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.WorkerChannel.Failed;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** The program in the JVM of a {@link SimulatorWorker}. It only simulates; its caller judges. */
 final class WorkerMain implements TrialListener {
@@ -89,22 +94,55 @@ final class WorkerMain implements TrialListener {
             .asSubclass(TrialSimulator.Reader.class)
             .getDeclaredConstructor();
     reader.setAccessible(true);
-    Registry registry;
-    try {
-      registry = Registry.including(trial.target());
-    } catch (IllegalArgumentException cannotCreate) {
-      // A registered target may return an object of that class once it has its settings.
-      try {
-        TrialSimulator.Scripted named = reader.newInstance().read(trial.text(), Registry.load());
-        if (named.plan().target().getClass().getName().equals(trial.target())) {
-          return named;
-        }
-      } catch (IllegalArgumentException notRegistered) {
-        cannotCreate.addSuppressed(notRegistered);
-      }
-      throw cannotCreate;
+    Registry known = Registry.load();
+    List<IllegalArgumentException> unmade = new ArrayList<>();
+    Registry registry =
+        new Registry(
+            known.environments(),
+            including(known.targets(), trial.target(), Target.class, Target::name, unmade),
+            including(
+                known.workloads(),
+                trial.workload(),
+                WorkloadPlan.class,
+                WorkloadPlan::name,
+                unmade),
+            known.faults());
+    if (unmade.isEmpty()) {
+      return reader.newInstance().read(trial.text(), registry);
     }
-    return reader.newInstance().read(trial.text(), registry);
+    // What is registered may return an object of that class once it has its settings.
+    try {
+      TrialSimulator.Scripted named = reader.newInstance().read(trial.text(), registry);
+      if (trial.target().isOf(named.plan().target())
+          && trial.workload().isOf(named.plan().workload())) {
+        return named;
+      }
+    } catch (IllegalArgumentException notRegistered) {
+      unmade.get(0).addSuppressed(notRegistered);
+    }
+    throw unmade.get(0);
+  }
+
+  /** Returns what is registered, with the caller's object in place of one of the same name. */
+  private static <T> List<T> including(
+      List<T> known,
+      Portable wanted,
+      Class<T> kind,
+      Function<T, String> name,
+      List<IllegalArgumentException> unmade) {
+    if (wanted.values().isEmpty() && known.stream().anyMatch(wanted::isOf)) {
+      return known;
+    }
+    try {
+      T made = wanted.make(kind);
+      return Stream.concat(
+              Stream.of(made),
+              known.stream().filter(each -> !name.apply(each).equals(name.apply(made))))
+          .toList();
+    } catch (IllegalArgumentException e) {
+      unmade.add(e);
+      return known;
+    }
   }
 
   private static Recording record(WorkerChannel.Search search) throws Exception {

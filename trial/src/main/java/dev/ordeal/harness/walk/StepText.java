@@ -56,15 +56,7 @@ public final class StepText {
       return "pause-clients " + TimeText.of(pause.nanos());
     }
     if (step instanceof WalkStep.AtEvent trap) {
-      EventKind kind = trap.kind();
-      return "%s %s %s \"%s\" #%s: %s"
-          .formatted(
-              kind.after() ? "after" : "before",
-              trap.node(),
-              EventKind.word(kind.action()),
-              kind.pattern(),
-              trap.count(),
-              of(trap.then()));
+      return event(trap.node(), trap.kind(), trap.count()) + ": " + of(trap.then());
     }
     if (step instanceof WalkStep.Send send) {
       return (send.writes() ? "send write " : "send read ") + nodes;
@@ -76,6 +68,13 @@ public final class StepText {
       return "back " + nodes;
     }
     return (step instanceof WalkStep.Write ? "write " : "read ") + nodes;
+  }
+
+  /** Returns the words for a node's event of a kind, by its number. */
+  public static String event(String node, EventKind kind, int count) {
+    String when = kind.after() ? "after" : "before";
+    return "%s %s %s \"%s\" #%s"
+        .formatted(when, node, EventKind.word(kind.action()), kind.pattern(), count);
   }
 
   /**

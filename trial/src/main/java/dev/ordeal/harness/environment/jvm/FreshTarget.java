@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.File;
@@ -15,8 +16,11 @@ import java.util.stream.Stream;
  * Loads a target again for each trial, with the client library that it uses. So its clients run in
  * virtual time, and no trial sees what an earlier one left in static fields.
  */
-final class FreshTarget {
+public final class FreshTarget {
   private static final String ORDEAL = "dev.ordeal.";
+
+  /** A built-in target can be a role of another one. */
+  private static final String OF_SYSTEMS = ORDEAL + "target.";
 
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
@@ -31,10 +35,14 @@ final class FreshTarget {
     public boolean test(String name) {
       return (name.startsWith(ORDEAL)
               && !name.startsWith(own)
+              && !name.startsWith(OF_SYSTEMS)
               && OF_CLIENTS.stream().noneMatch(name::startsWith))
           || LOGGING.stream().anyMatch(name::startsWith);
     }
   }
+
+  private static final Predicate<String> OF_ORDEAL =
+      name -> name.startsWith(ORDEAL) && !name.startsWith(OF_SYSTEMS);
 
   private FreshTarget() {}
 
@@ -46,7 +54,7 @@ final class FreshTarget {
             "clients", classPath(), type.getClassLoader(), new Shared(type.getPackageName() + "."));
     try {
       Class<?> again = classes.loadClass(type.getName());
-      return type.isRecord() && !hasNoParameters(type)
+      return isCopied(type)
           ? copy(target, again)
           : ((Target) again.getDeclaredConstructor().newInstance())
               .with(target.settings().changes());
@@ -60,9 +68,21 @@ final class FreshTarget {
     }
   }
 
-  private static boolean hasNoParameters(Class<?> type) {
-    return Stream.of(type.getDeclaredConstructors())
-        .anyMatch(constructor -> constructor.getParameterCount() == 0);
+  /** Returns the classes for a test, whose logging is its own. */
+  static ProgramClasses classesOfTest() {
+    List<Path> classPath = Server.projectClassPath().entries();
+    return ProgramClasses.of(
+        TestBed.HOST, classPath, FreshTarget.class.getClassLoader(), OF_ORDEAL);
+  }
+
+  /** Returns whether a class is a record that is made again from its components. */
+  public static boolean isCopied(Class<?> type) {
+    return type.isRecord()
+        && (Stream.of(type.getDeclaredConstructors())
+                .noneMatch(each -> each.getParameterCount() == 0)
+            || Stream.of(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .allMatch(each -> each.isPrimitive() || each == String.class));
   }
 
   /** Copies a record into its class as it was loaded again. */

@@ -13,10 +13,13 @@ import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramEvent;
@@ -36,6 +39,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A simulated cluster of Java programs, from its launch until it is closed. */
 public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeFiles {
@@ -47,7 +51,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final SimulationLoop loop;
   private final ClientHost clients;
   private final Map<String, JvmMachine> machines = new LinkedHashMap<>();
+  private final Map<String, Host> hosts = new LinkedHashMap<>();
   private final JvmCluster cluster;
+  private final ProgramWorld world;
+  private final boolean losesPower;
+  private final Optional<TestBed> testBed;
   private boolean settled;
   private boolean closed;
 
@@ -55,42 +63,91 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       Target target, ClusterPlan plan, ProgramWorld world, WorkDirectory directory)
       throws EnvironmentException, IOException {
     this.directory = directory;
+    this.world = world;
     this.simulation = Simulation.begin(plan.seed(), world.interleaving().draw(plan.seed()));
     simulation.limitSteps(world.steps());
     try {
       this.loop = new SimulationLoop(simulation);
-      Map<String, Host> hosts = new LinkedHashMap<>();
-      Map<String, String> addresses = new LinkedHashMap<>();
-      for (String node : plan.nodes()) {
-        Host host = simulation.addHost(node, directory.nodeDirectory(node));
-        if (!plan.losesPower()) {
-          host.disk().neverLosesPower();
-        }
-        world.prepare(host);
-        hosts.put(node, host);
-        addresses.put(node, host.address().getHostAddress());
-      }
-      Host clientHost = simulation.addHost("clients", directory.nodeDirectory("clients"));
+      boolean isTest = target instanceof StartsItsNodes;
+      List<String> nodes = isTest ? List.of() : plan.nodes();
+      this.losesPower = isTest || plan.losesPower();
+      addHosts(nodes);
+      String own = isTest ? TestBed.HOST : "clients";
+      Host clientHost = simulation.addHost(own, directory.nodeDirectory(own));
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
-      clientHost.start(System.out);
-      Target fresh = clientHost.load(() -> FreshTarget.of(target));
-      this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
-      for (Map.Entry<String, Host> host : hosts.entrySet()) {
-        String node = host.getKey();
-        Path home = directory.nodeDirectory(node);
-        Launch launch = target.launch(new SimulatedView(node, addresses, target.ports(), home));
-        directory.makeNode(node, launch.files());
-        host.getValue().setAssertions(world.assertions(JavaCommand.parse(launch, home)));
-        machines.put(
-            node, new JvmMachine(loop, host.getValue(), launch, home, target.ports(), clients));
+      Target fresh;
+      if (isTest) {
+        clientHost.start(JvmMachine.log(directory.nodeDirectory(own)));
+        ProgramClasses classes = clientHost.load(FreshTarget::classesOfTest);
+        clientHost.setClasses(classes);
+        StartedRoles roles = new StartedRoles(classes);
+        this.testBed = Optional.of(new TestBed(this, roles, clientHost));
+        fresh = roles;
+      } else {
+        clientHost.start(System.out);
+        this.testBed = Optional.empty();
+        fresh = clientHost.load(() -> FreshTarget.of(target));
       }
+      this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
       this.cluster = new JvmCluster(loop, new JvmNetwork(loop, hosts), machines, clients);
-      machines.values().forEach(JvmMachine::start);
+      start(target, nodes);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       simulation.close();
       throw e;
     }
+  }
+
+  private void addHosts(List<String> nodes) throws IOException {
+    for (String node : nodes) {
+      Host host = simulation.addHost(node, directory.nodeDirectory(node));
+      if (!losesPower) {
+        host.disk().neverLosesPower();
+      }
+      world.prepare(host);
+      hosts.put(node, host);
+    }
+  }
+
+  private void start(Target target, List<String> nodes) throws EnvironmentException, IOException {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    hosts.forEach((node, host) -> addresses.put(node, host.address().getHostAddress()));
+    for (String node : nodes) {
+      Path home = directory.nodeDirectory(node);
+      Launch launch =
+          NodeLaunch.of(target, new SimulatedView(node, addresses, target.ports(), home));
+      directory.makeNode(node, launch.files());
+      Host host = hosts.get(node);
+      host.setAssertions(world.assertions(JavaCommand.parse(launch, home)));
+      List<Port> ports = RoleTarget.clientPorts(target, node);
+      machines.put(node, new JvmMachine(loop, host, launch, home, ports, clients));
+    }
+    nodes.forEach(node -> machines.get(node).start());
+  }
+
+  /** Starts more nodes. */
+  void grow(Target target, List<String> nodes) throws EnvironmentException, IOException {
+    addHosts(nodes);
+    start(target, nodes);
+  }
+
+  Host host(String node) {
+    return hosts.get(node);
+  }
+
+  JvmMachine machine(String node) {
+    return machines.get(node);
+  }
+
+  SdkAssertions assertions() {
+    Map<String, Path> files = new LinkedHashMap<>();
+    machines.forEach((node, machine) -> files.put(node, machine.assertions()));
+    return SdkAssertions.read(files);
+  }
+
+  /** Returns what a target that {@link StartsItsNodes} starts them with. */
+  public TestBed testBed() {
+    return testBed.orElseThrow();
   }
 
   /** Returns the faults that can be injected into such clusters. */
@@ -100,17 +157,27 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   /**
    * Checks that the target's nodes can be simulated, without starting anything. Downloads what
-   * their class path needs, which a JVM that simulates cannot do.
+   * their class path needs.
    *
    * @throws EnvironmentException with one line that says why not
    */
   public static void checkCommand(Target target) throws EnvironmentException {
+    Map<String, String> address = new LinkedHashMap<>();
+    if (!(target instanceof StartsItsNodes)) {
+      target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));
+    }
+    for (String node : address.keySet()) {
+      checkCommand(target, node, address);
+    }
+  }
+
+  private static void checkCommand(Target target, String node, Map<String, String> address)
+      throws EnvironmentException {
     Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
-    Map<String, String> address = Map.of("n1", "10.0.0.1");
     String cannot = "target " + target.name() + " cannot be simulated: ";
     Launch launch;
     try {
-      launch = target.launch(new SimulatedView("n1", address, target.ports(), nowhere));
+      launch = target.launch(new SimulatedView(node, address, target.ports(), nowhere));
     } catch (RuntimeException e) {
       throw NodeLaunch.missingArtifact(target, e)
           .orElse(new EnvironmentException(cannot + e.getMessage(), e));
@@ -236,7 +303,17 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public List<ObservedViolation> violations() {
-    return ProgramDefects.of(simulation, machines.keySet());
+    Stream<ObservedViolation> asserted =
+        assertions().violations().stream()
+            .limit(1)
+            .map(violation -> new ObservedViolation(violation, loop.now(), 0));
+    return Stream.concat(ProgramDefects.of(simulation, machines.keySet()).stream(), asserted)
+        .toList();
+  }
+
+  @Override
+  public List<String> figures() {
+    return SdkAssertions.inWords(assertions().reached());
   }
 
   @Override
@@ -285,6 +362,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public void collectLogs(Path to) throws IOException {
+    if (testBed.isPresent()) {
+      Files.copy(
+          JvmMachine.log(directory.nodeDirectory(TestBed.HOST)),
+          Files.createDirectories(to.resolve(TestBed.HOST)).resolve(NODE_LOG));
+    }
     for (JvmMachine machine : machines.values()) {
       machine.copyLogs(Files.createDirectories(to.resolve(machine.name())));
     }

@@ -42,6 +42,7 @@ final class JvmMachine implements Machine {
   private int starts;
   private int erased;
   private boolean halted;
+  private int exitCode;
   private String lastWords = "none";
   private boolean ready;
   private boolean asking;
@@ -55,13 +56,13 @@ final class JvmMachine implements Machine {
       Host host,
       Launch launch,
       Path directory,
-      List<Port> ports,
+      List<Port> clientPorts,
       ClientHost clients) {
     this.loop = loop;
     this.host = host;
     this.launch = launch;
     this.directory = directory;
-    this.clientPorts = ports.stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
+    this.clientPorts = clientPorts;
     this.clients = clients;
     JavaCommand command = JavaCommand.parse(launch, directory);
     host.setOptions(command.options());
@@ -71,12 +72,21 @@ final class JvmMachine implements Machine {
             command.mainClass(),
             command.arguments(),
             command.properties(),
-            launch.environment(),
+            launch.environment(SdkAssertions.VARIABLE, assertions().toString()).environment(),
             log());
   }
 
-  /** Outside of the node's own directory, since no fault may harm it. */
   private Path log() {
+    return log(directory);
+  }
+
+  /** Returns the file of the Antithesis SDK. */
+  Path assertions() {
+    return log().resolveSibling("antithesis.jsonl");
+  }
+
+  /** Outside of the node's own directory, since no fault may harm it. */
+  static Path log(Path directory) {
     return directory
         .resolveSibling(LOGS)
         .resolve(directory.getFileName())
@@ -106,6 +116,11 @@ final class JvmMachine implements Machine {
   @Override
   public boolean hasHalted() {
     return halted;
+  }
+
+  /** Returns whether its process has ended by itself with an error. */
+  boolean hasCrashed() {
+    return halted && exitCode != 0;
   }
 
   @Override
@@ -198,6 +213,7 @@ final class JvmMachine implements Machine {
     }
     halted = true;
     noteLife("exits by itself with code " + code);
+    exitCode = code;
     lastWords = "exit code " + code;
     endings.add("process " + number + " of " + name() + " exited by itself with code " + code);
   }

@@ -47,6 +47,9 @@ record SimulatedView(String node, Map<String, String> addresses, List<Port> port
 
   @Override
   public HostPort dial(String peer, String port) {
+    if (!addresses.containsKey(peer)) {
+      throw new IllegalArgumentException("the cluster has no node '" + peer + "'");
+    }
     for (Port each : ports) {
       if (each.name().equals(port)) {
         return new HostPort(addresses.get(peer), each.number());

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
@@ -72,12 +73,20 @@ final class ClientLinks {
     return NodeQuery.within(ANSWER, "", () -> target.version(view(node)));
   }
 
+  /** Returns the ports on which a node serves clients. */
+  List<Port> ports(String node) {
+    return RoleTarget.clientPorts(target, node);
+  }
+
   /** Tests whether a node answers a new connection on all of its client ports. */
   boolean answers(String node, Duration time) throws IOException {
     Direction toNode = new Direction(LoopbackBlock.CLIENT, node);
+    List<String> ports = ports(node).stream().map(Port::name).toList();
     List<LinkPlan> tried =
-        links.links().stream().filter(link -> link.direction().equals(toNode)).toList();
-    return !tried.isEmpty()
+        links.links().stream()
+            .filter(link -> link.direction().equals(toNode) && ports.contains(link.port()))
+            .toList();
+    return tried.size() == ports.size()
         && ConnectionProbe.through(tried, time).values().stream()
             .allMatch(result -> result.outcome() == Outcome.ANSWERED);
   }

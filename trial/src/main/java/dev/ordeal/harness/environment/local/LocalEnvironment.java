@@ -90,10 +90,11 @@ public final class LocalEnvironment implements Environment {
           "target " + target.name() + " cannot run as a local process. Use --on docker.");
     }
     // A dry run: only the program is looked up, and addresses and directories are never used.
-    List<String> nodes = List.of("n1");
+    List<String> nodes = target.nodeNames(1);
     try (LoopbackBlock block = LoopbackBlock.take(nodes, target.ports())) {
       Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
-      LocalNodeView view = new LocalNodeView("check", "n1", nodes, target.ports(), block, nowhere);
+      LocalNodeView view =
+          new LocalNodeView("check", nodes.get(0), nodes, target.ports(), block, nowhere);
       Launch launch = NodeLaunch.of(target, view);
       checkProgram(target, launch);
       if (launch.container().isLimited()) {

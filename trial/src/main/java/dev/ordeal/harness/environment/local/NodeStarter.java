@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.local;
 
 import dev.ordeal.harness.environment.real.NodeEvents;
-import dev.ordeal.harness.target.Port;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;
@@ -70,7 +69,7 @@ final class NodeStarter {
       problems.put(process.node(), ended);
       return true;
     }
-    if (ports.listens(process.node(), Port.Role.CLIENT)
+    if (ports.listens(process.node(), clients.ports(process.node()))
         || events.filter(watched -> watched.holds(process.node())).isPresent()) {
       return true;
     }

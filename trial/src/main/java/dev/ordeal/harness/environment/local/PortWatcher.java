@@ -76,12 +76,10 @@ final class PortWatcher implements AutoCloseable {
     }
   }
 
-  /** Returns whether the node listens on all of its ports with that role. */
-  synchronized boolean listens(String node, Port.Role role) {
+  /** Returns whether the node listens on all of these ports. */
+  synchronized boolean listens(String node, List<Port> some) {
     Set<String> names = open.getOrDefault(node, Map.of()).keySet();
-    return ports.stream()
-        .filter(port -> port.role() == role)
-        .allMatch(port -> names.contains(port.name()));
+    return some.stream().allMatch(port -> names.contains(port.name()));
   }
 
   private synchronized void watch() {

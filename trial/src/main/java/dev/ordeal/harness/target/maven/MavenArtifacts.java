@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.maven;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,14 +51,14 @@ public final class MavenArtifacts {
    */
   public List<Path> resolve(List<String> coordinates, List<String> exclusions) {
     if (coordinates.stream().anyMatch(each -> CHANGING.matcher(each).matches())) {
-      return MavenResolver.resolve(coordinates, exclusions);
+      return resolveAnew(coordinates, exclusions);
     }
     Path list = lists.resolve(digest(coordinates + " without " + exclusions) + ".txt");
     Optional<List<Path>> known = read(list);
     if (known.isPresent()) {
       return known.get();
     }
-    List<Path> jars = MavenResolver.resolve(coordinates, exclusions);
+    List<Path> jars = resolveAnew(coordinates, exclusions);
     write(list, jars);
     return jars;
   }
@@ -70,6 +71,12 @@ public final class MavenArtifacts {
    */
   public static List<String> versions(String range) {
     return MavenResolver.versions(range);
+  }
+
+  private static List<Path> resolveAnew(List<String> coordinates, List<String> exclusions) {
+    return Simulation.isAvailable()
+        ? OtherJvm.resolve(coordinates, exclusions)
+        : MavenResolver.resolve(coordinates, exclusions);
   }
 
   /** Returns the jars of a list; empty if there is no list, or a jar is gone. */

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.harness.shrink;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.function.Predicate;
  * Failure-Inducing Input", 2002, section 3): removes ever smaller parts as long as the rest still
  * passes the test. Later parts go first, since events after a failure are never needed for it.
  */
-final class DeltaDebugging {
+public final class DeltaDebugging {
   private DeltaDebugging() {}
 
   /**
@@ -17,7 +17,7 @@ final class DeltaDebugging {
    *
    * @param still whether a shorter list still passes; the whole list is assumed to
    */
-  static <T> List<T> fewest(List<T> whole, Predicate<List<T>> still) {
+  public static <T> List<T> fewest(List<T> whole, Predicate<List<T>> still) {
     List<T> left = new ArrayList<>(whole);
     if (left.isEmpty() || still.test(List.of())) {
       return List.of();

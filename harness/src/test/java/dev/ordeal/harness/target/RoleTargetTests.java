@@ -1,0 +1,107 @@
+package dev.ordeal.harness.target;
+
+import static dev.ordeal.harness.Environments.local;
+import static dev.ordeal.harness.Environments.sim;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Generators;
+import dev.ordeal.workload.Workload;
+import dev.ordeal.workload.WorkloadPlan;
+import dev.ordeal.workload.Workloads;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.example.till.TillTarget;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The target is a record and the workload a lambda, so both must reach the JVM that simulates. */
+class RoleTargetTests {
+  @TempDir private Path store;
+
+  private static WorkloadPlan oneSet(String key) {
+    return seed ->
+        new Workload(
+            "one-set",
+            Set.of("add", "read"),
+            Generators.perKey(1, any -> Generators.uniqueNumbers("add", seed), seed),
+            Generators.each(List.of(new Operation("read", key, null))),
+            Workloads.set().draw(seed).checker());
+  }
+
+  private Trial trial(String nemesis) {
+    return Trial.named("roles")
+        .target(new TillTarget(2))
+        .on(sim())
+        .workload(oneSet("k0"))
+        .nemesis(nemesis)
+        .clients(2)
+        .rate(10)
+        .timeLimit(Duration.ofSeconds(6))
+        .seed(1)
+        .store(store);
+  }
+
+  private static List<Object> victims(TrialResult result) {
+    return result.history().events().stream()
+        .filter(Event::isNemesis)
+        .<Object>flatMap(
+            event -> ((List<?>) ((Map<?, ?>) event.operation().value()).get("nodes")).stream())
+        .toList();
+  }
+
+  private static void survivesKillsOfTills(Trial trial) throws TrialException {
+    TrialResult result = trial.run();
+
+    assertThat(result.verdict().status()).as(result.account()).isEqualTo(Verdict.Status.VALID);
+    assertThat(victims(result)).isNotEmpty().isSubsetOf("till1", "till2");
+    assertThat(result.history().events())
+        .filteredOn(event -> !event.isNemesis())
+        .extracting(Event::node)
+        .containsOnly("till1", "till2");
+  }
+
+  @Test
+  @Tag("slow")
+  void clients_and_faults_go_to_their_role() throws TrialException {
+    survivesKillsOfTills(trial("kill:till"));
+  }
+
+  @Test
+  @Tag("slow")
+  void the_same_on_real_processes() throws TrialException {
+    survivesKillsOfTills(trial("kill:till").on(local()));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_ledger_in_memory_does_not_survive_its_kill() throws TrialException {
+    TrialResult result = trial("kill:ledger").run();
+
+    assertThat(result.verdict().status()).as(result.account()).isEqualTo(Verdict.Status.INVALID);
+    assertThat(victims(result)).containsOnly("ledger");
+  }
+
+  @Test
+  void refuses_what_does_not_fit_the_roles() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> trial("kill:tills"))
+        .withMessageEndingWith("ledger, till, till1, till2");
+    assertThat(Trial.refusal(trial("pause:n1").plan()))
+        .contains("the fault 'pause' aims at n1, but the nodes are ledger till1 till2");
+    assertThat(Trial.refusal(trial("kill").nodes(5).plan()))
+        .contains("the roles of target till have 3 nodes, not 5: leave out --nodes");
+    assertThat(Trial.refusal(trial("walk").clients(3).plan()).orElseThrow())
+        .startsWith("a walk needs clients at every node");
+  }
+}

@@ -1,0 +1,36 @@
+package dev.ordeal.target.kafka;
+
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.Server;
+import java.util.Map;
+
+/**
+ * Apache Kafka for an application to use. Topics are created at their first use, with one partition
+ * and up to three replicas.
+ *
+ * <p>This type is API.
+ */
+public final class Kafka {
+
+  private Kafka() {}
+
+  /**
+   * Returns so many brokers, named {@code kafka}, of the version that the target has by default.
+   */
+  public static Role cluster(int brokers) {
+    return cluster(brokers, new KafkaTarget().version());
+  }
+
+  /** The same for a version from Maven Central, from 4.0.0 on. */
+  public static Role cluster(int brokers, String version) {
+    Server server =
+        Server.like(new KafkaTarget().with(Map.of("version", version)))
+            .launched(
+                launch ->
+                    launch.file(
+                        KafkaTarget.CONFIG,
+                        launch.files().get(KafkaTarget.CONFIG)
+                            + ServerConfig.forApplications(brokers)));
+    return new Role("kafka", brokers, server);
+  }
+}

@@ -1,0 +1,27 @@
+package dev.ordeal.target.zookeeper;
+
+import dev.ordeal.harness.target.Role;
+import java.util.Map;
+
+/**
+ * Apache ZooKeeper for an application to use. It has ZooKeeper's usual tick of two seconds, so a
+ * session lasts from 4 to 40 seconds.
+ *
+ * <p>This type is API.
+ */
+public final class ZooKeeperServers {
+  private static final long TICK_MILLIS = 2_000;
+
+  private ZooKeeperServers() {}
+
+  /** Returns so many servers, named {@code zk}, of the version that the target has by default. */
+  public static Role ensemble(int servers) {
+    return ensemble(servers, new ZooKeeperTarget().version());
+  }
+
+  /** The same for a version from Maven Central. */
+  public static Role ensemble(int servers, String version) {
+    return new Role(
+        "zk", servers, new ZooKeeperTarget().with(Map.of("version", version, "tick", TICK_MILLIS)));
+  }
+}

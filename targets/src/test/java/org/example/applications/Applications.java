@@ -1,0 +1,91 @@
+package org.example.applications;
+
+import static dev.ordeal.harness.target.Server.program;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.world.Service;
+import dev.ordeal.harness.world.World;
+import dev.ordeal.target.h2.H2;
+import dev.ordeal.target.zookeeper.ZooKeeperServers;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Socket;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+
+/** The bodies of simulation tests, each for a broken application and for a mended one. */
+final class Applications {
+
+  void curator_5_6_0(World world) throws Exception {
+    hasOneLeader(world, "5.6.0");
+  }
+
+  void curator_5_7_0(World world) throws Exception {
+    hasOneLeader(world, "5.7.0");
+  }
+
+  private static void hasOneLeader(World world, String version) throws Exception {
+    Service zk = world.start(ZooKeeperServers.ensemble(3));
+    ClassPath curator =
+        ClassPath.maven("org.apache.curator:curator-recipes:" + version)
+            .withClassesOf(Contender.class);
+    Service apps =
+        world.start(
+            "app",
+            2,
+            program(curator, Contender.class.getName(), zk.address()).port(Contender.PORT));
+
+    world.faults(zk, apps);
+    Thread.sleep(10_000);
+    world.heal();
+
+    Thread.sleep(30_000); // Sessions that are lost have ended by then.
+    world.eventually(() -> assertEquals(1, leads(apps.node(1)) + leads(apps.node(2)), "leaders"));
+  }
+
+  private static int leads(Service app) throws IOException {
+    try (Socket socket = new Socket(app.name(), Contender.PORT)) {
+      return socket.getInputStream().read();
+    }
+  }
+
+  void careless_stock(World world) throws Exception {
+    sells(world, "careless");
+  }
+
+  void careful_stock(World world) throws Exception {
+    sells(world, "careful");
+  }
+
+  private static void sells(World world, String how) throws Exception {
+    Service db = world.start("db", H2.server("2.5.252"));
+    try (Connection connection = DriverManager.getConnection(db.url());
+        Statement sql = connection.createStatement()) {
+      sql.execute("create table stock as select 3 as items");
+    }
+    ClassPath libraries =
+        ClassPath.maven("com.antithesis:sdk:1.4.4", "com.h2database:h2:2.5.252")
+            .withClassesOf(Stock.class);
+    Service shops =
+        world.start(
+            "shop", 2, program(libraries, Stock.class.getName(), db.url(), how).port(Stock.PORT));
+
+    world.faults(shops, db);
+    for (int request = 0; request < 6; request++) {
+      HttpURLConnection http =
+          (HttpURLConnection)
+              URI.create(shops.node(1 + request % 2).url()).toURL().openConnection();
+      http.setConnectTimeout(1_000);
+      http.setReadTimeout(1_000);
+      try {
+        http.getResponseCode();
+      } catch (IOException unknown) {
+        http.disconnect();
+      }
+    }
+    world.heal();
+  }
+}

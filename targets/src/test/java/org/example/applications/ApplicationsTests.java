@@ -1,0 +1,55 @@
+package org.example.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.world.run.TestMethod;
+import dev.ordeal.harness.world.run.TestSearch;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Searches the {@link Applications} as {@code @SimulationTest} does, without a limit of time. */
+@Tag("slow")
+class ApplicationsTests {
+  @AutoClose private final TrialSimulator simulator = new TrialSimulator();
+  @TempDir private Path store;
+
+  private String search(String test, int seeds) {
+    TestSearch.Request request =
+        new TestSearch.Request(
+            new TestMethod(Applications.class.getName(), test),
+            Trial.named(test).store(store),
+            1,
+            seeds,
+            Duration.ofDays(1),
+            Duration.ofMinutes(15),
+            seed -> "seed " + seed);
+    String words = new TestSearch(request, simulator, TrialListener.NONE).run().words();
+    System.out.println(words);
+    return words;
+  }
+
+  @Test
+  void judges_what_a_program_asserts_through_the_antithesis_sdk() {
+    assertThat(search("careless_stock", 200))
+        .contains("found false \"the stock is never negative\"", "with these faults:")
+        .doesNotContain("not repeatable");
+    assertThat(search("careful_stock", 10))
+        .startsWith("Passed 10 seeds")
+        .contains("\nnever reached: the stock grows", "\nreached: the stock runs out");
+  }
+
+  /** CURATOR-696. */
+  @Test
+  @Tag("nightly")
+  void finds_the_two_leaders_of_curator() {
+    assertThat(search("curator_5_6_0", 100)).startsWith("leaders ==> expected: <1> but was: <2>");
+    assertThat(search("curator_5_7_0", 100)).startsWith("Passed 100 seeds");
+  }
+}

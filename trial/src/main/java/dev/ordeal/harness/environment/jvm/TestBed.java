@@ -1,0 +1,92 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.simulator.Host;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What a test can do to its simulation besides faults. Call it between steps. */
+public final class TestBed {
+
+  /** The name of the host on which the test itself runs. */
+  public static final String HOST = "test";
+
+  private final JvmDeployment deployment;
+  private final StartedRoles roles;
+  private final Host own;
+
+  TestBed(JvmDeployment deployment, StartedRoles roles, Host own) {
+    this.deployment = deployment;
+    this.roles = roles;
+    this.own = own;
+  }
+
+  /** Runs code in a simulated thread, and gives it the classes of the test. */
+  public void run(Consumer<ClassLoader> test) {
+    own.run(
+        HOST,
+        () -> {
+          Thread.currentThread().setContextClassLoader(roles.classes());
+          test.accept(roles.classes());
+        });
+  }
+
+  /** Returns what the threads of the test do, as {@code jstack} shows it. */
+  public String threads() {
+    return own.threadDump();
+  }
+
+  /**
+   * Starts the nodes of a role.
+   *
+   * @throws IllegalArgumentException with one line, if a name is taken or they cannot be simulated
+   */
+  public void start(Role role) {
+    for (String node : role.nodeNames()) {
+      if (node.equals(HOST) || deployment.cluster().nodes().contains(node)) {
+        throw new IllegalArgumentException(
+            "there is a host " + node + " already: choose another name");
+      }
+    }
+    roles.roles().add(role);
+    try {
+      deployment.grow(roles, role.nodeNames());
+    } catch (EnvironmentException e) {
+      throw new IllegalArgumentException(role.name() + " cannot start: " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the nodes whose process has ended by itself with an error. */
+  public List<String> crashed() {
+    return deployment.exited().stream()
+        .filter(node -> deployment.machine(node).hasCrashed())
+        .toList();
+  }
+
+  /** Resets all connections of a node, and returns how many there were. */
+  public int resetConnections(String node) {
+    Host host = deployment.host(node);
+    int count = host.network().resetConnections(own.network());
+    for (String other : deployment.cluster().nodes()) {
+      if (!other.equals(node)) {
+        count += host.network().resetConnections(deployment.host(other).network());
+      }
+    }
+    return count;
+  }
+
+  /** Sets a node's time of day ahead, or back; its monotonic clock stays. */
+  public void shiftClock(String node, long nanos) {
+    deployment.machine(node).shiftWallClock(nanos);
+  }
+
+  /** Returns what the programs have asserted through the Antithesis SDK so far. */
+  public SdkAssertions assertions() {
+    return deployment.assertions();
+  }
+}

@@ -1,0 +1,57 @@
+package dev.ordeal.harness.junit;
+
+import dev.ordeal.harness.world.World;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Marks a test that takes a {@link World} and runs in the simulation, with many seeds.
+ *
+ * <pre>{@code
+ * @SimulationTest
+ * void each_order_is_charged_once(World world) throws Exception {
+ *   var db = world.start("db", H2.server());
+ *   var shop = world.start("shop", 2, program(Shop.class, db.url()).port(8080));
+ *   world.faults(shop, db);
+ *   List<String> accepted = placeOrders(shop);
+ *   world.heal();
+ *   world.eventually(() -> assertThat(charges(db)).containsAll(accepted).doesNotHaveDuplicates());
+ * }
+ * }</pre>
+ *
+ * <p>Each run has a new instance and new static state, in another JVM. {@code @BeforeEach} and
+ * {@code @AfterEach} run there too and may take the world; {@code @BeforeAll} and extensions do
+ * not.
+ *
+ * <p>Configuration parameters (of {@code junit-platform.properties}, or system properties):
+ *
+ * <ul>
+ *   <li>{@code ordeal.seed}: the first seed (default: random)
+ *   <li>{@code ordeal.seeds}, {@code ordeal.budget}: in place of the annotation's values
+ *   <li>{@code ordeal.faults}: runs only the first seed, with these faults
+ *   <li>{@code ordeal.store}: where a failing run is kept (default: {@code target/ordeal})
+ * </ul>
+ *
+ * <p>This type is API.
+ */
+@Test
+@ExtendWith(SimulationExtension.class)
+@Documented
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface SimulationTest {
+
+  /** How many seeds to try at most. */
+  int seeds() default 100;
+
+  /** The real time after which no further seed begins. Shrinking a failure gets as much again. */
+  String budget() default "2m";
+
+  /** The simulated time after which a run that has not ended fails. */
+  String timeLimit() default "15m";
+}

@@ -1,0 +1,48 @@
+package dev.ordeal.harness.runner;
+
+import java.lang.management.ManagementFactory;
+import java.util.List;
+
+/** Lets a debugger attach to the JVM that simulates, which is not the one that an IDE starts. */
+final class Debugging {
+
+  /** The property with the port on which that JVM waits for a debugger. */
+  private static final String PROPERTY = "ordeal.debug";
+
+  private Debugging() {}
+
+  /** Returns whether a debugger is wanted. Classes are then loaded anew for each process. */
+  static boolean isOn() {
+    return !System.getProperty(PROPERTY, "").isEmpty();
+  }
+
+  /**
+   * Returns the options for that JVM, and says what a person with a debugger must know.
+   *
+   * @throws IllegalStateException if the property is no port
+   */
+  static List<String> options() {
+    if (!isOn()) {
+      if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+          .anyMatch(
+              option -> option.startsWith("-agentlib:jdwp") || option.startsWith("-Xrunjdwp"))) {
+        System.err.println(
+            "This JVM is being debugged, but the simulation runs in another one, so its breakpoints"
+                + " are not hit. Add -D"
+                + PROPERTY
+                + "=5005 and attach the debugger to that port.");
+      }
+      return List.of();
+    }
+    String port = System.getProperty(PROPERTY);
+    if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
+      throw new IllegalStateException(
+          "-D" + PROPERTY + " must be a port such as 5005, not '" + port + "'");
+    }
+    System.err.println("The simulation waits for a debugger.");
+    return List.of(
+        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port,
+        // A thread at a breakpoint is not stuck.
+        "-Dordeal.longest-step=" + Integer.MAX_VALUE);
+  }
+}

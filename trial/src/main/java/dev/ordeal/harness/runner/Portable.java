@@ -1,0 +1,174 @@
+package dev.ordeal.harness.runner;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.environment.jvm.FreshTarget;
+import dev.ordeal.workload.Workload;
+import dev.ordeal.workload.WorkloadPlan;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tells another JVM with the same class path how to make a target or a workload that nobody has
+ * registered: by a constructor without parameters, as a record, or from the body of a lambda.
+ *
+ * @param method the body of a lambda in that class; empty if the class itself is meant
+ * @param values the components of a record, or what a lambda has captured, as JSON
+ */
+record Portable(String type, String method, List<String> values) {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /**
+   * Describes an object.
+   *
+   * @throws IllegalArgumentException with one line, if it is a lambda that cannot be found again
+   */
+  static Portable of(Object object) {
+    Class<?> type = object.getClass();
+    if (type.isHidden() && object instanceof WorkloadPlan lambda) {
+      return ofLambda(lambda);
+    }
+    List<Object> values = new ArrayList<>();
+    try {
+      if (FreshTarget.isCopied(type)) {
+        for (RecordComponent component : type.getRecordComponents()) {
+          values.add(open(component.getAccessor()).invoke(object));
+        }
+      }
+      return new Portable(type.getName(), "", json(values));
+    } catch (ReflectiveOperationException | JsonProcessingException e) {
+      // It may be registered; if not, the other JVM says what it needs.
+      return new Portable(type.getName(), "", List.of());
+    }
+  }
+
+  /** A lambda does not name its body, so this looks for the only one that makes such a workload. */
+  private static Portable ofLambda(WorkloadPlan lambda) {
+    Class<?> host = lambda.getClass().getNestHost();
+    List<Portable> found = new ArrayList<>();
+    try {
+      List<Object> captured = new ArrayList<>();
+      Field[] fields = lambda.getClass().getDeclaredFields();
+      for (Field field : Stream.of(fields).sorted(Comparator.comparing(Field::getName)).toList()) {
+        captured.add(open(field).get(lambda));
+      }
+      for (Class<?> member : host.getNestMembers()) {
+        for (Method body : member.getDeclaredMethods()) {
+          if (isBody(body, captured.size())) {
+            Portable candidate = new Portable(member.getName(), body.getName(), json(captured));
+            if (candidate.makes(lambda.name())) {
+              found.add(candidate);
+            }
+          }
+        }
+      }
+    } catch (ReflectiveOperationException | JsonProcessingException e) {
+      found.clear();
+    }
+    if (found.size() != 1) {
+      throw new IllegalArgumentException(
+          ("the simulation runs in another JVM, so the workload '%s' must be the only lambda of that"
+                  + " name in %s and capture only numbers and texts; or make it a class or a record")
+              .formatted(lambda.name(), host.getSimpleName()));
+    }
+    return found.get(0);
+  }
+
+  private static boolean isBody(Method method, int captured) {
+    return method.isSynthetic()
+        && Modifier.isStatic(method.getModifiers())
+        && method.getReturnType() == Workload.class
+        && method.getParameterCount() == captured + 1
+        && method.getParameterTypes()[captured] == long.class;
+  }
+
+  private boolean makes(String workload) {
+    try {
+      return make(WorkloadPlan.class).name().equals(workload);
+    } catch (IllegalArgumentException | IllegalStateException anotherLambda) {
+      return false;
+    }
+  }
+
+  private static List<String> json(List<Object> values) throws JsonProcessingException {
+    List<String> texts = new ArrayList<>();
+    for (Object value : values) {
+      texts.add(JSON.writeValueAsString(value));
+    }
+    return texts;
+  }
+
+  /** Returns whether an object has the class that this one describes. */
+  boolean isOf(Object object) {
+    return method.isEmpty()
+        ? object.getClass().getName().equals(type)
+        : object.getClass().isHidden();
+  }
+
+  /**
+   * Makes the object.
+   *
+   * @throws IllegalArgumentException with one line that says what its class needs
+   */
+  <T> T make(Class<T> kind) {
+    try {
+      Class<?> found = Class.forName(type, true, Thread.currentThread().getContextClassLoader());
+      if (!method.isEmpty()) {
+        return kind.cast(lambda(found));
+      }
+      RecordComponent[] components =
+          values.isEmpty() ? new RecordComponent[0] : found.getRecordComponents();
+      Constructor<?> constructor =
+          found.getDeclaredConstructor(
+              Stream.of(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
+      Type[] types =
+          Stream.of(components).map(RecordComponent::getGenericType).toArray(Type[]::new);
+      return kind.cast(open(constructor).newInstance(arguments(types).toArray()));
+    } catch (ReflectiveOperationException | JsonProcessingException e) {
+      throw new IllegalArgumentException(
+          "the simulation runs in another JVM, so "
+              + type
+              + " needs a constructor without parameters, or must be a record of numbers and texts",
+          e);
+    }
+  }
+
+  private WorkloadPlan lambda(Class<?> host) throws JsonProcessingException, NoSuchMethodException {
+    Method body =
+        Stream.of(host.getDeclaredMethods())
+            .filter(each -> each.getName().equals(method))
+            .findFirst()
+            .orElseThrow(() -> new NoSuchMethodException(method));
+    List<Object> captured = arguments(body.getGenericParameterTypes());
+    return seed -> {
+      try {
+        return (Workload)
+            open(body).invoke(null, Stream.concat(captured.stream(), Stream.of(seed)).toArray());
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("the workload failed: " + e.getCause(), e);
+      }
+    };
+  }
+
+  private List<Object> arguments(Type[] types) throws JsonProcessingException {
+    List<Object> arguments = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      arguments.add(JSON.readValue(values.get(i), JSON.constructType(types[i])));
+    }
+    return arguments;
+  }
+
+  private static <T extends AccessibleObject> T open(T member) {
+    member.setAccessible(true);
+    return member;
+  }
+}

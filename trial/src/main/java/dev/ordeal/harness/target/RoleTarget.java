@@ -1,0 +1,134 @@
+package dev.ordeal.harness.target;
+
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.workload.Client;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A system whose nodes run different programs, such as a service and the ZooKeeper that it uses.
+ * Each role is a target of its own, so a built-in one fits. A role finds the nodes of another by
+ * {@link NodeView#dial}, with that role's names for ports. A fault can aim at a role: {@code
+ * kill:shop}.
+ *
+ * <p>This type is API.
+ */
+public interface RoleTarget extends Target {
+
+  /** Returns the roles. Clients talk to the nodes of the last one, through its target's client. */
+  List<Role> roles();
+
+  /** Returns the nodes of each role, and each node alone, by name; empty for other targets. */
+  static Map<String, List<String>> aims(Target target) {
+    Map<String, List<String>> aims = new LinkedHashMap<>();
+    if (target instanceof RoleTarget system) {
+      for (Role role : system.roles()) {
+        aims.put(role.name(), role.nodeNames());
+        role.nodeNames().forEach(node -> aims.put(node, List.of(node)));
+      }
+    }
+    return aims;
+  }
+
+  /** Returns those of some nodes that clients talk to. */
+  static List<String> servingClients(Target target, List<String> nodes) {
+    return target instanceof RoleTarget system
+        ? nodes.stream().filter(new Roles(system).served().nodeNames()::contains).toList()
+        : nodes;
+  }
+
+  /** Returns those of a target's ports on which a node serves its clients. */
+  static List<Port> clientPorts(Target target, String node) {
+    return target instanceof RoleTarget system
+        ? new Roles(system).clientPorts(node)
+        : target.ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
+  }
+
+  /** Returns the nodes of all roles, whatever the number. */
+  @Override
+  default List<String> nodeNames(int nodes) {
+    return new Roles(this).nodes();
+  }
+
+  @Override
+  default List<Port> ports() {
+    return new Roles(this).ports();
+  }
+
+  /** All containers of a cluster have the same image, so roles do not run in them. */
+  @Override
+  default Set<NodeView.World> worlds() {
+    return Set.of(NodeView.World.LOCAL);
+  }
+
+  @Override
+  default Launch launch(NodeView view) {
+    Roles roles = new Roles(this);
+    return roles.of(view.node()).target().launch(new RoleView(roles, view));
+  }
+
+  @Override
+  default CompletionStage<Boolean> ready(ClientView view) {
+    Roles roles = new Roles(this);
+    return roles.of(view.node()).target().ready(roles.ofRole(view));
+  }
+
+  @Override
+  default Duration startLimit() {
+    return roles().stream()
+        .map(role -> role.target().startLimit())
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
+  @Override
+  default CompletionStage<Map<String, String>> leaders(ClientView view) {
+    Roles roles = new Roles(this);
+    Role role = roles.of(view.node());
+    return role.target().leaders(roles.ofRole(view)).thenApply(seen -> Roles.leaders(role, seen));
+  }
+
+  @Override
+  default List<List<String>> groups(List<String> nodes) {
+    return roles().stream()
+        .flatMap(each -> each.target().groups(each.nodeNames()).stream())
+        .toList();
+  }
+
+  @Override
+  default Optional<String> refusal(Fault fault) {
+    return roles().stream().flatMap(role -> role.target().refusal(fault).stream()).findFirst();
+  }
+
+  @Override
+  default Optional<String> refusal(String workload) {
+    return new Roles(this).served().target().refusal(workload);
+  }
+
+  @Override
+  default Set<String> functions() {
+    return new Roles(this).served().target().functions();
+  }
+
+  @Override
+  default boolean storesAnyValue() {
+    return new Roles(this).served().target().storesAnyValue();
+  }
+
+  @Override
+  default Client client(int process, ClientView view) {
+    Roles roles = new Roles(this);
+    return roles.served().target().client(process, roles.ofRole(view));
+  }
+
+  @Override
+  default Client executing(String workload, Client client) {
+    return new Roles(this).served().target().executing(workload, client);
+  }
+}

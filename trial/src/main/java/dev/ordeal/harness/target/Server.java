@@ -1,0 +1,149 @@
+package dev.ordeal.harness.target;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A program that Ordeal starts but has no client for: an application, or a server that it uses. It
+ * is ready once it accepts connections on its {@link #port}, and at once if it has none. Immutable;
+ * each method returns a changed copy.
+ *
+ * <p>This type is API.
+ */
+public final class Server implements Target {
+
+  /** The name of the port that {@link #port} sets. */
+  public static final String CLIENT = "client";
+
+  private static final int CONNECT_MILLIS = 1_000;
+
+  private final Function<NodeView, Launch> launch;
+  private final List<Port> ports;
+  private final String url;
+
+  private Server(Function<NodeView, Launch> launch, List<Port> ports, String url) {
+    this.launch = launch;
+    this.ports = List.copyOf(ports);
+    this.url = url;
+  }
+
+  /** Returns a server whose nodes are started as this function says. */
+  public static Server of(Function<NodeView, Launch> launch) {
+    return new Server(launch, List.of(), "http://%s");
+  }
+
+  /** Returns a server that is started as another target's nodes are, and has its ports. */
+  public static Server like(Target target) {
+    return new Server(target::launch, target.ports(), "%s");
+  }
+
+  /** Returns any Java program. */
+  public static Server program(JavaProgram program) {
+    return of(view -> Launch.of(program.command(view)));
+  }
+
+  /** Returns any Java program, such as one from Maven Central. */
+  public static Server program(ClassPath classPath, String mainClass, String... arguments) {
+    return program(JavaProgram.of(classPath, mainClass).arguments(arguments));
+  }
+
+  /** Returns a program of this project. It has the class path of the tests, and asserts are on. */
+  public static Server program(Class<?> main, String... arguments) {
+    return program(
+        JavaProgram.of(projectClassPath(), main.getName()).options("-ea").arguments(arguments));
+  }
+
+  /** Returns the class path of the tests without the jar that would configure their logging. */
+  public static ClassPath projectClassPath() {
+    Path own = ClassPath.of().withClassesOf(Server.class).files().get(0);
+    return ClassPath.of(
+        ClassPath.ofThisProgram().files().stream()
+            .filter(entry -> Files.exists(entry) && !isSame(entry, own))
+            .toArray(Path[]::new));
+  }
+
+  private static boolean isSame(Path one, Path other) {
+    try {
+      return Files.isSameFile(one, other);
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  /** Sets the port on which it serves clients. */
+  public Server port(int number) {
+    Stream<Port> others = ports.stream().filter(port -> !port.name().equals(CLIENT));
+    Port client = new Port(CLIENT, number, Port.Role.CLIENT);
+    return new Server(launch, Stream.concat(Stream.of(client), others).toList(), url);
+  }
+
+  /** Changes how it is started, as in {@code launched(launch -> launch.environment("A", "b"))}. */
+  public Server launched(Function<Launch, Launch> change) {
+    return new Server(launch.andThen(change), ports, url);
+  }
+
+  /** Sets the form of its URL, with {@code %s} for host and port. Default: {@code http://%s}. */
+  public Server url(String form) {
+    return new Server(launch, ports, form);
+  }
+
+  /** Returns the URL of a node. */
+  public String url(HostPort node) {
+    return url.replace("%s", node.toString());
+  }
+
+  @Override
+  public String name() {
+    return "server";
+  }
+
+  @Override
+  public String description() {
+    return "A program without a client";
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of();
+  }
+
+  @Override
+  public List<Port> ports() {
+    return ports;
+  }
+
+  @Override
+  public Duration startLimit() {
+    return Duration.ofMinutes(2);
+  }
+
+  @Override
+  public Launch launch(NodeView view) {
+    return launch.apply(view);
+  }
+
+  @Override
+  public CompletionStage<Boolean> ready(ClientView view) {
+    return Probe.ask(
+        () -> {
+          for (Port port : RoleTarget.clientPorts(this, view.node())) {
+            HostPort address = view.address(port.name());
+            try (Socket socket = new Socket()) {
+              socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+            } catch (IOException e) {
+              throw new IOException("port " + port.number() + ": " + e.getMessage(), e);
+            }
+          }
+          return true;
+        });
+  }
+}

@@ -1,0 +1,76 @@
+package dev.ordeal.harness.world;
+
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.Target;
+import java.time.Duration;
+
+/**
+ * The simulated machines of a test. The test itself runs on one of them, so its clock, sleep and
+ * sockets are simulated, and it finds each node under its name. No fault hits that machine.
+ *
+ * <p>This type is API.
+ */
+public interface World {
+
+  /**
+   * Code that fails by throwing anything.
+   *
+   * <p>This type is API.
+   */
+  @FunctionalInterface
+  interface Check {
+    /** Runs it. */
+    void run() throws Exception;
+  }
+
+  /**
+   * Starts nodes, and returns when all are ready. A node whose process ends with an error later is
+   * started again after a second, as an operator's supervisor would do.
+   */
+  Service start(Role role);
+
+  /** Starts one node with this name. */
+  default Service start(String name, Target program) {
+    return start(name, 1, program);
+  }
+
+  /** Starts so many nodes: name1, name2 and so on. */
+  default Service start(String name, int nodes, Target program) {
+    return start(new Role(name, nodes, program));
+  }
+
+  /**
+   * Lets the search hit these nodes from now until {@link #heal}: it kills, pauses and cuts them,
+   * delays their messages and resets their connections. It returns at once.
+   */
+  default void faults(Service... victims) {
+    faults("kill,pause,cut,reset,delay", victims);
+  }
+
+  /**
+   * The same with chosen faults.
+   *
+   * @param faults some of kill, power, pause, cut, reset, delay and slow-disk, with commas between
+   */
+  void faults(String faults, Service... victims);
+
+  /**
+   * Begins no more faults, lets those of the search take their full time, ends those that the test
+   * has made itself, and returns when all nodes are ready.
+   */
+  void heal();
+
+  /** Holds back what some nodes send to others; connections stay open. */
+  void hold(Service from, Service to);
+
+  /** Delivers what was held back, and all that follows. */
+  void release(Service from, Service to);
+
+  /** Repeats a check until it passes, for at most two simulated minutes. */
+  default void eventually(Check check) {
+    eventually(Duration.ofMinutes(2), check);
+  }
+
+  /** Repeats a check until it passes, and fails as the last try did if the time is over. */
+  void eventually(Duration limit, Check check);
+}

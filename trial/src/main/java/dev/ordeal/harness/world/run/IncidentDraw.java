@@ -1,0 +1,90 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Draws the faults of one run from the moments that earlier runs had. A rare kind of event gets the
+ * same chance as a frequent one.
+ */
+final class IncidentDraw {
+  private static final int INCIDENTS_MAX = 4;
+  private static final long MILLI = 1_000_000;
+
+  /** From less than any time-out to more than the usual leases and sessions. */
+  private static final List<Long> LENGTHS_MILLIS = List.of(200L, 2_000L, 2_000L, 12_000L, 65_000L);
+
+  private final SplittableRandom random;
+  private final List<Moment> calm;
+  private final List<Moment> all;
+
+  /**
+   * Prepares to draw.
+   *
+   * @param calm the last moment of each kind in a run without faults
+   * @param troubled the same for kinds that only occur after a fault
+   */
+  IncidentDraw(long seed, List<Moment> calm, List<Moment> troubled) {
+    this.random = new SplittableRandom(seed).split();
+    this.calm = calm;
+    this.all = Stream.concat(calm.stream(), troubled.stream()).toList();
+  }
+
+  /** Draws faults for the nodes of these services. */
+  List<Incident> of(List<Harm> harms, List<List<String>> services) {
+    List<Incident> incidents = new ArrayList<>();
+    for (int left = 1 + random.nextInt(INCIDENTS_MAX); left > 0; left--) {
+      List<String> service = any(services);
+      Moment moment = moment(incidents.isEmpty() || random.nextBoolean() ? calm : all, service);
+      Harm harm = any(harms);
+      long nanos = harm == Harm.RESET ? 0 : any(LENGTHS_MILLIS) * MILLI;
+      incidents.add(new Incident(moment, harm, victims(moment, service), nanos));
+    }
+    return incidents;
+  }
+
+  /** Half of all faults land at a send, since a write to another system is one, and its answer. */
+  private Moment moment(List<Moment> last, List<String> service) {
+    List<Moment.AtEvent> events = only(Moment.AtEvent.class, last);
+    List<Moment.AtEvent> sends =
+        events.stream().filter(each -> each.kind().action() == ProgramEvent.Kind.SEND).toList();
+    List<Moment.AtEvent> choice =
+        switch (random.nextInt(6)) {
+          case 0, 1 -> at(service, sends);
+          case 2 -> sends;
+          case 3, 4 -> at(service, events);
+          default -> List.of();
+        };
+    if (choice.isEmpty()) {
+      long length = only(Moment.AtTime.class, calm).stream().mapToLong(Moment.AtTime::nanos).sum();
+      return new Moment.AtTime(random.nextLong(length / MILLI + 1) * MILLI);
+    }
+    Moment.AtEvent kind = any(choice);
+    return new Moment.AtEvent(kind.node(), kind.kind(), 1 + random.nextInt(kind.count()));
+  }
+
+  private List<String> victims(Moment moment, List<String> service) {
+    if (random.nextInt(4) == 0) {
+      return service;
+    }
+    return List.of(
+        moment instanceof Moment.AtEvent event && service.contains(event.node())
+            ? event.node()
+            : any(service));
+  }
+
+  private static List<Moment.AtEvent> at(List<String> nodes, List<Moment.AtEvent> events) {
+    return events.stream().filter(event -> nodes.contains(event.node())).toList();
+  }
+
+  private static <T> List<T> only(Class<T> type, List<Moment> moments) {
+    return moments.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  private <T> T any(List<T> some) {
+    return some.get(random.nextInt(some.size()));
+  }
+}

@@ -1,0 +1,208 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.walk.TimeText;
+import dev.ordeal.history.Operation;
+import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.workload.Completion;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One run of a test, as the scheduler's thread sees it: its nodes, their faults, and its end. */
+final class RunningTest {
+  private static final long SUPERVISOR_NANOS = 1_000_000_000L;
+
+  /** A program without a port is ready at once, so it gets this long to fail at its start. */
+  private static final long FIRST_LOOK_NANOS = 100_000_000L;
+
+  /** So often in a row a node may crash while the test waits for it and no fault is in force. */
+  private static final int CRASHES_MAX = 3;
+
+  private final TestTrial trial;
+  private final TestStage stage;
+  private final Runnable done;
+  private final TestBed bed;
+  private final Incidents incidents;
+  private final IncidentDraw draw;
+  private final NodeLogs logs = new NodeLogs();
+  private final Map<String, Role> roles = new LinkedHashMap<>();
+  private final Map<String, Integer> crashes = new LinkedHashMap<>();
+  private boolean awaitsNodes;
+  private boolean over;
+
+  RunningTest(TestTrial trial, TestStage stage, Runnable done) {
+    this.trial = trial;
+    this.stage = stage;
+    this.done = done;
+    this.bed = stage.deployment().testBed();
+    this.incidents = new Incidents(stage, trial.faults().stream().map(Incident::read).toList());
+    this.draw = new IncidentDraw(trial.seed(), moments(trial.calm()), moments(trial.troubled()));
+  }
+
+  private static List<Moment> moments(List<String> words) {
+    return words.stream().map(Moment::read).toList();
+  }
+
+  Supplier<Course> begin() {
+    stage.deployment().watch(this::hear);
+    bed.run(
+        classes -> {
+          Runnable ending =
+              trial
+                  .test()
+                  .run(classes, new SimulatedWorld(this))
+                  .map(thrown -> TestFailure.of(thrown, trial.test()))
+                  .<Runnable>map(failure -> () -> fail(failure))
+                  .orElse(this::pass);
+          execute(ending);
+        });
+    stage.after(SUPERVISOR_NANOS, this::supervise);
+    stage.after(
+        trial.limitNanos(),
+        () -> fail(TestFailure.ofEndless(TimeText.of(trial.limitNanos()), bed.threads())));
+    return incidents::course;
+  }
+
+  /** Hands a task from a simulated thread to the scheduler. */
+  void execute(Runnable task) {
+    stage.deployment().loop().execute(task);
+  }
+
+  TestStage stage() {
+    return stage;
+  }
+
+  NodeLogs logs() {
+    return logs;
+  }
+
+  Incidents incidents() {
+    return incidents;
+  }
+
+  private boolean hear(ProgramEvent event) {
+    if (!roles.containsKey(event.host())) {
+      return false;
+    }
+    if (event.kind() == ProgramEvent.Kind.LOG) {
+      logs.add(event.host(), event.subject());
+    }
+    return incidents.hear(event);
+  }
+
+  void start(Role role, Runnable then) {
+    bed.start(role);
+    role.nodeNames().forEach(node -> roles.put(node, role));
+    stage.record(
+        new Operation(TestOutcome.START, role.name(), null), Completion.ok(role.nodeNames()));
+    awaitReady(role.nodeNames(), then);
+  }
+
+  void awaitReady(List<String> nodes, Runnable then) {
+    long limit =
+        nodes.stream()
+            .mapToLong(node -> roles.get(node).target().startLimit().toNanos())
+            .max()
+            .orElse(0);
+    crashes.clear();
+    awaitsNodes = true;
+    stage.after(
+        FIRST_LOOK_NANOS,
+        () ->
+            stage.awaitReady(
+                nodes,
+                limit,
+                unready -> {
+                  if (!unready.isEmpty()) {
+                    String first = unready.keySet().iterator().next();
+                    fail(
+                        TestFailure.ofNode(
+                            "is not ready after %s (%s)%s"
+                                .formatted(
+                                    TimeText.of(limit), Unready.text(unready), lastWords(first)),
+                            first));
+                  } else {
+                    awaitsNodes = false;
+                    restartCrashed();
+                    then.run();
+                  }
+                }));
+  }
+
+  void allowFaults(List<Harm> harms, List<List<String>> services) {
+    incidents.open(trial.calm().isEmpty() ? List.of() : draw.of(harms, services));
+  }
+
+  void heal(Runnable then) {
+    List<String> nodes = List.copyOf(roles.keySet());
+    incidents.close(
+        () -> {
+          stage.faults().release(nodes, nodes, () -> {});
+          stage.faults().back(nodes, () -> {});
+          stage.record(new Operation("heal", null, null), Completion.ok(null));
+          awaitReady(nodes, then);
+        });
+  }
+
+  private void supervise() {
+    restartCrashed();
+    stage.after(SUPERVISOR_NANOS, this::supervise);
+  }
+
+  /** A crash that no fault explains fails the test. */
+  private void restartCrashed() {
+    for (String node : bed.crashed()) {
+      if (!stage.faults().hasHadAny()) {
+        fail(TestFailure.ofNode("has crashed without any fault" + lastWords(node), node));
+      } else if (awaitsNodes && crashes.merge(node, 1, Integer::sum) > CRASHES_MAX) {
+        fail(TestFailure.ofNode("cannot start again" + lastWords(node), node));
+      } else if (stage.faults().lives(node)) {
+        stage.faults().restart(Set.of(node));
+      }
+    }
+  }
+
+  private String lastWords(String node) {
+    return stage
+        .deployment()
+        .lastException(node)
+        .or(() -> logs.last(node))
+        .map(words -> ": " + words)
+        .orElse("");
+  }
+
+  private void pass() {
+    if (!stage.faults().hasHadAny()) {
+      restartCrashed();
+    }
+    end(Completion.ok(List.of()));
+  }
+
+  private void fail(TestFailure failure) {
+    List<String> value =
+        Stream.concat(Stream.of(failure.kind()), failure.stack().stream()).toList();
+    end(Completion.fail(value, failure.message()));
+  }
+
+  private void end(Completion how) {
+    if (!over) {
+      over = true;
+      bed.assertions()
+          .reached()
+          .forEach(
+              (message, reached) ->
+                  stage.record(
+                      new Operation(TestOutcome.SOMETIMES, message, null), Completion.ok(reached)));
+      stage.record(new Operation(TestOutcome.END, null, null), how);
+      done.run();
+    }
+  }
+}

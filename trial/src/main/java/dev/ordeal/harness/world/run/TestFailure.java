@@ -1,0 +1,75 @@
+package dev.ordeal.harness.world.run;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Why a run of a test failed.
+ *
+ * @param kind equal for two runs that fail in the same way
+ * @param stack where it happened, a line for each frame
+ */
+record TestFailure(String kind, String message, List<String> stack) {
+  private static final int CAUSES_MAX = 5;
+
+  /** Frames that say nothing about the test. */
+  private static final List<String> HIDDEN =
+      List.of(
+          "dev.ordeal.harness.",
+          "org.junit.",
+          "jdk.internal.",
+          "java.lang.reflect.",
+          "java.lang.VirtualThread");
+
+  /** Two failures are alike if the same line of the test threw the same kind of exception. */
+  static TestFailure of(Throwable thrown, TestMethod test) {
+    String outermost = test.type().replaceFirst("\\$.*", "");
+    List<StackTraceElement> shown =
+        Stream.of(thrown.getStackTrace())
+            .filter(frame -> HIDDEN.stream().noneMatch(frame.getClassName()::startsWith))
+            .toList();
+    String line =
+        shown.stream()
+            .filter(frame -> frame.getClassName().startsWith(outermost))
+            .map(frame -> " in line " + frame.getLineNumber())
+            .findFirst()
+            .orElse("");
+    StringBuilder message =
+        new StringBuilder(
+            thrown instanceof AssertionError && thrown.getMessage() != null
+                ? thrown.getMessage().strip()
+                : thrown.toString());
+    Stream.iterate(thrown.getCause(), cause -> cause != null, Throwable::getCause)
+        .limit(CAUSES_MAX)
+        .forEach(cause -> message.append("\nCaused by: ").append(cause));
+    return new TestFailure(
+        thrown.getClass().getName() + line,
+        message.toString(),
+        shown.stream().map(TestFailure::words).toList());
+  }
+
+  /** Leaves out the name of the class loader, which keeps an IDE from linking the line. */
+  private static String words(StackTraceElement frame) {
+    return new StackTraceElement(
+            frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
+        .toString();
+  }
+
+  static TestFailure ofNode(String what, String node) {
+    return new TestFailure(what.replaceFirst("[(:].*", ""), node + " " + what, List.of());
+  }
+
+  /** The test has not ended in time; its own thread is the first of the dump. */
+  static TestFailure ofEndless(String limit, String threads) {
+    return new TestFailure(
+        "endless",
+        "The test has not ended after " + limit + " of simulated time.",
+        threads
+            .lines()
+            .skip(1)
+            .takeWhile(line -> !line.isEmpty())
+            .map(line -> line.strip().replaceFirst("^at (.*/)?", ""))
+            .filter(frame -> HIDDEN.stream().noneMatch(frame::startsWith))
+            .toList());
+  }
+}

@@ -1,0 +1,114 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.world.World;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A test by its name, so that another JVM can load it anew for each run.
+ *
+ * @param type the class whose instance runs it; the method may be inherited
+ */
+public record TestMethod(String type, String method) {
+  private static final String BEFORE = "org.junit.jupiter.api.BeforeEach";
+  private static final String AFTER = "org.junit.jupiter.api.AfterEach";
+
+  private record Call(Object instance, Method method) {
+    void run(World world) throws ReflectiveOperationException {
+      method.setAccessible(true);
+      method.invoke(instance, Collections.nCopies(method.getParameterCount(), world).toArray());
+    }
+  }
+
+  /** Runs it with its methods for set-up and tear-down, and returns what it threw. */
+  Optional<Throwable> run(ClassLoader classes, World world) {
+    try {
+      List<Object> instances = instances(classes.loadClass(type));
+      for (Call before : calls(instances, BEFORE)) {
+        before.run(world);
+      }
+      Object own = instances.get(instances.size() - 1);
+      Method body =
+          methods(own.getClass()).stream()
+              .filter(each -> each.getName().equals(method))
+              .filter(each -> List.of(each.getParameterTypes()).equals(List.of(World.class)))
+              .findFirst()
+              .orElseThrow(() -> new NoSuchMethodException(type + "." + method + "(World)"));
+      new Call(own, body).run(world);
+      List<Call> afterwards = new ArrayList<>(calls(instances, AFTER));
+      Collections.reverse(afterwards);
+      for (Call after : afterwards) {
+        after.run(world);
+      }
+      return Optional.empty();
+    } catch (InvocationTargetException e) {
+      return Optional.of(e.getCause());
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      return Optional.of(
+          new IllegalStateException(
+              "a simulation test needs a constructor without parameters, and methods that take at"
+                  + " most a World: "
+                  + e,
+              e));
+    }
+  }
+
+  /** Returns an instance of a class after those of the classes that it is nested in. */
+  private static List<Object> instances(Class<?> type) throws ReflectiveOperationException {
+    boolean inner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
+    List<Object> instances = inner ? instances(type.getEnclosingClass()) : new ArrayList<>();
+    Constructor<?> constructor =
+        inner
+            ? type.getDeclaredConstructor(type.getEnclosingClass())
+            : type.getDeclaredConstructor();
+    constructor.setAccessible(true);
+    instances.add(
+        inner
+            ? constructor.newInstance(instances.get(instances.size() - 1))
+            : constructor.newInstance());
+    return instances;
+  }
+
+  private static List<Call> calls(List<Object> instances, String annotation) {
+    return instances.stream()
+        .flatMap(
+            instance ->
+                methods(instance.getClass()).stream()
+                    .filter(each -> has(each, annotation))
+                    .map(each -> new Call(instance, each)))
+        .toList();
+  }
+
+  private static boolean has(Method method, String annotation) {
+    return Stream.of(method.getAnnotations())
+        .map(Annotation::annotationType)
+        .anyMatch(each -> each.getName().equals(annotation));
+  }
+
+  /** Returns inherited methods first, and those of one class by name: their order is not fixed. */
+  private static List<Method> methods(Class<?> type) {
+    List<Method> all = new ArrayList<>();
+    Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+        .forEach(parent -> all.addAll(methods(parent)));
+    for (Method own :
+        Stream.of(type.getDeclaredMethods())
+            .sorted(Comparator.comparing(Method::toString))
+            .toList()) {
+      all.removeIf(
+          each ->
+              each.getName().equals(own.getName())
+                  && List.of(each.getParameterTypes()).equals(List.of(own.getParameterTypes())));
+      all.add(own);
+    }
+    return all;
+  }
+}

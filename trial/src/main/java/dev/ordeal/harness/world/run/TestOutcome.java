@@ -1,0 +1,55 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.check.Budget;
+import dev.ordeal.check.Checker;
+import dev.ordeal.check.Findings;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.History;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the history of a test: what it started, what its programs reached, and how it ended. */
+final class TestOutcome implements Checker {
+
+  /** The operation that starts a role; its value has the nodes. */
+  static final String START = "start";
+
+  /** Its key is an assertion that must hold at some time, and its value whether it did. */
+  static final String SOMETIMES = "sometimes";
+
+  /** The last operation. If it fails, its value has the kind of failure and then the stack. */
+  static final String END = "end";
+
+  @Override
+  public String name() {
+    return "test";
+  }
+
+  @Override
+  public Verdict check(History history, Budget budget) {
+    Optional<Event> end = completed(history, END).stream().findFirst();
+    if (end.isEmpty()) {
+      return new Verdict.Unknown("The test did not come to its end.");
+    }
+    return end.get().type() == EventType.OK
+        ? new Verdict.Valid("The test passed.", Findings.NONE, List.of())
+        : new Verdict.Invalid(end.get().error());
+  }
+
+  static List<Event> completed(History history, String function) {
+    return history.events().stream()
+        .filter(event -> !event.isNemesis() && event.type().completes())
+        .filter(event -> event.operation().f().equals(function))
+        .toList();
+  }
+
+  /** Returns the values of these operations, which are lists of texts, as one list. */
+  static List<String> texts(History history, String function) {
+    return completed(history, function).stream()
+        .flatMap(event -> ((List<?>) event.operation().value()).stream())
+        .map(Object::toString)
+        .toList();
+  }
+}

@@ -1,0 +1,232 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.shrink.DeltaDebugging;
+import dev.ordeal.history.History;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Runs a test with one seed after the other, until one fails or the budget is used. The first run
+ * has no faults; it shows which moments there are to put them at.
+ */
+public final class TestSearch {
+
+  /** The property that lists the faults of a single run. */
+  public static final String FAULTS_PROPERTY = "ordeal.faults";
+
+  private static final String NONE = "none";
+
+  /**
+   * What to run.
+   *
+   * @param named has the name and the store for a failing run
+   * @param seeds how many to try at most
+   * @param budget the real time after which no further seed begins; shrinking gets as much again
+   * @param timeLimit the simulated time that one run may take
+   * @param command runs the test with a first seed
+   */
+  public record Request(
+      TestMethod test,
+      Trial named,
+      long firstSeed,
+      int seeds,
+      Duration budget,
+      Duration timeLimit,
+      LongFunction<String> command) {}
+
+  /** How it ended, in words for the test's output. */
+  public record Outcome(boolean passed, String words) {}
+
+  private final Request request;
+  private final TrialSimulator simulator;
+  private final TrialListener listener;
+  private final Tally tally = new Tally();
+
+  /**
+   * Prepares a search.
+   *
+   * @param listener hears of the run that is stored
+   */
+  public TestSearch(Request request, TrialSimulator simulator, TrialListener listener) {
+    this.request = request;
+    this.simulator = simulator;
+    this.listener = listener;
+  }
+
+  /** Searches. A pass needs at least one fault, if the test has allowed any. */
+  public Outcome run() {
+    long begun = System.nanoTime();
+    TrialSimulator quick = simulator.keepingClasses();
+    for (long seed = request.firstSeed(); tally.seeds() < request.seeds(); seed++) {
+      if (isOver(begun) && tally.seeds() > 0 && !tally.lacksFaults()) {
+        break;
+      }
+      TestTrial trial = trial(seed, tally.calm(), tally.troubled());
+      try {
+        SimulatedTrial run = run(trial, quick);
+        if (run.verdict().status() != Verdict.Status.VALID) {
+          Optional<Outcome> failure = confirmed(trial, run, quick);
+          if (failure.isPresent()) {
+            return failure.get();
+          }
+          System.err.println(
+              "seed " + seed + " fails only with kept classes, so all are loaded anew");
+          quick = simulator;
+          run = run(trial, simulator);
+          if (run.verdict().status() != Verdict.Status.VALID) {
+            return confirmed(trial, run, simulator).orElseThrow();
+          }
+        }
+        tally.add(run);
+      } catch (TrialException e) {
+        return notSimulated(e, seed, request.command().apply(request.firstSeed()));
+      }
+    }
+    return tally.lacksFaults()
+        ? new Outcome(
+            false,
+            "No fault landed in "
+                + tally.seeds()
+                + " seeds, so none was tested: allow more seeds, or let the test do more between faults() and heal().")
+        : new Outcome(true, tally.words(request.firstSeed()));
+  }
+
+  /**
+   * Runs the first seed alone, with these faults.
+   *
+   * @param faults lines with semicolons between them, or {@code none}
+   * @throws IllegalArgumentException with one line, if they cannot be read
+   */
+  public Outcome repeat(String faults) {
+    List<String> lines =
+        faults.strip().equals(NONE)
+            ? List.of()
+            : Stream.of(faults.split(";", -1)).map(Incident::read).map(Incident::words).toList();
+    TestTrial trial = trial(request.firstSeed(), List.of(), List.of()).with(lines, List.of());
+    try {
+      SimulatedTrial run = run(trial, simulator);
+      return run.verdict().status() == Verdict.Status.VALID
+          ? new Outcome(
+              true,
+              "Passed with seed %s and the faults that were given: %s."
+                  .formatted(trial.seed(), faults))
+          : failure(store(trial.with(lines, nodes(run.history()))), lines, "");
+    } catch (TrialException e) {
+      return notSimulated(e, trial.seed(), command(trial));
+    }
+  }
+
+  private boolean isOver(long begunNanos) {
+    return System.nanoTime() - begunNanos >= request.budget().toNanos();
+  }
+
+  private TestTrial trial(long seed, List<String> calm, List<String> troubled) {
+    return new TestTrial(
+        request.test(), seed, request.timeLimit().toNanos(), List.of(), calm, troubled, List.of());
+  }
+
+  private SimulatedTrial run(TestTrial trial, TrialSimulator by) throws TrialException {
+    return by.run(trial.scripted(request.named()), TestTrial.Reader.class, trial::text);
+  }
+
+  private TrialResult store(TestTrial trial) throws TrialException {
+    Trial named = request.named().origin(command(trial));
+    return simulator.store(trial.scripted(named), TestTrial.Reader.class, trial::text, listener);
+  }
+
+  /** Shrinks a failure and stores it; empty if it does not repeat with newly loaded classes. */
+  private Optional<Outcome> confirmed(TestTrial trial, SimulatedTrial failed, TrialSimulator by)
+      throws TrialException {
+    List<String> all = faults(failed);
+    List<String> fewest = fewest(trial, failed, by);
+    List<String> nodes = nodes(failed.history());
+    TrialResult stored = store(trial.with(fewest, nodes));
+    if (stored.verdict().status() == Verdict.Status.VALID) {
+      return by == simulator
+          ? Optional.of(
+              new Outcome(
+                  false,
+                  "%s\nSeed %s failed so, but passed when it ran again: the test is not repeatable.\nReport: %s"
+                      .formatted(failed.verdict().reason(), trial.seed(), stored.run().report())))
+          : Optional.empty();
+    }
+    String note = fewest.size() < all.size() ? ", shrunk from " + all.size() : "";
+    return Optional.of(
+        failure(stored, fewest, " (run %s of the search%s)".formatted(tally.seeds() + 1, note)));
+  }
+
+  private List<String> fewest(TestTrial trial, SimulatedTrial failed, TrialSimulator by) {
+    long begun = System.nanoTime();
+    Optional<String> kind = kind(failed);
+    return DeltaDebugging.fewest(
+        faults(failed),
+        some -> {
+          if (kind.isEmpty() || isOver(begun)) {
+            return false;
+          }
+          try {
+            SimulatedTrial run = run(trial.with(some, List.of()), by);
+            return kind(run).equals(kind) && faults(run).size() == some.size();
+          } catch (TrialException anotherFailure) {
+            return false;
+          }
+        });
+  }
+
+  private static List<String> faults(SimulatedTrial run) {
+    return run.course().steps().stream().map(Course.Taken::line).toList();
+  }
+
+  private static List<String> nodes(History history) {
+    return TestOutcome.texts(history, TestOutcome.START);
+  }
+
+  /** Returns what is equal for two runs that fail in the same way; empty if it did not fail. */
+  private static Optional<String> kind(SimulatedTrial run) {
+    return TestOutcome.texts(run.history(), TestOutcome.END).stream()
+        .findFirst()
+        .or(() -> run.violations().stream().map(each -> each.violation().rule()).findFirst());
+  }
+
+  private String command(TestTrial trial) {
+    String faults = trial.faults().isEmpty() ? NONE : String.join("; ", trial.faults());
+    return request.command().apply(trial.seed())
+        + " -D"
+        + FAULTS_PROPERTY
+        + "="
+        + Shell.quoted(faults);
+  }
+
+  private static Outcome failure(TrialResult result, List<String> faults, String note) {
+    StringBuilder words = new StringBuilder(result.verdict().reason());
+    TestOutcome.texts(result.history(), TestOutcome.END).stream()
+        .skip(1)
+        .forEach(frame -> words.append("\n\tat ").append(frame));
+    words.append("\nSeed ").append(result.plan().seed()).append(note);
+    words.append(faults.isEmpty() ? ", without a fault of the search." : ", with these faults:");
+    faults.forEach(line -> words.append("\n  ").append(line));
+    result.remarks().forEach(remark -> words.append("\nNote: ").append(remark));
+    words.append("\nTo run it again: ").append(result.plan().command());
+    words.append("\nReport: ").append(result.run().report());
+    return new Outcome(false, words.toString());
+  }
+
+  private static Outcome notSimulated(TrialException e, long seed, String command) {
+    return new Outcome(
+        false,
+        "Seed %s could not be simulated: %s\nTo run it again: %s"
+            .formatted(seed, e.getMessage(), command));
+  }
+}
