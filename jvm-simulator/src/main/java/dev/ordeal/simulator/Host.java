@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,12 @@ public final class Host {
     if (isRunning()) {
       loop.hasten(process, clock.delayOf(nanos));
     }
+  }
+
+  /** Sets the date at which the simulation began, in whole seconds, before any program starts. */
+  public void setBeginning(Instant date) {
+    clock.setBeginning(date);
+    disk.times().setBeginning(date);
   }
 
   /** Returns its disk. */

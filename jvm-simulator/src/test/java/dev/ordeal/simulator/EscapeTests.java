@@ -20,22 +20,6 @@ class EscapeTests {
   }
 
   @Test
-  void asynchronous_sockets_are_refused() throws Exception {
-    assertThat(Script.run("start n1 Sockets asynchronous", "wait 100"))
-        .contains("problem: n1: the program uses an asynchronous socket channel");
-  }
-
-  @Test
-  void udp_channels_and_pipes_are_refused_even_if_the_program_goes_on() throws Exception {
-    assertThat(Script.run("start n1 Sockets datagram", "wait 100"))
-        .contains("problem: n1: the program uses UDP");
-    assertThat(Script.run("start n1 Sockets datagram-family", "wait 100"))
-        .contains("problem: n1: the program uses UDP");
-    assertThat(Script.run("start n1 Sockets pipe", "wait 100"))
-        .contains("problem: n1: the program uses a Pipe of java.nio");
-  }
-
-  @Test
   void unix_domain_sockets_are_refused() throws Exception {
     assertThat(Script.run("start n1 Sockets unix", "wait 100"))
         .contains("problem: n1: the program uses a Unix domain socket")
@@ -62,11 +46,5 @@ class EscapeTests {
             "n1: " + file + " would leave the simulated network",
             "n1: " + name,
             "n1: " + file + " would leave the simulated network");
-  }
-
-  @Test
-  void a_service_that_watches_folders_is_refused() throws Exception {
-    assertThat(Script.run("start n1 Disk watch", "wait 100"))
-        .contains("problem: n1: the program uses a WatchService");
   }
 }

@@ -32,8 +32,7 @@ class ProgramTests {
           "virtual",
           "initialiser",
           "polling initialiser",
-          "process",
-          "udp");
+          "process");
 
   private static final String END = "== ";
 
@@ -143,7 +142,6 @@ class ProgramTests {
     assertThat(output("polling initialiser"))
         .contains("problem: n1 main works without end in a class initialiser");
     assertThat(output("process")).contains("problem: n1: the program starts another one: sleep 1");
-    assertThat(output("udp")).contains("problem: n1: the program uses UDP");
   }
 
   @Test

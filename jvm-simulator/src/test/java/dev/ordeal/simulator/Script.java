@@ -97,6 +97,16 @@ final class Script {
       case "unable" -> host.disk().trouble().setFailing(true);
       case "put" -> Files.write(directory.resolve(host.name()).resolve(words.get(2)), new byte[1]);
       case "cut" -> host.network().setCut(host(words.get(2)).network(), true);
+      case "lose" ->
+          host.network()
+              .impair(host(words.get(2)).network(), 0, 0, Double.parseDouble(words.get(3)));
+      case "disorder" ->
+          host.network()
+              .disorder(
+                  host(words.get(2)).network(),
+                  Double.parseDouble(words.get(3)),
+                  Double.parseDouble(words.get(4)),
+                  20 * MILLION);
       case "heal" -> host.network().setCut(host(words.get(2)).network(), false);
       default -> throw new IllegalArgumentException(words.get(0));
     }

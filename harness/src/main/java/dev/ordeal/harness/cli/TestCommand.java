@@ -154,7 +154,9 @@ final class TestCommand implements Callable<Integer> {
                           TrialArguments.apply(spec, trial, registry), spec)),
                   spec)
               .plan();
-      if (TrialArguments.given(spec, "on") == null && !onDocker) {
+      boolean onSim =
+          Stream.of("twice", "date").anyMatch(option -> TrialArguments.given(spec, option) != null);
+      if (TrialArguments.given(spec, "on") == null && !onDocker && !onSim) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }
       return TrialArguments.given(spec, "name") == null

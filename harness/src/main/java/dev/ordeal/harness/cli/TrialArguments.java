@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
@@ -40,11 +41,17 @@ final class TrialArguments {
       command.addOption(
           OptionSpec.builder(names(option))
               .type(String.class)
+              .arity(isFlag(option) ? "0..1" : "1")
+              .fallbackValue("true")
               .paramLabel(option.type().label())
               .description(option.description() + standard(option, defaults) + ".")
               .order(order++)
               .build());
     }
+  }
+
+  private static boolean isFlag(TrialOption<?> option) {
+    return option.type().label().equals(ValueType.flag().label());
   }
 
   private static String[] names(TrialOption<?> option) {
@@ -61,6 +68,8 @@ final class TrialArguments {
       case "node", "compose", "project" -> "";
       case "services" -> " (default: all)";
       case "engines" -> " (default: the one of this machine)";
+      case "twice" -> "";
+      case "date" -> " (default: " + ProgramWorld.DEFAULT.date() + ")";
       case "latency" -> " (default: 0)";
       case "latency-dist" -> " (default: constant)";
       case "topology" -> " (default: grid)";

@@ -1,9 +1,11 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.RunDirectory;
@@ -50,13 +52,22 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
                     .append(trace.hash())
                     .append(" over ")
                     .append(trace.events())
-                    .append(" events: the same for this seed ")
-                    .append(
-                        plan.target().messageProgram().isPresent()
-                            ? "and these programs\n"
-                            : "wherever it runs\n"));
+                    .append(" events")
+                    .append(repeats())
+                    .append('\n'));
     text.append("report: ").append(result.run().report()).append('\n');
     return text.toString();
+  }
+
+  /** A program may reach the real machine, so only a second run shows that its seed decides. */
+  private String repeats() {
+    if (plan.target().simulated().isPresent()) {
+      return ": the same for this seed wherever it runs";
+    }
+    boolean ranTwice =
+        result.verdict().status() == Verdict.Status.INVALID
+            || SimEnvironment.runsTwice(plan.environment());
+    return ranTwice ? ": the same in a second run" : "; --twice checks that the seed repeats it";
   }
 
   Map<String, Object> json() {

@@ -93,7 +93,12 @@ public record ExplorationSpace(
               : Optional.of(
                   "the simulation does not support the fault '%s'".formatted(fault.family()));
       if (refusal.isEmpty()) {
-        faults.add(fault.family());
+        // These two touch only UDP, which few Java programs use.
+        if (!isAll
+            || target.simulated().isPresent()
+            || !List.of("duplicate", "reorder").contains(fault.family())) {
+          faults.add(fault.family());
+        }
       } else if (!isAll) {
         throw new IllegalArgumentException(refusal.get());
       }

@@ -38,6 +38,8 @@ class TrialOptionsTests {
           Map.entry("compose", "a.yml,b.yml"),
           Map.entry("project", "shop"),
           Map.entry("services", "db1,db2"),
+          Map.entry("twice", "true"),
+          Map.entry("date", "2030-02-28"),
           Map.entry("target", "paxos"),
           Map.entry("plant", "M09"),
           Map.entry("nodes", "3"),

@@ -72,6 +72,11 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
   private static final String RANDOM_ACCESS = "java/io/RandomAccessFile";
   private static final String QUEUE = "java/lang/ref/ReferenceQueue";
   private static final String RESOLVER = "java/net/InetAddress$PlatformResolver";
+  private static final String INTERFACE = "java/net/NetworkInterface";
+  private static final String MACHINE = "com/sun/management/internal/OperatingSystemImpl";
+  private static final String POOL = "sun/management/MemoryPoolImpl";
+  private static final String EMITTER = "sun/management/NotificationEmitterSupport";
+  private static final String STORE = "sun/nio/fs/UnixFileStore";
   private static final String SETS = "java/util/ImmutableCollections*";
 
   static final List<JdkEdit> ALL =
@@ -383,6 +388,86 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_RESULT,
               "FileHooks.sortedFiles"),
 
+          // Interfaces and figures are those of the host.
+          first(
+              "java/net/InetAddress", "getLocalHost", RETURN_UNLESS_NULL, "NetworkHooks.localHost"),
+          at(INTERFACE, "*", "getAll", PASS_RESULT, "InterfaceHooks.all"),
+          at(INTERFACE, "*", "getByName0", PASS_ARGUMENT_AND_RESULT, "InterfaceHooks.byName"),
+          at(INTERFACE, "*", "getByIndex0", PASS_ARGUMENT_AND_RESULT, "InterfaceHooks.byIndex"),
+          at(
+              INTERFACE,
+              "*",
+              "getByInetAddress0",
+              PASS_ARGUMENT_AND_RESULT,
+              "InterfaceHooks.byAddress"),
+          first(MACHINE, "getTotalMemorySize", PASS_RETURN, "MachineHooks.memory"),
+          first(MACHINE, "getFreeMemorySize", PASS_RETURN, "MachineHooks.halfOfMemory"),
+          first(MACHINE, "getCommittedVirtualMemorySize", PASS_RETURN, "MachineHooks.halfOfMemory"),
+          first(MACHINE, "getTotalSwapSpaceSize", PASS_RETURN, "MachineHooks.none"),
+          first(MACHINE, "getFreeSwapSpaceSize", PASS_RETURN, "MachineHooks.none"),
+          first(MACHINE, "getProcessCpuTime", PASS_RETURN, "MachineHooks.none"),
+          first(MACHINE, "getCpuLoad", PASS_RETURN, "MachineHooks.idle"),
+          first(MACHINE, "getProcessCpuLoad", PASS_RETURN, "MachineHooks.idle"),
+          first(MACHINE, "getMaxFileDescriptorCount", PASS_RETURN, "MachineHooks.mostFiles"),
+          first(MACHINE, "getOpenFileDescriptorCount", PASS_RETURN, "MachineHooks.openFiles"),
+          first(
+              "sun/management/BaseOperatingSystemImpl",
+              "getSystemLoadAverage",
+              PASS_RETURN,
+              "MachineHooks.idle"),
+          first(
+              "sun/management/MemoryImpl", "getHeapMemoryUsage", PASS_RETURN, "MachineHooks.heap"),
+          first(
+              "sun/management/MemoryImpl",
+              "getNonHeapMemoryUsage",
+              PASS_RETURN,
+              "MachineHooks.besideHeap"),
+          first(POOL, "getUsage", PASS_RETURN, "MachineHooks.pool"),
+          first(POOL, "getPeakUsage", PASS_RETURN, "MachineHooks.pool"),
+          first(POOL, "getCollectionUsage", PASS_RETURN, "MachineHooks.pool"),
+          first(
+              "sun/management/CompilationImpl",
+              "getTotalCompilationTime",
+              PASS_RETURN,
+              "MachineHooks.none"),
+          first(
+              "sun/management/ManagementFactoryHelper$1",
+              "getCount",
+              PASS_RETURN,
+              "MachineHooks.none"),
+          first(
+              "sun/management/ManagementFactoryHelper$1",
+              "getTotalCapacity",
+              PASS_RETURN,
+              "MachineHooks.none"),
+          first(
+              "sun/management/ManagementFactoryHelper$1",
+              "getMemoryUsed",
+              PASS_RETURN,
+              "MachineHooks.none"),
+          first(STORE, "getTotalSpace", PASS_RETURN, "MachineHooks.disk"),
+          first(STORE, "getUsableSpace", PASS_RETURN, "MachineHooks.freeDisk"),
+          first(STORE, "getUnallocatedSpace", PASS_RETURN, "MachineHooks.freeDisk"),
+          first(OLDER_FILES, "getSpace", PASS_RETURN, "MachineHooks.space"),
+          first(EMITTER, "addNotificationListener", RETURN_IF_TRUE, "MachineHooks.hidesCollector"),
+          first(
+              EMITTER, "removeNotificationListener", RETURN_IF_TRUE, "MachineHooks.hidesCollector"),
+          first(
+              "com/sun/management/internal/GarbageCollectorExtImpl",
+              "getLastGcInfo",
+              RETURN_IF_TRUE,
+              "MachineHooks.hidesCollector"),
+          first(
+              "jdk/internal/foreign/abi/AbstractLinker",
+              "downcallHandle",
+              CALL_FIRST,
+              "LibraryHooks.linking"),
+          at(
+              "sun/security/x509/CertificateValidity",
+              "valid",
+              "after",
+              REPLACE,
+              "TimeHooks.isNotYetValid"),
           // Files show when a program has changed them, by the clock of its host.
           first(FILE_ATTRIBUTES, "get", PASS_RETURN, "FileTimeHooks.read"),
           first(FILE_ATTRIBUTES, "getIfExists", PASS_RETURN, "FileTimeHooks.read"),
@@ -546,20 +631,26 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "remove()Ljava/lang/ref/Reference;",
               RETURN_IF_TRUE,
               "SystemHooks.sleepForever"),
+          // Channels and native code.
           first(
               "java/nio/channels/spi/AsynchronousChannelProvider",
               "provider",
-              CALL_FIRST,
-              "Refusals.openAsynchronousSocket"),
-          first(
+              RETURN_UNLESS_NULL,
+              "ChannelHooks.asynchronousProvider"),
+          at(
               "java/net/DatagramSocket",
               "createDelegate",
-              CALL_FIRST,
-              "Refusals.openDatagramSocket"),
-          first(CHANNELS, "openDatagramChannel", CALL_FIRST, "Refusals.openDatagramSocket"),
-          first(CHANNELS, "openPipe", CALL_FIRST, "Refusals.openPipe"),
+              "openUninterruptibleDatagramChannel",
+              REPLACE,
+              "ChannelHooks.ofDatagramSocket"),
+          first(CHANNELS, "openDatagramChannel", CALL_FIRST, "Refusals.openRealChannel"),
+          first(CHANNELS, "openPipe", CALL_FIRST, "Refusals.openRealChannel"),
           first(
-              "sun/nio/fs/LinuxFileSystem", "newWatchService", CALL_FIRST, "Refusals.watchFolders"),
+              "sun/nio/fs/LinuxFileSystem",
+              "newWatchService",
+              RETURN_UNLESS_NULL,
+              "ChannelHooks.watchService"),
+          first("sun/nio/fs/UnixPath", "register", RETURN_UNLESS_NULL, "ChannelHooks.watch"),
           first("java/lang/Runtime", "loadLibrary0", CALL_FIRST, "Refusals.loadLibrary"),
           first("java/lang/Runtime", "load0", CALL_FIRST, "Refusals.loadLibrary"),
           at(
@@ -572,8 +663,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(
               "java/lang/ProcessBuilder",
               "start()Ljava/lang/Process;",
-              CALL_FIRST,
-              "Refusals.startProcess"));
+              RETURN_UNLESS_NULL,
+              "HelperHooks.start"));
 
   private static JdkEdit first(String type, String method, Kind kind, String hook) {
     return new JdkEdit(type, method, kind, null, hook);

@@ -32,7 +32,8 @@ final class ProgramRewriter {
           @Override
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] exceptions) {
-            return new Body(super.visitMethod(access, name, descriptor, signature, exceptions));
+            MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
+            return new NewObjects(new Body(next), name, reader.getSuperName());
           }
         },
         0);

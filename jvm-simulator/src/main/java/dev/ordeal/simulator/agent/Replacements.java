@@ -2,6 +2,8 @@ package dev.ordeal.simulator.agent;
 
 import dev.ordeal.simulator.hook.AssertHooks;
 import dev.ordeal.simulator.hook.FileHooks;
+import dev.ordeal.simulator.hook.InterfaceHooks;
+import dev.ordeal.simulator.hook.MachineHooks;
 import dev.ordeal.simulator.hook.NetworkHooks;
 import dev.ordeal.simulator.hook.RandomHooks;
 import dev.ordeal.simulator.hook.Refusals;
@@ -30,6 +32,8 @@ final class Replacements {
           SystemHooks.class,
           FileHooks.class,
           NetworkHooks.class,
+          InterfaceHooks.class,
+          MachineHooks.class,
           RemovedHooks.class,
           Refusals.class);
 

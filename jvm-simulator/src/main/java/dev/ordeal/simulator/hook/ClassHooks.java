@@ -4,6 +4,7 @@ import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.kept.ClassHeaders;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
+import dev.ordeal.simulator.thread.Identities;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -34,6 +35,11 @@ public final class ClassHooks {
       }
     }
     return type;
+  }
+
+  /** Gives an object that a program has just created a hash code from the seed. */
+  public static void identify(Object fresh) {
+    ClassHeaders.identify(fresh, Identities.next());
   }
 
   /** Sorts what the JVM lists in the order of addresses, which differs between runs. */

@@ -2,16 +2,58 @@ package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/** Native libraries: a JVM loads each file once, so every process gets a copy of its own. */
+/**
+ * Native code. A JVM loads each library once, so every process gets a copy of its own. What it does
+ * is not simulated, so the trial says what it can reach.
+ */
 public final class LibraryHooks {
+  /** A part of the real machine, and the functions of the C library that lead there. */
+  private record Part(String name, List<String> functions) {}
+
+  private static final List<Part> PARTS =
+      List.of(
+          new Part("clock", List.of("clock_gettime", "gettimeofday", "time", "dlsym")),
+          new Part("network", List.of("socket", "connect", "dlsym")),
+          new Part("disk", List.of("open", "open64", "openat", "fopen", "fopen64", "dlsym")),
+          new Part("random numbers", List.of("getrandom", "getentropy", "syscall", "dlsym")));
+
   private LibraryHooks() {}
 
   /** Returns the file to load in place of a library; the same one for those of the JDK. */
   public static String fileFor(String library) throws IOException {
     SimulatedProcess process = Running.process();
-    boolean isOfJdk = Path.of(library).startsWith(System.getProperty("java.home"));
-    return process == null || isOfJdk ? library : process.ownLibrary(library);
+    Path file = Path.of(library);
+    if (process == null || file.startsWith(System.getProperty("java.home"))) {
+      return library;
+    }
+    // The names of the functions that it imports stand between zeros.
+    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+    List<String> reached =
+        PARTS.stream()
+            .filter(
+                part -> part.functions().stream().anyMatch(f -> content.contains('\0' + f + '\0')))
+            .map(Part::name)
+            .toList();
+    if (!reached.isEmpty()) {
+      // Libraries are unpacked under names with a random number.
+      String name = file.getFileName().toString().replaceAll("\\d{8,}", "");
+      Running.loop()
+          .note("the native library " + name + " can reach the real " + String.join(", ", reached));
+    }
+    return process.ownLibrary(library);
+  }
+
+  /** A program prepares to call a native function through {@code java.lang.foreign}. */
+  public static void linking() {
+    if (Running.loop() != null) {
+      Running.loop()
+          .note(
+              "the program calls native functions, which can reach the real clock, network, disk");
+    }
   }
 }

@@ -26,24 +26,10 @@ public final class Refusals {
     return refusal;
   }
 
-  /** Refuses to start another program. */
-  public static void startProcess(ProcessBuilder builder) {
+  /** Refuses a channel that a program gets from the JDK's own provider. */
+  public static void openRealChannel() {
     if (Running.loop() != null) {
-      throw refused("the program starts another one: " + String.join(" ", builder.command()));
-    }
-  }
-
-  /** Refuses UDP. */
-  public static void openDatagramSocket() {
-    if (Running.loop() != null) {
-      throw refused("the program uses UDP");
-    }
-  }
-
-  /** Refuses pipes of {@code java.nio}, on which a simulated selector could not wait. */
-  public static void openPipe() {
-    if (Running.loop() != null) {
-      throw refused("the program uses a Pipe of java.nio");
+      throw refused("the program opens a channel of sun.nio.ch, which would be a real one");
     }
   }
 
@@ -51,20 +37,6 @@ public final class Refusals {
   public static void openUnixSocket() {
     if (Running.loop() != null) {
       throw refused("the program uses a Unix domain socket");
-    }
-  }
-
-  /** Refuses asynchronous channels of sockets, which would use the real network. */
-  public static void openAsynchronousSocket() {
-    if (Running.loop() != null) {
-      throw refused("the program uses an asynchronous socket channel");
-    }
-  }
-
-  /** Refuses to watch folders, since the JDK waits for the operating system then. */
-  public static void watchFolders() {
-    if (Running.loop() != null) {
-      throw refused("the program uses a WatchService");
     }
   }
 

@@ -5,6 +5,7 @@ import static dev.ordeal.simulator.hook.Replaces.Where.JDK;
 import dev.ordeal.simulator.process.HostClock;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.ThreadLoop;
+import java.util.Date;
 
 /** Clocks. */
 public final class TimeHooks {
@@ -62,6 +63,16 @@ public final class TimeHooks {
   public static long nanosSince(long fromSeconds, long real) {
     ThreadLoop loop = Running.loop();
     return loop == null ? real : nanosSince(loop, fromSeconds);
+  }
+
+  /**
+   * Returns whether a certificate begins after a date. One that was made for the simulation, on a
+   * later day than its usual one, is valid from the start.
+   */
+  @SuppressWarnings("JavaUtilDate") // The JDK uses it.
+  public static boolean isNotYetValid(Date begins, Date now) {
+    ThreadLoop loop = Running.loop();
+    return begins.after(now) && (loop == null || !clock(loop).isStuckBefore(begins.toInstant()));
   }
 
   private static long nanosSince(ThreadLoop loop, long fromSeconds) {

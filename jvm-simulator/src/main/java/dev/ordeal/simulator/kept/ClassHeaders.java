@@ -2,7 +2,10 @@ package dev.ordeal.simulator.kept;
 
 import java.lang.invoke.MethodHandle;
 
-/** Writes the headers of classes, in which the JVM keeps their hash codes and their monitors. */
+/**
+ * Writes the headers of classes and objects, in which the JVM keeps their hash codes and their
+ * monitors.
+ */
 public final class ClassHeaders {
   /** The identity hash code that the JVM gives to all objects. */
   private static final int COMMON_HASH = 1;
@@ -12,6 +15,8 @@ public final class ClassHeaders {
 
   private static final MethodHandle GET =
       Memory.unsafe("getLong", long.class, Object.class, long.class);
+  private static final MethodHandle PUT =
+      Memory.unsafe("putLong", void.class, Object.class, long.class, long.class);
   private static final MethodHandle COMPARE_AND_SET =
       Memory.unsafe(
           "compareAndSetLong", boolean.class, Object.class, long.class, long.class, long.class);
@@ -43,6 +48,18 @@ public final class ClassHeaders {
     long header = header(type);
     if (areKnown() && header >>> SHIFT == 0) {
       replace(type, header, header | hashBits(type, process));
+    }
+  }
+
+  /** Gives an object that no other thread knows yet a hash code, unless it has one. */
+  public static void identify(Object fresh, int hash) {
+    long header = header(fresh);
+    if (SHIFT >= 0 && header >>> SHIFT == 0) {
+      try {
+        PUT.invokeExact(fresh, 0L, header | (long) hash << SHIFT);
+      } catch (Throwable e) {
+        throw Memory.failed(e);
+      }
     }
   }
 

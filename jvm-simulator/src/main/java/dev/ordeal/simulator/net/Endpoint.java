@@ -118,9 +118,12 @@ final class Endpoint extends Waiters implements Awaited {
     }
     Events.before(ProgramEvent.Kind.CONNECT, remoteHost.name());
     if (local == null) {
-      local = new InetSocketAddress(host.address(), host.freePort());
+      local = new InetSocketAddress(host.addressTowards(to.getAddress()), host.freePort());
     }
-    remote = new InetSocketAddress(remoteHost.address(), to.getPort());
+    remote =
+        to.getAddress().isLoopbackAddress()
+            ? to
+            : new InetSocketAddress(remoteHost.address(), to.getPort());
     state = State.CONNECTING;
     unfinished = true;
     host.opened(this);
@@ -130,7 +133,7 @@ final class Endpoint extends Waiters implements Awaited {
   /** Runs at the other host when the request to connect arrives. */
   private void arrive() {
     Listener listener = remoteHost.listener(remote.getPort());
-    if (listener == null) {
+    if (listener == null || !listener.isAt(remote.getAddress())) {
       remoteHost.to(host).send(0, this::refused);
       return;
     }

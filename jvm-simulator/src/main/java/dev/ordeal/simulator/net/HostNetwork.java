@@ -5,6 +5,7 @@ import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,10 @@ public final class HostNetwork {
   /** How many bytes may be sent before the other side reads them, unless that is set. */
   public static final int USUAL_WINDOW = 1 << 20;
 
+  /** The address at which a host reaches only itself. */
+  public static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  private static final List<String> BROADCASTS = List.of("10.0.0.255", "255.255.255.255");
   private static final int FIRST_FREE_PORT = 40_000;
   private static final int LAST_PORT = 65_535;
 
@@ -31,6 +36,7 @@ public final class HostNetwork {
   private final List<Link> links = new ArrayList<>();
   private final Map<Integer, Listener> listeners = new TreeMap<>();
   private final List<Endpoint> endpoints = new ArrayList<>();
+  private final List<DatagramPort> datagramPorts = new ArrayList<>();
   private int nextPort = FIRST_FREE_PORT;
   private boolean down;
   private int window = USUAL_WINDOW;
@@ -107,13 +113,15 @@ public final class HostNetwork {
 
   Listener listen(InetAddress at, int port) throws BindException {
     int chosen = port == 0 ? freePort() : port;
-    if (at != null && !at.isAnyLocalAddress() && !at.isLoopbackAddress() && !at.equals(address)) {
+    if (at != null && !has(at)) {
       throw new BindException("Cannot assign requested address: " + at);
     }
     if (listeners.containsKey(chosen)) {
       throw new BindException("Address already in use");
     }
-    Listener listener = new Listener(this, chosen);
+    Listener listener =
+        new Listener(
+            this, at == null ? new InetSocketAddress(chosen) : new InetSocketAddress(at, chosen));
     listeners.put(chosen, listener);
     return listener;
   }
@@ -125,7 +133,8 @@ public final class HostNetwork {
   int freePort() {
     do {
       nextPort = nextPort == LAST_PORT ? FIRST_FREE_PORT : nextPort + 1;
-    } while (listeners.containsKey(nextPort));
+    } while (listeners.containsKey(nextPort)
+        || datagramPorts.stream().anyMatch(port -> port.local().getPort() == nextPort));
     return nextPort;
   }
 
@@ -144,6 +153,30 @@ public final class HostNetwork {
   /** Returns the host at this address as this one sees it; null if there is none. */
   HostNetwork find(InetAddress at) {
     return at.isLoopbackAddress() || at.isAnyLocalAddress() ? this : internet.find(at);
+  }
+
+  /** Returns whether this is one of its addresses, or stands for all of them. */
+  boolean has(InetAddress at) {
+    return find(at) == this;
+  }
+
+  /** Returns the address from which it sends to another one. */
+  InetAddress addressTowards(InetAddress to) {
+    return to.isLoopbackAddress() ? LOOPBACK : address;
+  }
+
+  boolean isBroadcast(InetAddress at) {
+    return at.getAddress()[3] == -1 && BROADCASTS.contains(at.getHostAddress());
+  }
+
+  /** Returns all hosts of the network, this one too. */
+  List<HostNetwork> all() {
+    return internet.hosts();
+  }
+
+  /** Returns its UDP sockets that are bound. */
+  List<DatagramPort> datagramPorts() {
+    return datagramPorts;
   }
 
   Link to(HostNetwork other) {
@@ -168,6 +201,7 @@ public final class HostNetwork {
     for (Endpoint endpoint : List.copyOf(endpoints)) {
       endpoint.close(false);
     }
+    datagramPorts.clear();
   }
 
   /** Forgets all sockets without a word to anybody, as a machine without power. */
@@ -177,6 +211,7 @@ public final class HostNetwork {
     List.copyOf(endpoints).forEach(Endpoint::vanish);
     listeners.clear();
     endpoints.clear();
+    datagramPorts.clear();
   }
 
   /** Answers packets again; those of old connections with a reset. */
@@ -218,6 +253,22 @@ public final class HostNetwork {
    */
   public void impair(HostNetwork to, long delay, long jitter, double loss) {
     to(to).impair(delay, jitter, loss);
+  }
+
+  /**
+   * Repeats and reorders datagrams to another host. TCP hides both.
+   *
+   * @param duplication the probability that one arrives twice, 0 to 1
+   * @param reordering the probability that one takes longer, so that others overtake it
+   * @param longer by how many nanoseconds at most
+   */
+  public void disorder(HostNetwork to, double duplication, double reordering, long longer) {
+    to(to).disorder(duplication, reordering, longer);
+  }
+
+  /** Returns whether its programs have sent a datagram to another host. */
+  public boolean hasSentDatagrams() {
+    return links.stream().anyMatch(link -> link != to(this) && link.hasCarriedDatagrams());
   }
 
   /** Sends a packet to another host; runs the task there if it arrives. */

@@ -70,6 +70,10 @@ public final class Internet {
     return host == null ? null : host.name();
   }
 
+  List<HostNetwork> hosts() {
+    return hosts;
+  }
+
   HostNetwork hostAt(int index) {
     return hosts.get(index);
   }

@@ -32,6 +32,12 @@ final class Link {
   private long delay;
   private long jitter;
   private double loss;
+  private double duplication;
+  private double reordering;
+  private long longer;
+
+  /** When the last datagram arrives that nothing may overtake; 0 before the first one. */
+  private long lastDatagram;
 
   Link(ThreadLoop loop, SplittableRandom random, boolean toItself) {
     this.loop = loop;
@@ -67,10 +73,7 @@ final class Link {
     if (toItself) {
       return TO_ITSELF_NANOS;
     }
-    long nanos = FASTEST_NANOS + random.nextLong(SPREAD_NANOS) + delay;
-    if (jitter > 0) {
-      nanos += random.nextLong(jitter);
-    }
+    long nanos = travel();
     if (loss > 0) {
       long again = RETRANSMISSION_NANOS;
       for (int i = 0; i < MOST_RETRANSMISSIONS && random.nextDouble() < loss; i++) {
@@ -138,19 +141,49 @@ final class Link {
     loss = newLoss;
   }
 
+  void disorder(double newDuplication, double newReordering, long newLonger) {
+    duplication = newDuplication;
+    reordering = newReordering;
+    longer = newLonger;
+  }
+
+  /** Sends a datagram of a program. They keep their order unless a fault changes it. */
+  void sendDatagram(Runnable arrive) {
+    boolean lost = happens(loss) || cut || down;
+    lastDatagram = Math.max(lastDatagram + 1, loop.now() + (toItself ? TO_ITSELF_NANOS : travel()));
+    if (!lost) {
+      deliver(lastDatagram, arrive);
+    }
+  }
+
+  boolean hasCarriedDatagrams() {
+    return lastDatagram > 0;
+  }
+
   /** Sends a single packet that TCP does not repeat; it is lost if the link is cut or drops it. */
   void probe(Runnable arrive) {
-    boolean lost = loss > 0 && random.nextDouble() < loss;
-    long nanos = FASTEST_NANOS + random.nextLong(SPREAD_NANOS) + delay;
-    if (jitter > 0) {
-      nanos += random.nextLong(jitter);
+    boolean lost = happens(loss);
+    deliver(loop.now() + travel(), lost ? () -> {} : arrive);
+  }
+
+  private void deliver(long at, Runnable arrive) {
+    for (int copies = happens(duplication) ? 2 : 1; copies > 0; copies--) {
+      loop.at(
+          at + (happens(reordering) ? random.nextLong(longer + 1) : 0),
+          () -> {
+            if (!cut && !down) {
+              arrive.run();
+            }
+          });
     }
-    loop.at(
-        loop.now() + nanos,
-        () -> {
-          if (!lost && !cut && !down) {
-            arrive.run();
-          }
-        });
+  }
+
+  private boolean happens(double probability) {
+    return probability > 0 && random.nextDouble() < probability;
+  }
+
+  private long travel() {
+    long nanos = FASTEST_NANOS + random.nextLong(SPREAD_NANOS) + delay;
+    return jitter > 0 ? nanos + random.nextLong(jitter) : nanos;
   }
 }

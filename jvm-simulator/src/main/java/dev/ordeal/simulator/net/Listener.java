@@ -1,26 +1,33 @@
 package dev.ordeal.simulator.net;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** A port on which a program accepts connections. */
 final class Listener extends Waiters {
   private final HostNetwork host;
-  private final int port;
+  private final InetSocketAddress address;
   private final Deque<Endpoint> backlog = new ArrayDeque<>();
   private boolean closed;
 
-  Listener(HostNetwork host, int port) {
+  Listener(HostNetwork host, InetSocketAddress address) {
     this.host = host;
-    this.port = port;
-  }
-
-  HostNetwork host() {
-    return host;
+    this.address = address;
   }
 
   int port() {
-    return port;
+    return address.getPort();
+  }
+
+  InetSocketAddress address() {
+    return address;
+  }
+
+  /** Returns whether it takes connections to this one of its host's addresses. */
+  boolean isAt(InetAddress at) {
+    return address.getAddress().isAnyLocalAddress() || address.getAddress().equals(at);
   }
 
   boolean isClosed() {

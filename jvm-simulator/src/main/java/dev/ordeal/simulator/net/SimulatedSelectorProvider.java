@@ -72,21 +72,22 @@ public final class SimulatedSelectorProvider extends SelectorProvider {
     return Sockets.isSimulated() ? new SimulatedSelector(this) : Real.PROVIDER.openSelector();
   }
 
-  /** Asks the JDK's provider, which the agent has changed to refuse simulated threads. */
   @Override
   public Pipe openPipe() throws IOException {
-    return Real.PROVIDER.openPipe();
+    return Sockets.isSimulated() ? new SimulatedPipe(this) : Real.PROVIDER.openPipe();
   }
 
-  /** See {@link #openPipe}. */
   @Override
   public DatagramChannel openDatagramChannel() throws IOException {
-    return Real.PROVIDER.openDatagramChannel();
+    return Sockets.isSimulated()
+        ? new SimulatedDatagramChannel(this, true)
+        : Real.PROVIDER.openDatagramChannel();
   }
 
-  /** See {@link #openPipe}. */
   @Override
   public DatagramChannel openDatagramChannel(ProtocolFamily family) throws IOException {
-    return Real.PROVIDER.openDatagramChannel(family);
+    return Sockets.isSimulated()
+        ? openDatagramChannel()
+        : Real.PROVIDER.openDatagramChannel(family);
   }
 }

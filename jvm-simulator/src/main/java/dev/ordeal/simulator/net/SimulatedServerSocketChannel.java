@@ -91,9 +91,7 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
 
   @Override
   public SocketAddress getLocalAddress() {
-    return listener == null
-        ? null
-        : new InetSocketAddress(listener.host().address(), listener.port());
+    return listener == null ? null : listener.address();
   }
 
   @Override

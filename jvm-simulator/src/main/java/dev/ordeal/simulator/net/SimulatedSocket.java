@@ -27,7 +27,7 @@ public final class SimulatedSocket extends SocketImpl {
   @Override
   protected void create(boolean stream) {
     if (!stream) {
-      throw new UnsupportedOperationException("the simulated network has no UDP");
+      throw new UnsupportedOperationException("a Socket cannot carry UDP");
     }
   }
 

@@ -1,12 +1,13 @@
 package dev.ordeal.simulator.net;
 
+import java.net.NetworkInterface;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The options of a channel: remembered, but without any effect in the simulated network. */
+/** The options of a channel: remembered, though only those of UDP have an effect. */
 final class SocketOptionValues {
   static final Set<SocketOption<?>> SUPPORTED =
       Set.of(
@@ -19,9 +20,36 @@ final class SocketOptionValues {
           StandardSocketOptions.TCP_NODELAY,
           StandardSocketOptions.IP_TOS);
 
+  static final Set<SocketOption<?>> OF_DATAGRAMS =
+      Set.of(
+          StandardSocketOptions.SO_RCVBUF,
+          StandardSocketOptions.SO_SNDBUF,
+          StandardSocketOptions.SO_REUSEADDR,
+          StandardSocketOptions.SO_REUSEPORT,
+          StandardSocketOptions.SO_BROADCAST,
+          StandardSocketOptions.IP_TOS,
+          StandardSocketOptions.IP_MULTICAST_IF,
+          StandardSocketOptions.IP_MULTICAST_TTL,
+          StandardSocketOptions.IP_MULTICAST_LOOP);
+
   private static final Integer BUFFER = 65_536;
 
+  /** What Java shows of the default of Linux. */
+  private static final Integer DATAGRAM_BUFFER = 106_496;
+
   private final Map<String, Object> values = new HashMap<>();
+  private Set<SocketOption<?>> supported = SUPPORTED;
+
+  static SocketOptionValues ofDatagrams() {
+    SocketOptionValues options = new SocketOptionValues();
+    options.supported = OF_DATAGRAMS;
+    options.set(StandardSocketOptions.SO_RCVBUF, DATAGRAM_BUFFER);
+    options.set(StandardSocketOptions.SO_SNDBUF, DATAGRAM_BUFFER);
+    options.set(StandardSocketOptions.IP_TOS, 0);
+    options.set(StandardSocketOptions.IP_MULTICAST_TTL, 1);
+    options.set(StandardSocketOptions.IP_MULTICAST_LOOP, true);
+    return options;
+  }
 
   <T> void set(SocketOption<T> option, T value) {
     check(option);
@@ -35,6 +63,9 @@ final class SocketOptionValues {
   }
 
   private static Object defaultOf(SocketOption<?> option) {
+    if (option.type() == NetworkInterface.class) {
+      return null;
+    }
     if (option.type() == Boolean.class) {
       return false;
     }
@@ -43,8 +74,8 @@ final class SocketOptionValues {
     return unset ? Integer.valueOf(-1) : BUFFER;
   }
 
-  private static void check(SocketOption<?> option) {
-    if (!SUPPORTED.contains(option)) {
+  private void check(SocketOption<?> option) {
+    if (!supported.contains(option)) {
       throw new UnsupportedOperationException("'" + option.name() + "' not supported");
     }
   }

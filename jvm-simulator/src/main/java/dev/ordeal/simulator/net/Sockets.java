@@ -5,6 +5,8 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.net.SocketImpl;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.spi.SelectorProvider;
 
 /** Creates sockets: simulated ones for simulated threads, and real ones for all others. */
 public final class Sockets {
@@ -34,6 +36,11 @@ public final class Sockets {
     } catch (Throwable e) {
       throw new IllegalStateException("the JDK cannot create a socket", e);
     }
+  }
+
+  /** Opens the channel behind a simulated UDP socket, which an interrupt does not close. */
+  public static DatagramChannel datagramChannel() {
+    return new SimulatedDatagramChannel(SelectorProvider.provider(), false);
   }
 
   static boolean isSimulated() {

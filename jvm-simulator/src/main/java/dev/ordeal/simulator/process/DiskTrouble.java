@@ -39,6 +39,11 @@ public final class DiskTrouble {
     refusals = 0;
   }
 
+  /** Returns whether all writes fail. */
+  public boolean isFull() {
+    return full;
+  }
+
   /** Lets the next force fail, or not; restarts the count of failures. */
   public void setFailing(boolean isFailing) {
     failing = isFailing;

@@ -1,13 +1,22 @@
 package dev.ordeal.simulator.process;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** When the files of a host were changed, by its own clock. Their real times are of no use. */
 public final class FileTimes {
   private final Map<Object, Long> changes = new HashMap<>();
 
+  private Instant beginning = HostClock.USUAL_BEGINNING;
+
   FileTimes() {}
+
+  /** Sets the date at which the simulation began. */
+  public void setBeginning(Instant date) {
+    beginning = date;
+  }
 
   /**
    * Returns when a file was changed, in nanoseconds since 1970. A file that no program has changed
@@ -16,7 +25,7 @@ public final class FileTimes {
    * @param file what tells it apart from all other files
    */
   public long lastChange(Object file) {
-    return changes.getOrDefault(file, HostClock.BEGINNING_NANOS);
+    return changes.getOrDefault(file, TimeUnit.SECONDS.toNanos(beginning.getEpochSecond()));
   }
 
   /** Returns whether a program has changed a file. */

@@ -1,26 +1,36 @@
 package dev.ordeal.simulator.process;
 
+import java.time.Duration;
+import java.time.Instant;
+
 /**
  * The clock of a host. Normally it shows virtual time, and a fixed date; faults let it jump ahead
  * or run at another speed, or set the time of day wrong.
  */
 public final class HostClock {
-  /** The simulation begins on 1 January 2026, in seconds since 1970. */
-  private static final long EPOCH_SECONDS = 1_767_225_600L;
+  /** When a simulation begins, unless that is set. It is fixed, so that a seed lasts. */
+  public static final Instant USUAL_BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
   private static final long NANOS = 1_000_000_000L;
-
-  /** The same in nanoseconds since 1970. */
-  static final long BEGINNING_NANOS = EPOCH_SECONDS * NANOS;
-
   private static final long MILLION = 1_000_000L;
 
+  private Instant beginning = USUAL_BEGINNING;
   private long shown;
   private long shownAt;
   private long skewPerMillion;
 
   /** How far a fault has set the time of day ahead. */
   private long wallShift;
+
+  /** Sets the date at which the simulation began. */
+  public void setBeginning(Instant date) {
+    beginning = date;
+  }
+
+  /** Returns whether nobody has set the date, and a time is on a later day than the usual one. */
+  public boolean isStuckBefore(Instant time) {
+    return beginning.equals(USUAL_BEGINNING) && time.isAfter(beginning.plus(Duration.ofDays(1)));
+  }
 
   /** Returns the monotonic time that the host sees at a virtual time, in nanoseconds. */
   public long nanoTime(long now) {
@@ -33,7 +43,7 @@ public final class HostClock {
 
   /** Returns the wall clock's time, in nanoseconds since {@code fromSeconds} after 1970. */
   public long nanosSince(long fromSeconds, long now) {
-    return (EPOCH_SECONDS - fromSeconds) * NANOS + nanoTime(now) + wallShift;
+    return (beginning.getEpochSecond() - fromSeconds) * NANOS + nanoTime(now) + wallShift;
   }
 
   /**

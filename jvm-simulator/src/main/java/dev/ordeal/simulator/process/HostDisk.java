@@ -124,8 +124,9 @@ public final class HostDisk {
 
   /** Copies a native library to where programs do not see it. */
   Path copyLibrary(Path library) throws IOException {
-    Files.createDirectories(links);
-    return Files.copy(library, links.resolve("library-" + count++));
+    // Netty's libraries read from their name in which package their classes are.
+    Path folder = Files.createDirectories(links.resolve("library-" + count++));
+    return Files.copy(library, folder.resolve(library.getFileName()));
   }
 
   /** Remembers a native library that forces files, which this class does not notice. */

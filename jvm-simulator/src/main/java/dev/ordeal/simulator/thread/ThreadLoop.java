@@ -346,6 +346,7 @@ public final class ThreadLoop {
   public void beginVisit(ThreadOwner owner) {
     beforeVisit = now;
     current = new SimulatedThread(VISITOR, null, Thread.currentThread(), owner, true);
+    Identities.begin(seed, now);
     Preemption.begin(Integer.MAX_VALUE, Long.MAX_VALUE);
   }
 
@@ -475,6 +476,7 @@ public final class ThreadLoop {
     }
     trace.step(now, thread);
     thread.countStep();
+    Identities.begin(seed, now);
     Preemption.begin(interleaving.slice(), load.ticksUntilBusy());
     step(thread);
     long ticks = Load.STEP_TICKS + Preemption.worked();

@@ -46,7 +46,6 @@ public final class Disk {
           System.out.println("not found");
         }
       }
-      case "watch" -> folder.getFileSystem().newWatchService().close();
       case "size" -> System.out.println("size " + Files.size(folder.resolve("file")));
       case "lock" -> lock(folder.resolve("lock"));
       case "pages" -> appendPages(folder.resolve("pages"));

@@ -7,10 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.nio.ByteBuffer;
-import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.Channel;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
@@ -30,10 +27,6 @@ public final class Sockets {
       case "self" -> talkToSelf();
       case "ask" -> ask(arguments[1]);
       case "reach" -> System.out.println(InetAddress.getByName(arguments[1]).isReachable(1_000));
-      case "asynchronous" -> AsynchronousSocketChannel.open().close();
-      case "datagram" -> openOrGoOn(DatagramChannel::open);
-      case "datagram-family" -> openOrGoOn(() -> DatagramChannel.open(StandardProtocolFamily.INET));
-      case "pipe" -> openOrGoOn(() -> Pipe.open().source());
       case "unix" -> openOrGoOn(() -> SocketChannel.open(StandardProtocolFamily.UNIX));
       case "unix-server" -> openOrGoOn(() -> ServerSocketChannel.open(StandardProtocolFamily.UNIX));
       case "timeout" -> {

@@ -1,6 +1,5 @@
 package dev.ordeal.simulator.programs;
 
-import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -135,7 +134,6 @@ public final class Traps {
       case "monitors" -> monitors();
       case "random" -> random();
       case "process" -> new ProcessBuilder("sleep", "1").start();
-      case "udp" -> new DatagramSocket().close();
       case "exit" -> exit();
       case "throw" -> throw new IllegalStateException("thrown on purpose");
       case "print" -> new IllegalStateException("printed on purpose").printStackTrace();

@@ -127,6 +127,11 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
+  /** Returns in words where the nodes have not seen what they would on real machines. */
+  default List<String> notes() {
+    return List.of();
+  }
+
   /**
    * Returns the nodes whose processes exited by themselves and were not restarted. Empty if the
    * environment does not notice exits.

@@ -7,6 +7,7 @@ import static dev.ordeal.harness.plan.TrialOption.Kind.SETTING;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Settings;
@@ -163,6 +164,21 @@ public final class TrialOptions {
               "Seed of every random decision",
               TrialPlan::seed,
               (trial, seed, registry) -> trial.seed(seed)),
+          new TrialOption<>(
+              "twice",
+              SETTING,
+              ValueType.flag(),
+              "On sim: run the trial again, and fail if its seed does not repeat it",
+              plan -> (Boolean) plan.environment().settings().get(SimEnvironment.TWICE),
+              (trial, twice, registry) ->
+                  trial.environmentSettings(Map.of(SimEnvironment.TWICE, twice))),
+          new TrialOption<>(
+              "date",
+              SETTING,
+              ValueType.text("YYYY-MM-DD"),
+              "On sim: the day on which Java programs start",
+              plan -> (String) plan.environment().settings().get("date"),
+              (trial, date, registry) -> trial.environmentSettings(Map.of("date", date))),
           new TrialOption<>(
               "name",
               IDENTITY,

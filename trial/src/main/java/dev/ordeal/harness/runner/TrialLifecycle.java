@@ -356,6 +356,7 @@ public final class TrialLifecycle {
       }
       cluster.deployment().figures().forEach(listener::said);
       List<String> remarks = new ArrayList<>(cluster.deployment().endings());
+      remarks.addAll(cluster.deployment().notes());
       remarks.addAll(driven.remarks());
       remarks.forEach(events::remark);
       Optional<Trace> trace = cluster.deployment().trace();
@@ -445,7 +446,8 @@ public final class TrialLifecycle {
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();
     List<String> remarks = new ArrayList<>(seen.remarks());
-    if (verdict.status() == Verdict.Status.INVALID && trace.isPresent()) {
+    boolean isInvalid = verdict.status() == Verdict.Status.INVALID;
+    if ((isInvalid || SimEnvironment.runsTwice(plan.environment())) && trace.isPresent()) {
       listener.said("running it again, to see whether its seed repeats it");
       List<Call> operations = MessageStory.operations(verdict);
       SecondRun second = seen.again().run(operations.stream().map(Call::operation).toList());
@@ -456,6 +458,9 @@ public final class TrialLifecycle {
           events.remark(second.difference().get());
         }
         HtmlReport.write(run);
+        if (!isInvalid) {
+          throw new TrialException(TrialException.Kind.FAILED, String.join("; ", remarks));
+        }
       } else if (!second.messages().isEmpty()) {
         run.write(
             run.messages(),

@@ -21,6 +21,8 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
           Capability.PAUSE,
           Capability.DELAY,
           Capability.LOSS,
+          Capability.DUPLICATE,
+          Capability.REORDER,
           Capability.CLOCK,
           Capability.WALL_CLOCK,
           Capability.POWER,

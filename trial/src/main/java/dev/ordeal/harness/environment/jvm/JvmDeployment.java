@@ -52,6 +52,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final ClientHost clients;
   private final Map<String, JvmMachine> machines = new LinkedHashMap<>();
   private final Map<String, Host> hosts = new LinkedHashMap<>();
+  private final JvmNetwork network;
   private final JvmCluster cluster;
   private final ProgramWorld world;
   private final boolean losesPower;
@@ -90,7 +91,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         fresh = clientHost.load(() -> FreshTarget.of(target));
       }
       this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
-      this.cluster = new JvmCluster(loop, new JvmNetwork(loop, hosts), machines, clients);
+      this.network = new JvmNetwork(loop, hosts);
+      this.cluster = new JvmCluster(loop, network, machines, clients);
       start(target, nodes);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       simulation.close();
@@ -346,6 +348,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public List<String> endings() {
     return machines.values().stream().flatMap(machine -> machine.endings().stream()).toList();
+  }
+
+  @Override
+  public List<String> notes() {
+    return Stream.concat(simulation.notes().stream(), network.notes().stream()).toList();
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.machine.MachineWorld;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.simulator.Host;
+import java.util.List;
 import java.util.Map;
 
 /** Cuts and slows the links between the hosts of a simulation. */
@@ -12,6 +13,7 @@ final class JvmNetwork extends FaultyNetwork {
   private static final double MILLION = 1_000_000;
 
   private final Map<String, Host> hosts;
+  private boolean wasDisordered;
 
   JvmNetwork(MachineWorld world, Map<String, Host> hosts) {
     super(world);
@@ -62,6 +64,8 @@ final class JvmNetwork extends FaultyNetwork {
   @Override
   public void impair(Impairment asked) {
     super.impair(asked);
+    wasDisordered |=
+        asked.kind() == Impairment.Kind.DUPLICATE || asked.kind() == Impairment.Kind.REORDER;
     applyImpairments();
   }
 
@@ -69,6 +73,14 @@ final class JvmNetwork extends FaultyNetwork {
   public void unimpair(Impairment.Kind kind) {
     super.unimpair(kind);
     applyImpairments();
+  }
+
+  /** Says so if faults could have no effect. */
+  List<String> notes() {
+    return wasDisordered
+            && hosts.values().stream().noneMatch(host -> host.network().hasSentDatagrams())
+        ? List.of("duplicate and reorder had no effect: TCP hides them, and no node has sent UDP")
+        : List.of();
   }
 
   private void applyImpairments() {
@@ -82,6 +94,14 @@ final class JvmNetwork extends FaultyNetwork {
                   delay == null ? 0 : delay.nanos(),
                   delay == null ? 0 : delay.jitterNanos(),
                   lost / MILLION);
+          Impairment reorder = impairments().on(Impairment.Kind.REORDER, from.name(), to.name());
+          from.network()
+              .disorder(
+                  to.network(),
+                  impairments().perMillion(Impairment.Kind.DUPLICATE, from.name(), to.name())
+                      / MILLION,
+                  reorder == null ? 0 : reorder.perMillion() / MILLION,
+                  reorder == null ? 0 : reorder.nanos());
         });
   }
 }

@@ -2,7 +2,11 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.process.HostClock;
 import dev.ordeal.simulator.thread.Budget;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.SplittableRandom;
  * @param ext4 whether a power failure leaves what it may on ext4, instead of what was forced
  * @param asserts whether assertions are on in all nodes
  * @param steps the budget, after which a trial is given up
+ * @param date the day, in UTC, at whose beginning the simulation begins
  */
 public record ProgramWorld(
     InterleavingKind interleaving,
@@ -25,7 +30,8 @@ public record ProgramWorld(
     boolean shortReads,
     boolean ext4,
     boolean asserts,
-    long steps) {
+    long steps,
+    LocalDate date) {
 
   /** The world of a trial that says nothing else. */
   public static final ProgramWorld DEFAULT =
@@ -35,7 +41,8 @@ public record ProgramWorld(
           false,
           false,
           false,
-          Budget.USUAL_STEPS);
+          Budget.USUAL_STEPS,
+          LocalDate.ofInstant(HostClock.USUAL_BEGINNING, ZoneOffset.UTC));
 
   /** The names of its settings. */
   public static final List<String> SETTINGS = List.copyOf(DEFAULT.all().keySet());
@@ -57,7 +64,8 @@ public record ProgramWorld(
         random.nextInt(4) == 0,
         random.nextBoolean(),
         random.nextInt(4) == 0,
-        STEPS_OF_SEARCH);
+        STEPS_OF_SEARCH,
+        DEFAULT.date);
   }
 
   private Map<String, Object> all() {
@@ -68,6 +76,7 @@ public record ProgramWorld(
     all.put("disk", ext4 ? "ext4" : "forced");
     all.put("asserts", asserts);
     all.put("steps", steps);
+    all.put("date", date.toString());
     return all;
   }
 
@@ -97,12 +106,13 @@ public record ProgramWorld(
         flag(all, "shortReads"),
         disk.equals("ext4"),
         flag(all, "asserts"),
-        number(all, "steps", 1, Long.MAX_VALUE));
+        number(all, "steps", 1, Long.MAX_VALUE),
+        date(all.get("date")));
   }
 
   /** Returns a copy with another interleaving. */
   public ProgramWorld with(InterleavingKind other) {
-    return new ProgramWorld(other, window, shortReads, ext4, asserts, steps);
+    return new ProgramWorld(other, window, shortReads, ext4, asserts, steps, date);
   }
 
   private static long number(Map<String, Object> all, String name, long least, long most) {
@@ -121,6 +131,20 @@ public record ProgramWorld(
                 value));
   }
 
+  private static LocalDate date(Object value) {
+    String wrong =
+        "the setting 'date' must be a day from 1970 to 2199, such as 2027-03-31, not " + value;
+    try {
+      LocalDate date = LocalDate.parse(String.valueOf(value));
+      if (date.getYear() < 1970 || date.getYear() > 2199) {
+        throw new IllegalArgumentException(wrong);
+      }
+      return date;
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException(wrong, e);
+    }
+  }
+
   private static boolean flag(Map<String, Object> all, String name) {
     if (all.get(name) instanceof Boolean flag) {
       return flag;
@@ -136,8 +160,9 @@ public record ProgramWorld(
     return quieter.stream().filter(world -> !world.equals(this)).distinct().toList();
   }
 
-  /** Gives a host its network and disk. */
+  /** Gives a host its date, network and disk. */
   void prepare(Host host) {
+    host.setBeginning(date.atStartOfDay(ZoneOffset.UTC).toInstant());
     host.network().setWindow(window);
     if (shortReads) {
       host.network().splitPackets();

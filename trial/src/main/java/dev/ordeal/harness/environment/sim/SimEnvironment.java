@@ -18,6 +18,7 @@ import dev.ordeal.simulator.Simulation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -28,11 +29,18 @@ import java.util.SplittableRandom;
  * <p>This type is API.
  */
 public final class SimEnvironment implements Environment {
+  /**
+   * The setting that runs a trial again whatever its verdict, and fails it if the trace differs.
+   */
+  public static final String TWICE = "twice";
+
   /** For models of nodes. */
   private final Conditions conditions;
 
   /** For Java programs. */
   private final ProgramWorld world;
+
+  private final boolean twice;
 
   /** Creates an environment with the default conditions. */
   public SimEnvironment() {
@@ -50,6 +58,11 @@ public final class SimEnvironment implements Environment {
   }
 
   private SimEnvironment(Conditions conditions, ProgramWorld world) {
+    this(conditions, world, false);
+  }
+
+  private SimEnvironment(Conditions conditions, ProgramWorld world, boolean twice) {
+    this.twice = twice;
     this.conditions = conditions;
     this.world = world;
   }
@@ -71,6 +84,9 @@ public final class SimEnvironment implements Environment {
   public Map<String, Object> settings() {
     Map<String, Object> settings = new LinkedHashMap<>(conditions.settings());
     settings.putAll(world.settings());
+    if (twice) {
+      settings.put(TWICE, true);
+    }
     return settings;
   }
 
@@ -78,7 +94,16 @@ public final class SimEnvironment implements Environment {
   public Environment with(Map<String, Object> settings) {
     Map<String, Object> ofModels = new LinkedHashMap<>(settings);
     ProgramWorld.SETTINGS.forEach(ofModels::remove);
-    return new SimEnvironment(conditions.with(ofModels), world.with(settings));
+    Object again = Objects.requireNonNullElse(ofModels.remove(TWICE), twice);
+    if (!(again instanceof Boolean flag)) {
+      throw new IllegalArgumentException("the setting 'twice' must be true or false, not " + again);
+    }
+    return new SimEnvironment(conditions.with(ofModels), world.with(settings), flag);
+  }
+
+  /** Returns whether an environment has the setting {@link #TWICE}. */
+  public static boolean runsTwice(Environment environment) {
+    return environment instanceof SimEnvironment simulation && simulation.twice;
   }
 
   /** Returns environments with less random trouble for this target. */

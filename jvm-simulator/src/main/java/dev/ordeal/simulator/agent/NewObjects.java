@@ -1,0 +1,69 @@
+package dev.ordeal.simulator.agent;
+
+import static org.objectweb.asm.Opcodes.ASM9;
+
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/**
+ * Makes a method of a program give identity hash codes to new objects: a constructor to its own
+ * object as soon as the JDK's constructor has returned, and any method to a plain {@code Object}.
+ */
+final class NewObjects extends MethodVisitor {
+  private static final HookMethod IDENTIFY = HookMethod.named("ClassHooks.identify");
+  private static final String OBJECT = "java/lang/Object";
+
+  /** The superclass, if this is a constructor and that is the JDK's; otherwise null. */
+  private String parent;
+
+  /** How many other objects of that class wait for their constructor. */
+  private int othersOfParent;
+
+  /** How many instructions of {@code new Object()} have just passed. */
+  private int plain;
+
+  NewObjects(MethodVisitor next, String method, String superclass) {
+    super(ASM9, next);
+    parent = method.equals("<init>") && superclass.startsWith("java/") ? superclass : null;
+  }
+
+  @Override
+  public void visitTypeInsn(int opcode, String type) {
+    super.visitTypeInsn(opcode, type);
+    othersOfParent += opcode == Opcodes.NEW && type.equals(parent) ? 1 : 0;
+    plain = opcode == Opcodes.NEW && type.equals(OBJECT) ? 1 : 0;
+  }
+
+  @Override
+  public void visitInsn(int opcode) {
+    super.visitInsn(opcode);
+    plain = opcode == Opcodes.DUP && plain == 1 ? 2 : 0;
+  }
+
+  @Override
+  public void visitVarInsn(int opcode, int index) {
+    super.visitVarInsn(opcode, index);
+    plain = 0;
+    if (index == 0 && opcode != Opcodes.ALOAD) {
+      parent = null;
+    }
+  }
+
+  @Override
+  public void visitMethodInsn(
+      int opcode, String owner, String name, String descriptor, boolean isInterface) {
+    super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+    boolean constructs = name.equals("<init>");
+    if (constructs && owner.equals(parent) && othersOfParent == 0) {
+      mv.visitVarInsn(Opcodes.ALOAD, 0);
+      IDENTIFY.call(mv);
+    } else if (constructs) {
+      othersOfParent -= owner.equals(parent) ? 1 : 0;
+      if (plain == 2 && owner.equals(OBJECT)) {
+        mv.visitInsn(Opcodes.DUP);
+        IDENTIFY.call(mv);
+      }
+    }
+    plain = 0;
+  }
+}

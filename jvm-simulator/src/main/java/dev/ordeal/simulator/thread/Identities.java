@@ -1,0 +1,23 @@
+package dev.ordeal.simulator.thread;
+
+/**
+ * Draws the identity hash codes of new objects. They start anew at each step, so an object that is
+ * made in one run only, such as an entry of a weak cache, does not change all later ones.
+ */
+public final class Identities {
+  /** Static, since a draw must cost next to nothing; only the running thread changes it. */
+  private static long state;
+
+  private Identities() {}
+
+  static void begin(long seed, long now) {
+    long mixed = (seed + now) * 0x9E3779B97F4A7C15L;
+    state = mixed ^ (mixed >>> Integer.SIZE);
+  }
+
+  /** Returns 31 bits, by Knuth's linear congruential generator. */
+  public static int next() {
+    state = state * 6364136223846793005L + 1442695040888963407L;
+    return (int) (state >>> 33);
+  }
+}
