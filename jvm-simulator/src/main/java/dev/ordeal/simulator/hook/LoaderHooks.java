@@ -9,8 +9,8 @@ public final class LoaderHooks {
 
   /** The end of {@link ClassLoader#getSystemClassLoader}. */
   public static ClassLoader systemLoader(ClassLoader real) {
-    ClassLoader own = ofCaller();
-    return own == null ? real : own;
+    SimulatedProcess process = Running.process();
+    return process == null || process.classes() == null ? real : process.classes();
   }
 
   /** The end of the constructor of each loader. */
@@ -31,9 +31,8 @@ public final class LoaderHooks {
         : process.agents().define(loader, name, data, from, length, domain);
   }
 
-  /** Returns the system class loader of the calling program; null if the caller is none. */
+  /** Returns the system class loader of the calling process; null if the caller is none. */
   public static ClassLoader ofCaller() {
-    SimulatedProcess process = Running.process();
-    return process == null ? null : process.classes();
+    return Running.process() == null ? null : ClassLoader.getSystemClassLoader();
   }
 }

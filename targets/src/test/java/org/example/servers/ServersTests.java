@@ -1,0 +1,125 @@
+package org.example.servers;
+
+import static dev.ordeal.workload.Workloads.set;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
+import dev.ordeal.simulator.SimulatorJvm;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The table of servers in the manual: each runs as published, is killed and serves again, and gives
+ * the same trace twice. {@code -Dordeal.servers=Jetty,H2} chooses among those with a source file.
+ */
+@Tag("slow")
+class ServersTests {
+  private static final int MOST_LINES = 60;
+
+  private static final List<String> NIGHTLY =
+      List.of(
+          // One in a line.
+          "H2", "Derby", "Hsqldb", "Jetty", "SpringBoot", "ActiveMq", "Cassandra", "KafkaStreams");
+
+  static Stream<String> nightly() {
+    String chosen = System.getProperty("ordeal.servers");
+    return chosen == null ? NIGHTLY.stream() : Stream.of(chosen.split(",", -1));
+  }
+
+  @BeforeAll
+  static void needsItsJdk() {
+    try {
+      SimulatorJvm.find();
+    } catch (IllegalStateException e) {
+      abort(e.getMessage());
+    }
+  }
+
+  @Test
+  void tomcat_returns_and_repeats() throws Exception {
+    a_server_returns_and_repeats("Tomcat");
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("nightly")
+  void a_server_returns_and_repeats(String source) throws Exception {
+    assertThat(Sources.text(source).lines()).hasSizeLessThanOrEqualTo(MOST_LINES);
+    ServerTarget target = new ServerTarget(source);
+    returnsAndRepeats(
+        Trial.named(target.name())
+            .target(target)
+            .workload(set())
+            .nodes(target.server().nodes())
+            .nemesis(target.server().faults()));
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @CsvSource({
+    "zookeeper, kill",
+    "kafka, kill",
+    "hazelcast, kill:one", // It keeps its data in memory.
+    "ratis, kill",
+    "sofa-jraft, kill",
+    "jgroups-raft, kill",
+    "microraft, kill"
+  })
+  void a_built_in_target_returns_and_repeats(String name, String kill) throws Exception {
+    Trial trial = Trial.named(name).target(Registry.load().target(name));
+    returnsAndRepeats(
+        (name.equals("kafka") ? trial.workload(set()) : trial)
+            .nodes(3)
+            .nemesis(kill + ",partition"));
+  }
+
+  private static void returnsAndRepeats(Trial unfinished) throws Exception {
+    Trial trial =
+        unfinished
+            .on(new SimEnvironment())
+            .interval(Duration.ofSeconds(3))
+            .timeLimit(Duration.ofSeconds(14))
+            .clients(3)
+            .rate(10)
+            .seed(1);
+
+    TrialResult first = trial.run();
+
+    assertThat(first.verdict().status()).as(first::account).isEqualTo(Verdict.Status.VALID);
+    List<Event> events = first.history().events();
+    assertThat(events.stream().anyMatch(event -> event.operation().f().equals("start-partition")))
+        .isEqualTo(first.plan().nodes() > 1);
+    assertThat(events)
+        .filteredOn(event -> event.operation().f().equals("start-kill"))
+        .isNotEmpty()
+        .allSatisfy(kill -> assertThat(servedAfter(kill, events)).containsAll(nodesOf(kill)));
+    assertThat(trial.run().trace()).isNotEmpty().isEqualTo(first.trace());
+  }
+
+  private static List<String> nodesOf(Event fault) {
+    List<?> nodes = (List<?>) ((Map<?, ?>) fault.operation().value()).get("nodes");
+    return nodes.stream().map(String::valueOf).toList();
+  }
+
+  private static List<String> servedAfter(Event fault, List<Event> events) {
+    return events.stream()
+        .filter(event -> event.index() > fault.index() && event.type() == EventType.OK)
+        .map(Event::node)
+        .toList();
+  }
+}
