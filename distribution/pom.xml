@@ -10,7 +10,7 @@
   </parent>
   <artifactId>ordeal</artifactId>
   <name>Ordeal :: distribution</name>
-  <description>The whole command line as one runnable jar, with all targets.</description>
+  <description>The whole command line as one runnable jar, which fetches the clients of systems when they are first used.</description>
 
   <dependencies>
     <dependency>
@@ -43,6 +43,25 @@
             </goals>
             <configuration>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <!-- The clients of systems, and what only they need: see FetchedLibraries. -->
+                <excludes>
+                  <exclude>com.google.code.gson</exclude>
+                  <exclude>com.google.errorprone</exclude>
+                  <exclude>com.hazelcast</exclude>
+                  <exclude>com.rabbitmq</exclude>
+                  <exclude>io.nats</exclude>
+                  <exclude>org.apache.commons:commons-pool2</exclude>
+                  <exclude>org.apache.kafka</exclude>
+                  <exclude>org.apache.yetus</exclude>
+                  <exclude>org.apache.zookeeper</exclude>
+                  <exclude>org.checkerframework</exclude>
+                  <exclude>org.json</exclude>
+                  <exclude>org.mariadb.jdbc</exclude>
+                  <exclude>org.postgresql</exclude>
+                  <exclude>redis.clients*</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>*:*</artifact>
@@ -53,6 +72,29 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
+                    <!-- Only for engines with TLS: see DockerLibrary. -->
+                    <exclude>**/testcontainers/shaded/org/bouncycastle/**</exclude>
+                    <!-- Nothing in this jar refers to these. -->
+                    <exclude>io/netty/handler/codec/compression/**</exclude>
+                    <exclude>io/netty/handler/codec/http/multipart/**</exclude>
+                    <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
+                    <exclude>io/netty/handler/codec/spdy/**</exclude>
+                    <exclude>io/netty/util/collection/**</exclude>
+                    <exclude>org/apache/commons/codec/**</exclude>
+                    <exclude>org/apache/commons/compress/archivers/sevenz/**</exclude>
+                    <exclude>org/apache/commons/compress/harmony/**</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/graph/**</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/reflect/**</exclude>
+                    <exclude>org/testcontainers/shaded/org/checkerframework/**</exclude>
+                    <exclude>org/testcontainers/shaded/org/yaml/**</exclude>
+                    <!-- Native code for systems without Docker. -->
+                    <exclude>com/sun/jna/aix-*/**</exclude>
+                    <exclude>com/sun/jna/*bsd-*/**</exclude>
+                    <exclude>com/sun/jna/sunos-*/**</exclude>
+                    <exclude>com/sun/jna/*-x86/**</exclude>
+                    <exclude>com/sun/jna/linux-ppc/**</exclude>
+                    <exclude>com/sun/jna/linux-armel/**</exclude>
+                    <exclude>com/sun/jna/linux-mips64el/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -63,6 +105,8 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.ordeal.harness.cli.Ordeal</mainClass>
                   <manifestEntries>
+                    <Launcher-Agent-Class>dev.ordeal.harness.target.maven.FetchedLibraries</Launcher-Agent-Class>
+                    <Premain-Class>dev.ordeal.harness.target.maven.FetchedLibraries</Premain-Class>
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Title>Ordeal</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>

@@ -90,6 +90,9 @@ jobs:
       - name: Run all documented commands
         if: ${{ !cancelled() }}
         run: sudo --preserve-env env "PATH=$PATH" .ci/doc-commands --nightly
+      - name: Install it as the README says
+        if: ${{ !cancelled() }}
+        run: .ci/install
 
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:

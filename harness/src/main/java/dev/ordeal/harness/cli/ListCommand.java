@@ -11,6 +11,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.model.Model;
 import dev.ordeal.model.Models;
@@ -212,7 +213,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static Row target(Target target) {
     List<String> more = new ArrayList<>();
-    more.add("workloads: " + FittingWorkloads.names(target));
+    more.add("workloads: " + FetchedLibraries.assumed(() -> FittingWorkloads.names(target)));
     more.addAll(settings(target.settings()));
     return new Row(target.name(), target.description(), more);
   }

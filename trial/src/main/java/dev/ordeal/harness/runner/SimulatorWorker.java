@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
+import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.simulator.SimulatorJvm;
 import java.io.IOException;
 import java.net.SocketException;
@@ -115,7 +116,10 @@ final class SimulatorWorker implements AutoCloseable {
       process =
           SimulatorJvm.find()
               .start(
-                  Stream.of(SimulatorJvm.inheritedOptions(), Debugging.options())
+                  Stream.of(
+                          SimulatorJvm.inheritedOptions(),
+                          Debugging.options(),
+                          FetchedLibraries.options())
                       .flatMap(List::stream)
                       .toList(),
                   WorkerMain.class,

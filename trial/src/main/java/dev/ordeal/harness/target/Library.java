@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.harness.target.maven.FetchedLibraries;
 import java.util.Optional;
 
 /**
@@ -14,18 +15,22 @@ import java.util.Optional;
 public record Library(String coordinates, String className) {
 
   /**
-   * Returns one line that names the dependency to add; empty if it is on the class path.
+   * Returns one line that names the dependency to add; empty if it is on the class path. The
+   * runnable jar fetches it first.
    *
    * @param user what needs it, such as {@code target redis}
    */
   public Optional<String> missing(String user) {
-    return isIn(Library.class.getClassLoader())
-            || isIn(Thread.currentThread().getContextClassLoader())
-        ? Optional.empty()
-        : Optional.of(
-            user
-                + " needs a library that is not on the class path: add the dependency "
-                + coordinates);
+    if (isIn(Library.class.getClassLoader())
+        || isIn(Thread.currentThread().getContextClassLoader())) {
+      return Optional.empty();
+    }
+    if (FetchedLibraries.isPossible()) {
+      return FetchedLibraries.fetch(coordinates, className)
+          .map(why -> "%s needs %s, which cannot be fetched: %s".formatted(user, coordinates, why));
+    }
+    return Optional.of(
+        user + " needs a library that is not on the class path: add the dependency " + coordinates);
   }
 
   private boolean isIn(ClassLoader loader) {

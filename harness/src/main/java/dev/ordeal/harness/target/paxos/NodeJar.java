@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the runnable jar of the node, and the Dockerfile beside it. */
 final class NodeJar {
@@ -28,24 +29,30 @@ final class NodeJar {
 
   /**
    * Returns the class path of a node: its jar, or that of this program if it contains the node's
-   * classes instead. The latter happens in a program that uses Ordeal as a library.
+   * classes instead. The latter happens in the runnable jar, and in a program that uses Ordeal as a
+   * library.
    *
    * @throws IllegalStateException if the node's code is missing; the message tells how to get it
    */
   static ClassPath classPath(NodeView.World world) {
-    if (world == NodeView.World.CONTAINER) {
-      // Only the name matters there: the Dockerfile puts the jar where every image has its classes.
-      return ClassPath.of(Path.of(NAME));
-    }
+    return find()
+        // In a container only the name matters: the Dockerfile puts the jar where all images have
+        // their classes.
+        .map(jar -> ClassPath.of(world == NodeView.World.CONTAINER ? Path.of(NAME) : jar))
+        .orElseGet(ClassPath::ofThisProgram);
+  }
+
+  /** Returns the jar; empty if there is none, but this program has the node's classes. */
+  static Optional<Path> find() {
     try {
-      return ClassPath.of(locate());
+      return Optional.of(locate());
     } catch (IllegalStateException e) {
       boolean named = System.getProperty(PROPERTY) != null;
       String main = MAIN.replace('.', '/') + ".class";
       if (named || NodeJar.class.getClassLoader().getResource(main) == null) {
         throw e;
       }
-      return ClassPath.ofThisProgram();
+      return Optional.empty();
     }
   }
 
@@ -99,8 +106,7 @@ final class NodeJar {
             + what
             + "build it with 'mvn -pl target-node -am package', or name it with -D"
             + PROPERTY
-            + "=FILE"
-            + (what.isEmpty() ? "; --on local and --on sim need no such jar" : ""));
+            + "=FILE");
   }
 
   /**

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.Version;
+import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -60,6 +62,8 @@ public final class PaxosTarget implements Target {
   private static final String CONFIG = "node.json";
 
   /** The path of the jar in the build context of the Dockerfile. */
+  private static final String IMAGE = "ordeal/paxos:latest";
+
   private static final String CONTEXT_JAR = "target/" + NodeJar.NAME;
 
   private static final int HEAP_MEGABYTES = 192;
@@ -126,10 +130,13 @@ public final class PaxosTarget implements Target {
 
   @Override
   public Image image() {
+    if (NodeJar.find().isEmpty()) {
+      return JavaImage.of(IMAGE, ClassPath.ofThisProgram());
+    }
     Path jar = NodeJar.locate();
     try {
       String dockerfile = Files.readString(NodeJar.dockerfile(jar));
-      return new Image("ordeal/paxos:latest", dockerfile, Map.of(CONTEXT_JAR, jar));
+      return new Image(IMAGE, dockerfile, Map.of(CONTEXT_JAR, jar));
     } catch (IOException e) {
       throw new UncheckedIOException("the Dockerfile of target paxos cannot be read", e);
     }

@@ -45,7 +45,7 @@ class NodeJarTests {
         .isInstanceOf(IllegalStateException.class)
         .hasMessage(
             "target paxos needs target-node.jar: build it with 'mvn -pl target-node -am package',"
-                + " or name it with -Dordeal.target-node.jar=FILE; --on local and --on sim need no such jar");
+                + " or name it with -Dordeal.target-node.jar=FILE");
   }
 
   @Test

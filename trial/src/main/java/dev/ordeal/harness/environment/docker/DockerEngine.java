@@ -150,6 +150,13 @@ final class DockerEngine {
     return ways;
   }
 
+  /** Returns whether the environment or Testcontainers' own properties ask for TLS. */
+  static boolean isConfiguredForTls() {
+    quieten();
+    return TestcontainersConfiguration.getInstance().getEnvVarOrProperty("docker.tls.verify", null)
+        != null;
+  }
+
   private static String namedHost() {
     String host = System.getenv("DOCKER_HOST");
     return host == null || host.isBlank() ? null : host;

@@ -13,6 +13,11 @@ final class DockerLibrary {
           "org.testcontainers:testcontainers:2.0.5",
           "org.testcontainers.containers.ContainerState");
 
+  /** The part of it that reads certificates, which the runnable jar does not carry. */
+  private static final Library TLS =
+      new Library(
+          TESTCONTAINERS.coordinates(), "org.testcontainers.shaded.org.bouncycastle.util.Arrays");
+
   private DockerLibrary() {}
 
   /** Returns one line that names the dependency to add; empty if it is there. */
@@ -21,7 +26,13 @@ final class DockerLibrary {
   }
 
   static void require() throws EnvironmentException {
-    Optional<String> missing = missing();
+    require(missing());
+    if (DockerEngine.isConfiguredForTls()) {
+      require(TLS.missing("a container engine with TLS"));
+    }
+  }
+
+  private static void require(Optional<String> missing) throws EnvironmentException {
     if (missing.isPresent()) {
       throw new EnvironmentException(missing.get());
     }

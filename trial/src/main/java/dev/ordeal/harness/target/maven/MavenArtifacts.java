@@ -53,7 +53,7 @@ public final class MavenArtifacts {
     if (coordinates.stream().anyMatch(each -> CHANGING.matcher(each).matches())) {
       return resolveAnew(coordinates, exclusions);
     }
-    Path list = lists.resolve(digest(coordinates + " without " + exclusions) + ".txt");
+    Path list = list(coordinates, exclusions);
     Optional<List<Path>> known = read(list);
     if (known.isPresent()) {
       return known.get();
@@ -77,6 +77,15 @@ public final class MavenArtifacts {
     return Simulation.isAvailable()
         ? OtherJvm.resolve(coordinates, exclusions)
         : MavenResolver.resolve(coordinates, exclusions);
+  }
+
+  /** Returns whether {@link #resolve} has found these jars before. */
+  boolean knows(List<String> coordinates, List<String> exclusions) {
+    return read(list(coordinates, exclusions)).isPresent();
+  }
+
+  private Path list(List<String> coordinates, List<String> exclusions) {
+    return lists.resolve(digest(coordinates + " without " + exclusions) + ".txt");
   }
 
   /** Returns the jars of a list; empty if there is no list, or a jar is gone. */
