@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.stdio.StdioTarget;
 import dev.ordeal.workload.TransactionWorkloads;
@@ -72,6 +73,9 @@ final class ExplorationOptions {
     boolean strict = node != null && TransactionWorkloads.contains(usual.workload().name());
     ExplorationSpace space =
         settings.apply(strict ? usual.set("level", MaelstromOptions.LEVEL) : usual);
+    if (ChosenImage.name(space.target().settings()).isPresent()) {
+      throw new IllegalArgumentException("an image cannot be simulated: use --set version");
+    }
     Optional<String> refusal = space.target().refusal(space.workload().name());
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());

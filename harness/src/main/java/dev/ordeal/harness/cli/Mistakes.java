@@ -36,7 +36,7 @@ final class Mistakes {
       Set.of("--nodes", "--node-count", "--clients", "--interval", "--nemesis-interval", "--heal");
 
   private static final String COMPOSE =
-      "containers of your own are tested from Java: see docs/testing-containers.md";
+      "a Compose file is tested with: test --compose FILE --target NAME";
 
   private static final Pattern ABOUT_COMPOSE =
       Pattern.compile("environment 'compose'|compose\\.ya?ml('|:\\d)");
@@ -64,9 +64,6 @@ final class Mistakes {
     }
     if (!word.startsWith("-")) {
       return plain;
-    }
-    if (word.equals("--compose")) {
-      return plain + "; " + COMPOSE;
     }
     if (command.name().equals("explore") && word.equals("--on")) {
       return "explore only simulates: leave --on out, or run one trial with test";

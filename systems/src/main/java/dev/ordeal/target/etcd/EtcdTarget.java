@@ -1,5 +1,6 @@
 package dev.ordeal.target.etcd;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JsonHttp;
@@ -83,7 +84,7 @@ public record EtcdTarget(Settings settings) implements Target {
 
   /** With linearizable reads and fsync, which are etcd's defaults, and leases of a minute. */
   public EtcdTarget() {
-    this(Settings.of(READS, LEASE, FSYNC));
+    this(Settings.of(READS, LEASE, FSYNC, ChosenImage.SETTING));
   }
 
   @Override
@@ -118,7 +119,7 @@ public record EtcdTarget(Settings settings) implements Target {
 
   @Override
   public Image image() {
-    return Image.debian("etcd-server");
+    return ChosenImage.of(settings).orElse(Image.debian("etcd-server"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.target.galera;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -86,7 +87,7 @@ public record GaleraTarget(Settings settings) implements Target {
 
   /** With MariaDB's default isolation, reads that are not stale, and durable commits. */
   public GaleraTarget() {
-    this(Settings.of(ISOLATION, WAIT, FLUSH));
+    this(Settings.of(ISOLATION, WAIT, FLUSH, ChosenImage.SETTING));
   }
 
   @Override
@@ -139,7 +140,7 @@ public record GaleraTarget(Settings settings) implements Target {
 
   @Override
   public Image image() {
-    return Image.debian("mariadb-server", "galera-4", "rsync");
+    return ChosenImage.of(settings).orElse(Image.debian("mariadb-server", "galera-4", "rsync"));
   }
 
   @Override

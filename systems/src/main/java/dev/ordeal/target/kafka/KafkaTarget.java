@@ -1,5 +1,6 @@
 package dev.ordeal.target.kafka;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
@@ -87,7 +88,7 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
 
   /** With messages that all replicas confirm. */
   public KafkaTarget() {
-    this(Settings.of(VERSION, ACKS, ROLL, SNAPSHOT_BYTES, FSYNC));
+    this(Settings.of(VERSION, ACKS, ROLL, SNAPSHOT_BYTES, FSYNC, ChosenImage.SETTING));
   }
 
   @Override
@@ -146,7 +147,7 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public String version() {
-    return settings.get(VERSION);
+    return ChosenImage.name(settings).isPresent() ? "" : settings.get(VERSION);
   }
 
   private static String version(String text) {
@@ -185,6 +186,9 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
   }
 
   private ClassPath classPath() {
+    if (ChosenImage.name(settings).isPresent()) {
+      return ChosenImage.JARS;
+    }
     return ClassPath.maven(
         "org.apache.kafka:kafka_2.13:" + version(),
         "org.apache.logging.log4j:log4j-slf4j-impl:2.25.5");
@@ -192,7 +196,8 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public Image image() {
-    return JavaImage.of("ordeal/kafka:" + version(), classPath());
+    return ChosenImage.ofJava(settings, "kafka_2*.jar")
+        .orElseGet(() -> JavaImage.of("ordeal/kafka:" + version(), classPath()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.target.nats;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -52,7 +53,7 @@ public record NatsTarget(Settings settings) implements Target {
 
   /** With reads that are not stale, and data on all servers. */
   public NatsTarget() {
-    this(Settings.of(READS, REPLICAS));
+    this(Settings.of(READS, REPLICAS, ChosenImage.SETTING));
   }
 
   @Override
@@ -92,7 +93,7 @@ public record NatsTarget(Settings settings) implements Target {
 
   @Override
   public Image image() {
-    return Image.debian("nats-server");
+    return ChosenImage.of(settings).orElse(Image.debian("nats-server"));
   }
 
   @Override

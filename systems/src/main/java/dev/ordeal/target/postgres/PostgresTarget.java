@@ -1,5 +1,6 @@
 package dev.ordeal.target.postgres;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -81,7 +82,7 @@ public record PostgresTarget(Settings settings) implements Target {
 
   /** With reads from the primary and serializable transactions. */
   public PostgresTarget() {
-    this(Settings.of(READS, ISOLATION, SYNCHRONOUS_COMMIT));
+    this(Settings.of(READS, ISOLATION, SYNCHRONOUS_COMMIT, ChosenImage.SETTING));
   }
 
   @Override
@@ -122,7 +123,7 @@ public record PostgresTarget(Settings settings) implements Target {
 
   @Override
   public Image image() {
-    return Image.debian("postgresql");
+    return ChosenImage.of(settings).orElse(Image.debian("postgresql"));
   }
 
   @Override

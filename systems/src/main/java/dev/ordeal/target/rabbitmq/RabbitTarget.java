@@ -1,5 +1,6 @@
 package dev.ordeal.target.rabbitmq;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -34,7 +35,7 @@ public record RabbitTarget(Settings settings) implements Target {
       """
       (until rabbitmqctl -n "$RABBITMQ_NODENAME" --erlang-cookie ordeal set_policy mirrored . \\
         '{"ha-mode":"all","ha-sync-mode":"automatic"}' --apply-to queues; do sleep 1; done) >/dev/null 2>&1 &
-      exec /usr/lib/rabbitmq/bin/rabbitmq-server
+      exec "$(command -v /usr/lib/rabbitmq/bin/rabbitmq-server || echo rabbitmq-server)"
       """;
 
   /** How queues are replicated. */
@@ -54,7 +55,7 @@ public record RabbitTarget(Settings settings) implements Target {
 
   /** With quorum queues. */
   public RabbitTarget() {
-    this(Settings.of(QUEUES));
+    this(Settings.of(QUEUES, ChosenImage.SETTING));
   }
 
   @Override
@@ -102,7 +103,7 @@ public record RabbitTarget(Settings settings) implements Target {
 
   @Override
   public Image image() {
-    return Image.debian("rabbitmq-server");
+    return ChosenImage.of(settings).orElse(Image.debian("rabbitmq-server"));
   }
 
   @Override

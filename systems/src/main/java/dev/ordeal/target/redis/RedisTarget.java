@@ -1,5 +1,6 @@
 package dev.ordeal.target.redis;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -58,7 +59,7 @@ public record RedisTarget(Settings settings) implements Target {
 
   /** With writes that the master confirms alone, Redis' default, and leases of a minute. */
   public RedisTarget() {
-    this(Settings.of(WRITES, LEASE));
+    this(Settings.of(WRITES, LEASE, ChosenImage.SETTING));
   }
 
   @Override
@@ -95,7 +96,7 @@ public record RedisTarget(Settings settings) implements Target {
 
   @Override
   public Image image() {
-    return Image.debian("redis-server", "redis-sentinel");
+    return ChosenImage.of(settings).orElse(Image.debian("redis-server", "redis-sentinel"));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.target.zookeeper;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
@@ -118,7 +119,8 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
             SNAPSHOT_AFTER,
             LOG_SYNC,
             PURGE,
-            ASYNC_SENDING));
+            ASYNC_SENDING,
+            ChosenImage.SETTING));
   }
 
   @Override
@@ -180,7 +182,7 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public String version() {
-    return settings.get(VERSION);
+    return ChosenImage.name(settings).isPresent() ? "" : settings.get(VERSION);
   }
 
   @Override
@@ -192,6 +194,9 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   }
 
   private ClassPath classPath() {
+    if (ChosenImage.name(settings).isPresent()) {
+      return ChosenImage.JARS;
+    }
     // Older versions bring Logback or Log4j, each with a configuration of its own.
     return ClassPath.maven(
             "org.slf4j:slf4j-simple:2.0.17",
@@ -203,7 +208,8 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public Image image() {
-    return JavaImage.of("ordeal/zookeeper:" + version(), classPath());
+    return ChosenImage.ofJava(settings, "zookeeper-[0-9]*.jar")
+        .orElseGet(() -> JavaImage.of("ordeal/zookeeper:" + version(), classPath()));
   }
 
   @Override

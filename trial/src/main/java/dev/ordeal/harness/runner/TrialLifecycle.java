@@ -22,6 +22,7 @@ import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
@@ -191,6 +192,11 @@ public final class TrialLifecycle {
     if (impossible.isPresent()) {
       return impossible;
     }
+    if (ChosenImage.name(plan.target().settings()).isPresent()
+        && (!(plan.environment() instanceof DockerEnvironment) || usesCompose(plan))) {
+      return Optional.of(
+          "the setting 'image' is for containers that Ordeal starts: use --on docker, without Compose");
+    }
     if (plan.nodes() > 1 && !plan.target().replicates()) {
       return Optional.of(
           "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
@@ -230,7 +236,10 @@ public final class TrialLifecycle {
                       .formatted(fault.family())
                   : "the fault '%s' needs '%s', which the environment '%s' cannot do%s"
                           .formatted(
-                              fault.family(), need.word(), plan.environment().name(), toWhat(plan))
+                              fault.family(),
+                              need.word(),
+                              plan.environment().name(),
+                              usesCompose(plan) ? " to containers of Compose" : "")
                       + otherVariants(fault, capabilities));
         }
       }
@@ -256,12 +265,10 @@ public final class TrialLifecycle {
     return WorkloadClients.refusal(plan.target(), script.workload());
   }
 
-  private static String toWhat(TrialPlan plan) {
+  private static boolean usesCompose(TrialPlan plan) {
     Set<String> settings = plan.environment().settings().keySet();
     return settings.contains(DockerEnvironment.COMPOSE)
-            || settings.contains(DockerEnvironment.PROJECT)
-        ? " to containers of Compose"
-        : "";
+        || settings.contains(DockerEnvironment.PROJECT);
   }
 
   private static String otherVariants(Fault fault, Set<Capability> capabilities) {

@@ -17,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,7 @@ final class Images {
   private static final Logger log = LoggerFactory.getLogger(Images.class);
   private static final int HASH_DIGITS = 12;
   private static final String DOCKERFILE = "Dockerfile";
+  private static final Pattern FROM = Pattern.compile("(?m)^FROM +(\\w\\S*)");
 
   /** Where the programs are that the environment {@code local} needs, too. */
   private static final String SHARED = "/dev/ordeal/harness/environment/";
@@ -58,7 +61,24 @@ final class Images {
    * @throws EnvironmentException with the last line of the build's output
    */
   String of(Image image) throws EnvironmentException {
-    return present(image.tag(), read(image));
+    Map<String, byte[]> files = read(image);
+    // The name of a base image can stand for another one tomorrow, which then is the one on trial.
+    base(image).ifPresent(id -> files.put(".base", id.getBytes(StandardCharsets.UTF_8)));
+    return present(image.tag(), files);
+  }
+
+  /** Returns the id of the last base image; empty if it is plain Debian, or not pulled yet. */
+  private Optional<String> base(Image image) {
+    try {
+      return FROM.matcher(image.dockerfile())
+          .results()
+          .reduce((earlier, later) -> later)
+          .map(from -> from.group(1))
+          .filter(name -> !name.startsWith("debian:"))
+          .map(name -> client.inspectImageCmd(name).exec().getId());
+    } catch (DockerException leftToTheBuild) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the reference of the image for a node's network; builds it if it does not exist. */
