@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 
 /**
  * The command line's root: {@code ordeal test | explore | replay | nightly | experiment | findings
- * | check | report | verify | generate | serve | bench | list | clean | completion}.
+ * | init | check | report | verify | generate | serve | bench | list | clean | completion}.
  */
 @Command(
     name = "ordeal",
@@ -48,6 +48,7 @@ public final class Ordeal implements Runnable {
           "nightly",
           "experiment",
           "findings",
+          "init",
           "check",
           "report",
           "verify",
@@ -142,6 +143,7 @@ public final class Ordeal implements Runnable {
       case "nightly" -> new NightlyCommand();
       case "experiment" -> new ExperimentCommand();
       case "findings" -> new FindingsCommand();
+      case "init" -> new InitCommand();
       case "check" -> new CheckCommand();
       case "report" -> ReportCommand.commandLine();
       case "verify" -> new VerifyCommand();
@@ -221,7 +223,7 @@ public final class Ordeal implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "a command is missing: test, explore, replay, nightly, experiment, findings, check, report,"
+        "a command is missing: test, explore, replay, nightly, experiment, findings, init, check, report,"
             + " verify, generate, serve, bench, list, clean");
   }
 

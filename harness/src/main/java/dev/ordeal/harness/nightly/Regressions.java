@@ -11,6 +11,7 @@ import dev.ordeal.harness.plan.FileTrial;
 import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -126,7 +127,8 @@ record Regressions(Path file, Path lock, Registry registry, String night, Path s
     text.append(regressions.isEmpty() ? "regressions: []\n" : "regressions:\n");
     for (Regression each : regressions) {
       TrialPlan plan = each.plan();
-      text.append("  - target: ").append(plan.target().name());
+      String target = plan.target().name();
+      text.append("  - target: ").append(TargetFile.isPath(target) ? json(target) : target);
       text.append("\n    workload: ").append(plan.workload().name());
       text.append("\n    nemesis: ").append(json(plan.nemesis().text()));
       text.append("\n    environment: ").append(plan.environment().name());

@@ -101,6 +101,7 @@ class LaterVersionTests {
           night | ~store/nights/small/*/night.json | nightly ~night.yml --merge ~ --store ~merged
           night | ~store/nights/small/*/regressions.yml | nightly ~night.yml --merge ~ --store ~merged
           night | ~store/nights/small/regressions.yml | nightly ~night.yml --merge ~ --store ~store
+          target file | ~target.yml | test --target ~target.yml --store ~store
           experiment | ~experiment.yml | experiment ~experiment.yml --store ~store
           benchmark result | ~store/bench/* | bench --trend --store ~store
           benchmark result | ~store/bench/* | bench --quick Codec --store ~store

@@ -147,7 +147,7 @@ class OrdealTests {
     assertThat(result.err())
         .startsWith(
             "ordeal: a command is missing: test, explore, replay, nightly, experiment,"
-                + " findings, check, report, verify, generate, serve, bench, list, clean");
+                + " findings, init, check, report, verify, generate, serve, bench, list, clean");
     assertThat(result.exitCode()).isEqualTo(254);
   }
 

@@ -31,6 +31,8 @@ public enum StoredFormat {
   NIGHT("night", 1),
   /** The plan and the results of an experiment. */
   EXPERIMENT("experiment", 1),
+  /** A system under test, described in YAML. */
+  TARGET("target file", 1),
   /** The scores of one run of benchmarks. */
   BENCHMARK_RESULT("benchmark result", 1),
   /** What real processes did with a simulated failure. */

@@ -141,6 +141,11 @@ public final class Value {
     return node instanceof SequenceNode sequence && sequence.getValue().isEmpty();
   }
 
+  /** Returns whether this is a mapping. */
+  public boolean isMapping() {
+    return node instanceof MappingNode;
+  }
+
   /** Returns whether this is a list. */
   public boolean isList() {
     return node instanceof SequenceNode;

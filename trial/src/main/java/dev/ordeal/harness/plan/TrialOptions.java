@@ -60,7 +60,7 @@ public final class TrialOptions {
               "target",
               IDENTITY,
               NAME,
-              "System on trial",
+              "System on trial, or a YAML file that describes it",
               plan -> plan.target().name(),
               (trial, name, registry) -> trial.target(registry.target(name))),
           setting(

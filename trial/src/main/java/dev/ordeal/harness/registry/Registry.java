@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Nearest;
@@ -119,11 +120,15 @@ public record Registry(
   }
 
   /**
-   * Finds a target.
+   * Finds a target, or reads it if the name is the path of a YAML file.
    *
    * @throws IllegalArgumentException if it is unknown, with one line that names the nearest
    */
   public Target target(String name) {
+    return TargetFile.isPath(name) ? TargetFile.read(name, this::registered) : registered(name);
+  }
+
+  private Target registered(String name) {
     return find("target", targets, Target::name, name);
   }
 

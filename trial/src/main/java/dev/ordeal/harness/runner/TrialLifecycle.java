@@ -188,7 +188,8 @@ public final class TrialLifecycle {
 
   /** Returns why a plan with this script is impossible on any machine. */
   public static Optional<String> refusal(TrialPlan plan, TrialScript script) {
-    Optional<String> impossible = plan.environment().refusal(plan.target());
+    Optional<String> impossible =
+        FileTargets.refusal(plan).or(() -> plan.environment().refusal(plan.target()));
     if (impossible.isPresent()) {
       return impossible;
     }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
@@ -83,6 +84,7 @@ final class TrialRunner {
   private Optional<Walker> walker = Optional.empty();
   private Runnable stopDirector = () -> {};
   private Supplier<Course> driven = () -> Course.of(List.of());
+  private Optional<ClientCheck> check = Optional.empty();
   private final Traps traps;
   private final FileJournal journal = new FileJournal();
   private final Readiness readiness;
@@ -134,6 +136,32 @@ final class TrialRunner {
     }
     tick();
     healed = deployment.cluster().nodes();
+    if (target instanceof CheckedTarget && deployment.trace().isEmpty() && !over) {
+      checkClient();
+    } else {
+      awaitReadiness();
+    }
+  }
+
+  private void checkClient() {
+    phase = "checking the client";
+    check =
+        Optional.of(
+            new ClientCheck(
+                scheduler,
+                deployment,
+                target,
+                script.workload(),
+                listener::said,
+                why ->
+                    why.ifPresentOrElse(
+                        words -> finish(new TrialException(TrialException.Kind.REFUSED, words)),
+                        this::awaitReadiness)));
+    check.get().begin();
+  }
+
+  private void awaitReadiness() {
+    phase = "awaiting readiness";
     long deadline = scheduler.now() + limits.readyNanos();
     readiness.await(
         healed,
@@ -399,6 +427,7 @@ final class TrialRunner {
   private void finish(TrialException why) {
     if (!over) {
       over = true;
+      check.ifPresent(ClientCheck::close);
       if (clients != null) {
         walker.ifPresent(Walker::close);
         stopDirector.run();

@@ -59,7 +59,8 @@ public record TrialScript(
   public static TrialScript of(TrialPlan plan) {
     SplittableRandom seeds = new SplittableRandom(plan.seed());
     SplittableRandom ofWorkload = seeds.split();
-    Workload drawn = plan.workload().draw(ofWorkload.nextLong());
+    Workload drawn =
+        WorkloadClients.fitted(plan.target(), plan.workload().draw(ofWorkload.nextLong()));
     long seed = seeds.split().nextLong();
     Optional<WalkText> text = WalkText.parse(plan.nemesis().text());
     if (text.isPresent()) {

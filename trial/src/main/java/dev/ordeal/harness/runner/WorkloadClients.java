@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.EmulatedClient;
+import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;
 import java.util.Optional;
 import java.util.Set;
@@ -11,8 +12,27 @@ import java.util.TreeSet;
 /** Lets the clients of a target execute a workload: as it is, or emulated on its registers. */
 final class WorkloadClients {
   private static final Set<String> REGISTER = Set.of("read", "cas");
+  private static final Set<String> WITHOUT_CAS = Set.of("read", "write");
 
   private WorkloadClients() {}
+
+  /** Returns the workload as the target runs it: registers need no cas. */
+  static Workload fitted(Target target, Workload workload) {
+    if (!workload.name().equals(RegisterWorkload.NAME)
+        || target.functions().contains("cas")
+        || !target.functions().containsAll(WITHOUT_CAS)) {
+      return workload;
+    }
+    return new Workload(
+        workload.name(),
+        WITHOUT_CAS,
+        new WithoutCas(workload.generator()),
+        workload.finalGenerator(),
+        workload.checker(),
+        workload.emulation(),
+        workload.evidence(),
+        workload.timeouts());
+  }
 
   /** Returns why the target cannot run the workload, in one line; empty if it can. */
   static Optional<String> refusal(Target target, Workload workload) {
@@ -40,14 +60,14 @@ final class WorkloadClients {
   /** Returns whether the target can run the workload. */
   static boolean fits(Target target, Workload workload) {
     return target.refusal(workload.name()).isEmpty()
-        && (isDirect(target, workload) || isEmulated(target, workload));
+        && (isDirect(target, fitted(target, workload)) || isEmulated(target, workload));
   }
 
   private static String words(Set<String> functions) {
     return String.join(", ", new TreeSet<>(functions));
   }
 
-  private static boolean isDirect(Target target, Workload workload) {
+  static boolean isDirect(Target target, Workload workload) {
     return target.functions().containsAll(workload.functions());
   }
 

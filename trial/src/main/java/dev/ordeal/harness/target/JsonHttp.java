@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.request.SentRequests;
+import dev.ordeal.harness.target.request.SingleRequest;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -15,6 +16,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -25,10 +27,9 @@ import java.util.Set;
 public final class JsonHttp implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(3);
-  static final int NO_CONTENT = 204;
 
   /** Not 202, which says that the request is yet to be executed. */
-  private static final Set<Integer> DONE = Set.of(200, 201, NO_CONTENT);
+  private static final Set<Integer> DONE = Set.of(200, 201, 204);
 
   private final JsonMapper json = JsonMapper.builder().build();
   private final HostPort server;
@@ -53,7 +54,7 @@ public final class JsonHttp implements AutoCloseable {
    *     204
    */
   public JsonNode get(String path) throws IOException, RefusedException, InterruptedException {
-    return send(() -> SingleGet.send(uri(path), CONNECT, ANSWER));
+    return send(() -> SingleRequest.get(uri(path), CONNECT, ANSWER));
   }
 
   /**
@@ -90,11 +91,12 @@ public final class JsonHttp implements AutoCloseable {
     return URI.create("http://" + server + path);
   }
 
-  private SingleGet.Answer exchange(HttpRequest request) throws IOException, InterruptedException {
+  private SingleRequest.Answer exchange(HttpRequest request)
+      throws IOException, InterruptedException {
     // The request's own limit ends with the headers of the answer.
     long deadline = System.nanoTime() + ANSWER.toNanos();
     HttpResponse<String> response = http().send(request, headers -> textUntil(deadline));
-    return new SingleGet.Answer(response.statusCode(), response.body());
+    return new SingleRequest.Answer(response.statusCode(), Map.of(), response.body());
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // orTimeout returns the future that it changes.
@@ -105,14 +107,14 @@ public final class JsonHttp implements AutoCloseable {
   }
 
   private interface Exchange {
-    SingleGet.Answer run() throws IOException, InterruptedException;
+    SingleRequest.Answer run() throws IOException, InterruptedException;
   }
 
   private JsonNode send(Exchange exchange)
       throws IOException, RefusedException, InterruptedException {
     boolean connected = true;
     try {
-      SingleGet.Answer answer = exchange.run();
+      SingleRequest.Answer answer = exchange.run();
       if (!DONE.contains(answer.status())) {
         throw new IOException("HTTP status " + answer.status() + ": " + answer.body());
       }

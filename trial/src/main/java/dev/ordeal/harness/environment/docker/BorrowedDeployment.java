@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.environment.real.RealCluster;
+import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
@@ -66,7 +67,13 @@ final class BorrowedDeployment implements Deployment {
   }
 
   /** Puts the prefix before the key of every operation. */
-  private record PrefixedClient(Client client, String prefix) implements Client {
+  private record PrefixedClient(Client client, String prefix)
+      implements Client, CheckedTarget.Witness {
+    @Override
+    public String lastExchange() {
+      return client instanceof CheckedTarget.Witness witness ? witness.lastExchange() : "";
+    }
+
     @Override
     public CompletionStage<Completion> invoke(Operation operation) {
       String key = operation.key() == null ? prefix : prefix + "-" + operation.key();

@@ -27,7 +27,7 @@ public final class FreshTarget {
 
   /** These look at the clock and hand out objects of Jackson, so they belong to the client. */
   private static final List<String> OF_CLIENTS =
-      List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "harness.target.SingleGet");
+      List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "harness.target.request.SingleRequest");
 
   /** The classes that are not loaded again for a target whose names begin with {@code own}. */
   private record Shared(String own) implements Predicate<String> {

@@ -1,6 +1,5 @@
-package dev.ordeal.harness.target;
+package dev.ordeal.harness.target.request;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
@@ -18,18 +17,31 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One GET over a connection of its own. Both HTTP clients of the JDK send a GET again if its
- * connection ends without an answer, and neither can be told not to.
+ * One HTTP request over a connection of its own. Both HTTP clients of the JDK send a GET again if
+ * its connection ends without an answer, and neither can be told not to.
  */
-final class SingleGet {
-  /** The status and the body of an answer. */
-  record Answer(int status, String body) {}
+public final class SingleRequest {
+  private static final int NO_CONTENT = 204;
+
+  /**
+   * A request.
+   *
+   * @param path with its query, in ASCII
+   */
+  public record Request(String method, String path, Map<String, String> headers, String body) {}
+
+  /**
+   * An answer.
+   *
+   * @param headers by their names in lower case
+   */
+  public record Answer(int status, Map<String, String> headers, String body) {}
 
   private final Socket socket;
   private final InputStream in;
   private final long deadline;
 
-  private SingleGet(Socket socket, long deadline) throws IOException {
+  private SingleRequest(Socket socket, long deadline) throws IOException {
     this.socket = socket;
     this.in = new BufferedInputStream(socket.getInputStream());
     this.deadline = deadline;
@@ -41,48 +53,69 @@ final class SingleGet {
    * @param limit for all of it, until the last byte of the answer
    * @throws ConnectException only if nothing was sent
    */
-  static Answer send(URI uri, Duration connect, Duration limit) throws IOException {
+  public static Answer send(
+      String host, int port, Request request, Duration connect, Duration limit) throws IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    URI ascii = URI.create(uri.toASCIIString());
-    String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
-    String query = ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery();
-    String request =
-        "GET " + path + query + " HTTP/1.1\r\nHost: " + ascii.getRawAuthority() + "\r\n";
+    byte[] bytes = bytes(host + ":" + port, request);
     try (Socket socket = new Socket()) {
       try {
-        socket.connect(
-            new InetSocketAddress(uri.getHost(), uri.getPort()), (int) connect.toMillis());
+        socket.connect(new InetSocketAddress(host, port), (int) connect.toMillis());
       } catch (IOException e) {
         throw new ConnectException(e.toString());
       }
-      socket.getOutputStream().write((request + "Connection: close\r\n\r\n").getBytes(US_ASCII));
-      return new SingleGet(socket, deadline).answer();
+      socket.getOutputStream().write(bytes);
+      return new SingleRequest(socket, deadline).answer();
     } catch (NumberFormatException e) {
       throw new IOException("the answer is not HTTP: " + e.getMessage(), e);
     }
+  }
+
+  private static byte[] bytes(String server, Request request) {
+    StringBuilder text = new StringBuilder();
+    text.append(request.method()).append(' ').append(request.path()).append(" HTTP/1.1\r\n");
+    if (request.headers().keySet().stream().noneMatch("Host"::equalsIgnoreCase)) {
+      text.append("Host: ").append(server).append("\r\n");
+    }
+    request.headers().forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
+    if (!request.method().equals("GET") || !request.body().isEmpty()) {
+      text.append("Content-Length: ").append(request.body().getBytes(UTF_8).length).append("\r\n");
+    }
+    return text.append("Connection: close\r\n\r\n")
+        .append(request.body())
+        .toString()
+        .getBytes(UTF_8);
+  }
+
+  /** Sends a GET, as {@link #send} does. */
+  public static Answer get(URI uri, Duration connect, Duration limit) throws IOException {
+    URI ascii = URI.create(uri.toASCIIString());
+    String path = ascii.getRawPath().isEmpty() ? "/" : ascii.getRawPath();
+    String query = ascii.getRawQuery() == null ? "" : "?" + ascii.getRawQuery();
+    Request request = new Request("GET", path + query, Map.of(), "");
+    return send(uri.getHost(), uri.getPort(), request, connect, limit);
   }
 
   private Answer answer() throws IOException {
     int status = Integer.parseInt(line().replaceFirst("HTTP/1\\.. (\\d+).*", "$1"));
     Map<String, String> headers = new HashMap<>();
     for (String line = line(); !line.isEmpty(); line = line()) {
-      String[] header = line.toLowerCase(Locale.ROOT).split(":", 2);
-      headers.put(header[0], header[header.length - 1].strip());
+      String[] header = line.split(":", 2);
+      headers.put(header[0].toLowerCase(Locale.ROOT), header[header.length - 1].strip());
     }
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    if (headers.getOrDefault("transfer-encoding", "").equals("chunked")) {
+    if (headers.getOrDefault("transfer-encoding", "").equalsIgnoreCase("chunked")) {
       for (int size = chunkSize(); size > 0; size = chunkSize()) {
         copy(size, body);
         line();
       }
     } else if (headers.containsKey("content-length")) {
       copy(Integer.parseInt(headers.get("content-length")), body);
-    } else if (status != JsonHttp.NO_CONTENT) {
+    } else if (status != NO_CONTENT) {
       for (int next = read(); next >= 0; next = read()) {
         body.write(next);
       }
     }
-    return new Answer(status, body.toString(UTF_8));
+    return new Answer(status, headers, body.toString(UTF_8));
   }
 
   private int chunkSize() throws IOException {

@@ -1,0 +1,79 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.ComposeFile;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.file.TargetFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordeal init}: writes a target file for the services of a Compose file. */
+@Command(
+    name = "init",
+    mixinStandardHelpOptions = true,
+    description = "Write a commented target file for a Compose file.")
+final class InitCommand implements Callable<Integer> {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "COMPOSE",
+      description = "The Compose file (default: the one in this folder).")
+  private Path compose;
+
+  @Option(
+      names = "--target",
+      paramLabel = "FILE",
+      defaultValue = "target.yml",
+      description = "The file to create (${DEFAULT-VALUE}).")
+  private Path target;
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() {
+    if (!TargetFile.isPath(target.toString())) {
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, "--target: the name must end in .yml");
+    }
+    Path file = compose == null ? usualFile() : compose;
+    try {
+      TargetDraft draft =
+          TargetDraft.of(new ComposeFile(List.of(file)).services(), Registry.load().targets());
+      String command = draft.command(file, target);
+      Files.writeString(target, draft.text(command), StandardOpenOption.CREATE_NEW);
+      PrintWriter out = spec.commandLine().getOut();
+      out.println("wrote " + target + "; adapt it to your system, then run");
+      out.println("  " + command);
+      out.flush();
+      return ExitCode.VALID;
+    } catch (EnvironmentException e) {
+      throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
+    } catch (FileAlreadyExistsException e) {
+      throw new CommandFailure(
+          ExitCode.BAD_ARGUMENTS, target + " exists already: name another file with --target", e);
+    } catch (IOException e) {
+      throw new CommandFailure(
+          ExitCode.BAD_ARGUMENTS, "cannot write " + target + ": " + Reason.of(e), e);
+    }
+  }
+
+  private static Path usualFile() {
+    return Stream.of("compose.yaml", "compose.yml", "docker-compose.yaml", "docker-compose.yml")
+        .map(Path::of)
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.BAD_ARGUMENTS, "this folder has no compose.yml: name a Compose file"));
+  }
+}

@@ -1,0 +1,161 @@
+package dev.ordeal.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.plan.TrialJson;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.Target;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Trials of a small store in Python that a file describes. */
+@Tag("slow")
+class TargetFileCommandTests {
+  private static final String STORE =
+      """
+      port: 8377
+      node:
+        command: [python3, 'SCRIPT', '${host}', '${port}', 0]
+      http:
+        read: {request: 'GET /${key}', absent: 404}
+        write: {request: 'PUT /${key}', body: '${value}'}
+        cas: {request: 'PUT /${key}?if=${expected}', body: '${value}', mismatch: 409}
+        create: {request: 'PUT /${key}?if=none', body: '${value}', mismatch: 409}
+      """;
+
+  @TempDir Path folder;
+
+  @BeforeEach
+  void copyServer() throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("store.py")) {
+      Files.copy(in, folder.resolve("store.py"));
+    }
+  }
+
+  private Path file(String yaml) throws IOException {
+    String text = yaml.replace("SCRIPT", folder.resolve("store.py").toString());
+    return Files.writeString(folder.resolve("my #1 store.yml"), text);
+  }
+
+  private Result test(String yaml, String... more) throws IOException {
+    List<String> words = new ArrayList<>(List.of("test", "--target=" + file(yaml), "--on=local"));
+    words.addAll(List.of("--nemesis=none", "--time-limit=1s", "--store=" + folder, "--name=t"));
+    words.addAll(List.of(more));
+    return Result.of(words.toArray(String[]::new));
+  }
+
+  @Test
+  void a_store_with_cas_runs_sets_and_its_trial_can_be_repeated() throws IOException {
+    Result result = test(STORE, "--workload=set");
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(folder.resolve("t/latest/history.jsonl")).content().doesNotContain("check");
+    String stored = Files.readString(folder.resolve("t/latest/trial.json"));
+    assertThat(TrialJson.read(stored, Registry.load()).command())
+        .contains("--target '" + file(STORE) + "'");
+  }
+
+  @Test
+  void a_store_without_cas_runs_registers() throws IOException {
+    Result result = test(STORE.substring(0, STORE.indexOf("  cas:")));
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(folder.resolve("t/latest/history.jsonl"))
+        .content()
+        .contains("\"write\"")
+        .doesNotContain("\"cas\"", "\"fail\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ?if=${expected} | ?iff=${expected} | cas [5, 6] must be a mismatch, but succeeded | b?iff=5 6; answer: HTTP 200 stored
+          ?if=none        | ?new             | cas [null, 4] must be a mismatch             | request: PUT /check
+          absent: 404     | absent: 410      | read must return null for a new key          | answer: HTTP 404 no such key
+          GET /${key}     | GET /v/${key}    | read must return 1, but returned null        | request: GET /v/check
+          mismatch: 409   | fail: 409        | must be a mismatch, but ended as fail        | answer: HTTP 409 differs
+          """)
+  void a_wrong_client_is_refused_with_its_request_and_the_answer(
+      String right, String wrong, String problem, String exchange) throws IOException {
+    Result result = test(STORE.replace(right, wrong) + "start-limit: 2s\n");
+
+    assertThat(result.err()).hasLineCount(1).contains(problem, exchange);
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+  }
+
+  @Test
+  void a_store_with_stale_reads_passes_the_check_and_is_judged_by_the_trial() throws IOException {
+    String stale = STORE.replace("'${port}', 0]", "'${port}', 0.2]");
+    Path night =
+        Files.writeString(
+            folder.resolve("night.yml"),
+            """
+            budget: 5m
+            trial: {time-limit: 1s}
+            matrix: [{targets: ['%s'], environments: [local], nemeses: [none]}]
+            """
+                .formatted(file(stale)));
+
+    Result first = Result.of("nightly", night.toString(), "--store=" + folder);
+    Result next = Result.of("nightly", night.toString(), "--store=" + folder, "--dry-run");
+
+    assertThat(first.exitCode()).as(first.out() + first.err()).isEqualTo(ExitCode.INVALID);
+    assertThat(next.out()).contains("regression: " + file(stale));
+  }
+
+  @Test
+  void an_experiment_takes_a_file() throws IOException {
+    Path experiment =
+        Files.writeString(
+            folder.resolve("experiment.yml"),
+            """
+            {name: e, hypothesis: It answers., target: '%s', environment: local, repetitions: 1,
+             trial: {time-limit: 1s}, schedule: [], steady-state: {answered-rate: {at-least: 10%%}}}
+            """
+                .formatted(file(STORE)));
+
+    Result result = Result.of("experiment", experiment.toString(), "--store=" + folder);
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  }
+
+  @Test
+  void what_a_file_lacks_for_an_environment_is_named() throws IOException {
+    assertThat(Result.of("test", "--on=sim", "--target=" + file(STORE)).err())
+        .contains("needs real nodes");
+    assertThat(Result.of("test", "--on=docker", "--target=" + file(STORE)).err())
+        .contains("needs 'image' or 'debian'");
+    assertThat(test(STORE, "--nodes=3").err()).contains("needs 'peer-ports'");
+    assertThat(test("built-in: paxos").err()).contains("does not say how nodes start");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"example/store:2, 7000", "postgres:16, 5432", "mariadb, 3306"})
+  void init_drafts_a_file_that_can_be_read(String image, int port) throws IOException {
+    String services =
+        """
+        {a: {image: proxy}, db1: {image: '%s', ports: ['127.0.0.1:1:7000/tcp']}, db2: {image: '%1$s'}}
+        """
+            .formatted(image);
+    TargetDraft draft = TargetDraft.of(Yaml.parse("c.yml", services).entries(), List.of());
+    String command = draft.command(Path.of("c.yml"), Path.of("t.yml"));
+
+    Target target = Registry.load().target(file(draft.text(command)).toString());
+
+    assertThat(command).endsWith("test --compose c.yml --target t.yml --services db1,db2");
+    assertThat(target.ports().get(0).number()).isEqualTo(port);
+  }
+}

@@ -1,0 +1,154 @@
+package dev.ordeal.harness.target.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.sun.net.httpserver.HttpServer;
+import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Client;
+import dev.ordeal.workload.Completion;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLDecoder;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The client over HTTP, against a server that answers as it is told. */
+class HttpStoreClientTests {
+  private static final String API =
+      """
+      fail: {status: 503, contains: not accepted}
+      read: {request: 'GET /${key}', absent: 404, value: /v, version: ETag}
+      write: {request: 'PUT /${key}?v=${value}', json: {k: 'my/${key}', v: '${value}'}}
+      cas:
+        request: PUT /${key}?version=${version}
+        mismatch: {status: 200, json: {/done: false}}
+      create: {request: 'POST /', form: {v: '${value}'}}
+      """;
+
+  private record Request(String path, String query, String body) {}
+
+  private final List<Request> requests = new CopyOnWriteArrayList<>();
+  private HttpServer server;
+  private Client client;
+
+  /** With 0, the connection ends without an answer. */
+  private volatile int status = 200;
+
+  private volatile String body = "{}";
+
+  @BeforeEach
+  void start() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          requests.add(
+              new Request(
+                  exchange.getRequestURI().getRawPath(),
+                  exchange.getRequestURI().getRawQuery(),
+                  new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+          if (status != 0) {
+            exchange.getResponseHeaders().add("ETag", "Ab");
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+          }
+          exchange.close();
+        });
+    server.start();
+    HostPort address = new HostPort(loopback.getHostAddress(), server.getAddress().getPort());
+    client = new HttpStoreClient(HttpApi.read(Yaml.parse("t.yml", API)), false, address);
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    server.stop(0);
+  }
+
+  private Completion invoke(String f, String key, Object value) {
+    return client.invoke(new Operation(f, key, value)).toCompletableFuture().join();
+  }
+
+  @Test
+  void any_key_and_value_arrive_as_they_are() throws IOException {
+    JsonMapper json = JsonMapper.builder().build();
+    List<String> parts =
+        List.of("a", " ", "\r\n", "&", "=", "+", "%", "/", "?", "#", "\"", "\\", "ü", "${key}");
+    SplittableRandom random = new SplittableRandom(1);
+    for (int round = 0; round < 30; round++) {
+      String text = String.join("", random.ints(6, 0, parts.size()).mapToObj(parts::get).toList());
+      String stored = json.writeValueAsString(text);
+      requests.clear();
+
+      invoke("write", text, text);
+      invoke("cas", text, java.util.Arrays.asList(null, text));
+
+      Request write = requests.get(0);
+      assertThat(write.path().substring(1) + write.query().substring(2)).matches("[\\w%]+");
+      assertThat(URLDecoder.decode(write.path(), UTF_8)).isEqualTo("/" + text);
+      assertThat(URLDecoder.decode(write.query(), UTF_8)).isEqualTo("v=" + stored);
+      assertThat(json.readTree(write.body()).path("k").textValue()).isEqualTo("my/" + text);
+      assertThat(json.readTree(write.body()).path("v").textValue()).isEqualTo(stored);
+      assertThat(requests.get(1).body()).matches("v=[\\w%]+");
+      assertThat(URLDecoder.decode(requests.get(1).body(), UTF_8)).isEqualTo("v=" + stored);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "200, '', OK",
+    "202, '', INFO",
+    "307, '', INFO",
+    "400, '', INFO",
+    "503, busy, INFO",
+    "503, it was not accepted, FAIL",
+    "0, '', INFO"
+  })
+  void a_write_fails_only_if_the_file_says_so(int answer, String text, EventType outcome) {
+    status = answer;
+    body = text;
+
+    assertThat(invoke("write", "k", 1).type()).isEqualTo(outcome);
+    assertThat(requests).hasSize(1);
+  }
+
+  @Test
+  void a_write_that_cannot_be_sent_fails() {
+    server.stop(0);
+
+    assertThat(invoke("write", "k", 1).type()).isEqualTo(EventType.FAIL);
+  }
+
+  @Test
+  void an_answer_without_the_value_is_no_empty_register() {
+    assertThat(invoke("read", "k", null).type()).isEqualTo(EventType.FAIL);
+    status = 404;
+    assertThat(invoke("read", "k", null)).isEqualTo(Completion.ok(null));
+  }
+
+  @Test
+  void a_cas_by_version_compares_the_value_first() {
+    body = "{\"v\": 1}";
+    assertThat(invoke("cas", "k", List.of(2, 3)).error()).isEqualTo("cas-mismatch");
+    assertThat(requests).hasSize(1);
+
+    assertThat(invoke("cas", "k", List.of(1, 3)).type()).isEqualTo(EventType.OK);
+    assertThat(requests.get(2).query()).isEqualTo("version=Ab");
+
+    body = "{\"v\": 1, \"done\": false}";
+    assertThat(invoke("cas", "k", List.of(1, 3)).error()).isEqualTo("cas-mismatch");
+  }
+}

@@ -1,0 +1,64 @@
+package dev.ordeal.harness.target.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Client;
+import dev.ordeal.workload.Completion;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the answers of a client program mean. */
+class ProgramClientTests {
+  private static Client answering(String line) {
+    return new ProgramClient(
+        new ProcessBuilder("sh", "-c", "while read -r request; do echo \"$0\"; done", line));
+  }
+
+  private static Completion invoke(Client client, String f) {
+    return client.invoke(new Operation(f, "k", 1)).toCompletableFuture().join();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          write | {"id": 1, "type": "ok"}             | OK   | 1
+          read  | {"id": 1, "type": "ok", "value": 5} | OK   | 5
+          read  | {"id": 1, "type": "ok"}             | FAIL | 1
+          write | {"id": 1, "type": "fail"}           | FAIL | 1
+          cas   | {"id": 1, "type": "mismatch"}       | FAIL | 1
+          write | {"id": 1, "type": "info"}           | INFO | 1
+          write | {"id": 1, "type": "failed"}         | INFO | 1
+          write | {"type": "fail"}                    | INFO | 1
+          write | connecting                          | INFO | 1
+          """)
+  void only_a_clear_answer_counts(String f, String line, EventType outcome, long value) {
+    try (Client client = answering(line)) {
+      Completion completion = invoke(client, f);
+
+      assertThat(completion.type()).isEqualTo(outcome);
+      assertThat(completion.value()).isEqualTo(value);
+    }
+  }
+
+  @Test
+  void an_answer_to_an_earlier_request_is_not_taken() {
+    try (Client client = answering("{\"id\": 1, \"type\": \"ok\"}")) {
+      assertThat(invoke(client, "write").type()).isEqualTo(EventType.OK);
+      assertThat(invoke(client, "write").type()).isEqualTo(EventType.INFO);
+    }
+  }
+
+  @Test
+  void a_program_that_ends_leaves_the_outcome_unknown_and_its_last_words() {
+    ProcessBuilder program = new ProcessBuilder("sh", "-c", "read -r line; echo oops >&2; exit 3");
+    try (Client client = new ProgramClient(program)) {
+      assertThat(invoke(client, "write"))
+          .isEqualTo(Completion.info(1L, "the program ended with exit code 3: oops"));
+    }
+  }
+}

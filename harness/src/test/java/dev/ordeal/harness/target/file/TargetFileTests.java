@@ -1,0 +1,116 @@
+package dev.ordeal.harness.target.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.harness.file.FileException;
+import dev.ordeal.harness.file.SchemaCase;
+import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.paxos.PaxosTarget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a target file may say, and how its mistakes are told. */
+class TargetFileTests {
+  private static final String HTTP =
+      """
+      {"version": 1, "port": 80, "values": "numbers", "ready": "GET /health", "start-limit": "5s",
+       "http": {"headers": {"Accept": "a/b"}, "fail": [429, {"status": 500, "contains": "busy"}],
+         "setup": [{"request": "PUT /db"}],
+         "read": {"request": "GET /${key}", "absent": 404, "value": "/v", "base64": true, "version": "ETag"},
+         "write": {"request": "PUT /${key}", "body": "${value}"},
+         "cas": {"request": "POST /", "json": {"v": ["${value}"]}, "mismatch": {"status": 200, "json": {"/ok": false}}},
+         "create": {"request": "POST /", "form": {"v": "${value}"}, "ok": 201}}}
+      """;
+  private static final String SQL =
+      """
+      {"port": 1, "sql": {"driver": "a:b:1", "url": "jdbc:x://${host}", "user": "u", "password": "p",
+        "fail": ["57P03"], "setup": ["s"], "read": "r", "write": "w", "cas": "c", "create": "i"}}
+      """;
+  private static final String PROGRAM =
+      """
+      {"port": 1, "program": {"command": ["a", 1], "functions": ["add", "read"]},
+       "node": {"command": ["b", "${port}"], "debian": ["c"], "peer-ports": [2], "user": "u",
+         "environment": {"A": 1}, "files": {"a.conf": "${data}"}}}
+      """;
+  private static final String BUILT_IN =
+      """
+      {"built-in": "paxos", "port": 7, "node": {"command": ["b"], "image": "a/b:1"}}
+      """;
+
+  private static Target read(String yaml) {
+    return TargetFile.of("t.yml", Yaml.parse("t.yml", yaml), Registry.load()::target);
+  }
+
+  @Test
+  void the_schema_says_what_the_reader_does() throws IOException {
+    Target paxos = new PaxosTarget();
+    SchemaCase schema =
+        new SchemaCase(
+            "target.schema.json", root -> TargetFile.of("t.yml", root, name -> paxos), 1);
+
+    assertThat(schema.agreeOnChangesOf(List.of(HTTP, SQL, PROGRAM, BUILT_IN), 1_500))
+        .isBetween(100, 1_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          {port: 1}                       | 1:1: give exactly one client
+          {services: {a: {image: b}}}     | 1:1: this is a Compose file
+          {built-in: paxo}                | 1:12: unknown target 'paxo'; did you mean paxos?
+          {built-in: paxos, prot: 1}      | 1:19: unknown key 'prot'; did you mean port?
+          {port: 1, http: {read: {request: 'GET /${ky}'}}} | 1:34: unknown placeholder 'ky'; did you mean key?
+          {port: 1, http: {read: {request: 'GET /${key'}}} | 1:34: a placeholder lacks its }
+          {port: 1, http: {read: {request: 'GET http://a/'}}} | 1:34: expected a method and a path
+          {port: 1, http: {read: {request: 'GET /', body: 'k=${key}'}}} | 1:49: a value cannot be escaped
+          {port: 1, sql: {driver: a.jar, url: 'jdbc:a://db'}} | 1:37: the URL must name the node
+          {port: 1, sql: {driver: a.jar, url: '${host}', read: "k = '${key}'"}} | 1:54: ${key} is bound as a parameter
+          """)
+  void a_mistake_is_told_with_its_place(String yaml, String message) {
+    assertThatThrownBy(() -> read(yaml))
+        .isInstanceOf(FileException.class)
+        .hasMessageStartingWith("t.yml:" + message);
+  }
+
+  @Test
+  void a_client_that_cannot_be_made_is_refused_with_its_place() {
+    assertThat(read("{port: 1, program: {command: [./none]}}").refusal("register"))
+        .hasValueSatisfying(
+            why -> assertThat(why).startsWith("t.yml:1:31: there is no executable"));
+    assertThat(read(SQL.replace("a:b:1", "none.jar")).refusal("register"))
+        .hasValueSatisfying(why -> assertThat(why).startsWith("t.yml:1:31: there is no file"));
+  }
+
+  @Test
+  void a_built_in_client_keeps_its_functions_and_settings() {
+    Target target = read(BUILT_IN).with(Map.<String, Object>of("plant", "M09"));
+
+    assertThat(target.name()).isEqualTo("t.yml");
+    assertThat(target.functions()).isEqualTo(new PaxosTarget().functions());
+    assertThat(target.ports().get(0).number()).isEqualTo(7);
+    assertThat(target.settings().changes()).containsEntry("plant", "M09");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"consul", "firebird", "mongodb"})
+  void a_sample_has_at_most_25_lines(String name) throws IOException {
+    Path file = Path.of("../samples/compose", name, "target.yml");
+
+    assertThat(Registry.load().target(file.toString()).functions())
+        .contains("read", "write", "cas");
+    assertThat(Files.readAllLines(file)).hasSizeLessThanOrEqualTo(25);
+  }
+}

@@ -1,0 +1,4 @@
+port: 27017
+program:
+  command: [target/env/bin/python, client.py, "${nodes}"]
+  functions: [setup, read, write, cas]

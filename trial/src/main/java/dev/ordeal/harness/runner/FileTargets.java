@@ -1,0 +1,46 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.local.LocalEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.TargetFile;
+import java.util.Optional;
+
+/** Says what a target file lacks for a trial, in the words of the file. */
+final class FileTargets {
+  private FileTargets() {}
+
+  /** Returns why the plan cannot run, if its target is a file and that is so. */
+  static Optional<String> refusal(TrialPlan plan) {
+    Target target = plan.target();
+    if (!TargetFile.describes(target)) {
+      return Optional.empty();
+    }
+    if (plan.environment() instanceof SimEnvironment) {
+      return Optional.of(
+          "a target file needs real nodes: use --compose, --on docker or --on local");
+    }
+    boolean docker =
+        plan.environment() instanceof DockerEnvironment
+            && !plan.environment().settings().containsKey(DockerEnvironment.COMPOSE)
+            && !plan.environment().settings().containsKey(DockerEnvironment.PROJECT);
+    if (!docker && !(plan.environment() instanceof LocalEnvironment)) {
+      return Optional.empty();
+    }
+    if (target.worlds().isEmpty()) {
+      return Optional.of(
+          target.name()
+              + " does not say how nodes start: add the section 'node', or use --compose");
+    }
+    if (docker && !target.worlds().contains(NodeView.World.CONTAINER)) {
+      return Optional.of(
+          target.name() + " needs 'image' or 'debian' in its section 'node'; or use --on local");
+    }
+    return plan.nodes() > 1 && !target.replicates()
+        ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")
+        : Optional.empty();
+  }
+}

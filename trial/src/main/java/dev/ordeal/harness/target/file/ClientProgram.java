@@ -1,0 +1,65 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.HostPort;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The section {@code program} of a target file.
+ *
+ * @param folder where the file is, and where the program runs
+ */
+record ClientProgram(Value program, List<Template> words, Set<String> functions, Path folder) {
+
+  static ClientProgram read(Value section, Path folder) {
+    Fields fields = section.fields(List.of("command", "functions"));
+    List<Value> words = fields.required("command").list();
+    List<String> names = List.of("host", "port", "node", Template.NODES);
+    return new ClientProgram(
+        words.get(0),
+        words.stream().map(word -> Template.read(word, names)).toList(),
+        new TreeSet<>(
+            fields
+                .optional("functions")
+                .map(list -> list.list().stream().map(Value::text).toList())
+                .orElse(List.of("read", "write", "cas"))),
+        folder);
+  }
+
+  /** Returns why it cannot be started, with the place in the file. */
+  Optional<String> refusal() {
+    String name = program.scalar();
+    Stream<Path> places =
+        name.contains("/")
+            ? Stream.of(folder)
+            : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+                .map(Path::of);
+    String where = name.contains("/") ? "from " + folder : "on the PATH";
+    return places.anyMatch(place -> Files.isExecutable(place.resolve(name)))
+        ? Optional.empty()
+        : Optional.of(
+            program
+                .wrong("there is no executable program '%s' %s".formatted(name, where))
+                .getMessage());
+  }
+
+  ProcessBuilder process(ClientView view) {
+    HostPort own = view.address(OwnClients.PORT);
+    Map<String, Object> values =
+        Map.of("host", own.host(), "port", own.port(), "node", view.node());
+    List<String> all =
+        view.nodes().stream().map(node -> view.address(node, OwnClients.PORT).toString()).toList();
+    return new ProcessBuilder(words.stream().map(word -> word.fill(values, all)).toList())
+        .directory(folder.toFile());
+  }
+}

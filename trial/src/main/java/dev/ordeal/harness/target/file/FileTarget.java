@@ -1,0 +1,126 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.Client;
+import dev.ordeal.workload.settings.Settings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The target of a file.
+ *
+ * @param name the path of the file as it was given, so that commands and stored trials find it
+ * @param clients the target whose clients talk to the nodes
+ * @param port replaces the first port of these clients
+ * @param node empty if only Compose can start the nodes
+ */
+record FileTarget(
+    String name,
+    Target clients,
+    Port port,
+    Optional<NodeStart> node,
+    Optional<ReadyTest> readyTest,
+    Duration startLimit)
+    implements CheckedTarget {
+
+  @Override
+  public String description() {
+    return "the system that " + name + " describes";
+  }
+
+  @Override
+  public List<Port> ports() {
+    List<Port> ports = new ArrayList<>();
+    clients.ports().stream()
+        .filter(each -> each.role() == Port.Role.CLIENT)
+        .forEach(each -> ports.add(each.name().equals(port.name()) ? port : each));
+    node.ifPresent(start -> ports.addAll(start.peerPorts()));
+    return ports;
+  }
+
+  /** Nodes without ports for each other would be separate systems. */
+  @Override
+  public boolean replicates() {
+    return node.map(start -> !start.peerPorts().isEmpty()).orElse(true);
+  }
+
+  @Override
+  public Set<NodeView.World> worlds() {
+    return node.map(
+            start ->
+                start.image().isPresent()
+                    ? Set.of(NodeView.World.values())
+                    : Set.of(NodeView.World.LOCAL))
+        .orElse(Set.of());
+  }
+
+  @Override
+  public Image image() {
+    return node.flatMap(NodeStart::image)
+        .orElseThrow(() -> new IllegalStateException(name + " names no image"));
+  }
+
+  @Override
+  public Launch launch(NodeView view) {
+    return node.orElseThrow(() -> new IllegalStateException(name + " has no section 'node'"))
+        .launch(view, port.name());
+  }
+
+  @Override
+  public CompletionStage<Boolean> ready(ClientView view) {
+    return readyTest.isPresent()
+        ? readyTest.get().ask(view.address(port.name()))
+        : clients.ready(view);
+  }
+
+  @Override
+  public Set<String> functions() {
+    return clients.functions();
+  }
+
+  @Override
+  public boolean storesAnyValue() {
+    return clients.storesAnyValue();
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return clients.refusal(workload);
+  }
+
+  @Override
+  public Client client(int process, ClientView view) {
+    return clients.client(process, view);
+  }
+
+  @Override
+  public Client executing(String workload, Client client) {
+    return clients.executing(workload, client);
+  }
+
+  @Override
+  public CompletionStage<Map<String, String>> leaders(ClientView view) {
+    return clients.leaders(view);
+  }
+
+  @Override
+  public Settings settings() {
+    return clients.settings();
+  }
+
+  @Override
+  public Target with(Settings chosen) {
+    return new FileTarget(name, clients.with(chosen), port, node, readyTest, startLimit);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.ordeal.harness.target.file;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.request.SingleRequest.Answer;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Says what an answer over HTTP means. The first rule that fits counts. */
+record HttpAnswers(List<Rule> rules) {
+  /** Not 202, which says that the request is yet to be executed. */
+  private static final Set<Integer> DONE = Set.of(200, 201, 204);
+
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+
+  /** The meaning of an answer; in a file, the key of its rules. */
+  enum Meaning {
+    OK,
+    ABSENT,
+    MISMATCH,
+    FAIL,
+    UNKNOWN
+  }
+
+  record Rule(Meaning meaning, Predicate<Answer> fits) {}
+
+  /**
+   * Reads the rules of a request, in the order of the file.
+   *
+   * @param failures the answers that mean a failure of any request
+   */
+  static HttpAnswers read(Value request, Optional<Value> failures) {
+    List<Rule> rules = new ArrayList<>();
+    request
+        .entries()
+        .forEach(
+            (key, value) -> {
+              if (List.of("ok", "absent", "mismatch", "fail").contains(key)) {
+                rules.add(new Rule(Meaning.valueOf(key.toUpperCase(Locale.ROOT)), any(value)));
+              }
+            });
+    failures.ifPresent(value -> rules.add(new Rule(Meaning.FAIL, any(value))));
+    if (!request.entries().containsKey("ok")) {
+      rules.add(new Rule(Meaning.OK, HttpAnswers::isDone));
+    }
+    return new HttpAnswers(rules);
+  }
+
+  static boolean isDone(Answer answer) {
+    return DONE.contains(answer.status());
+  }
+
+  private static Predicate<Answer> any(Value value) {
+    return value.isList()
+        ? value.list().stream().map(HttpAnswers::one).reduce(Predicate::or).orElseThrow()
+        : one(value);
+  }
+
+  private static Predicate<Answer> one(Value value) {
+    if (!value.isMapping()) {
+      return status(value);
+    }
+    Fields fields = value.fields(List.of("status", "contains", "json"));
+    List<Predicate<Answer>> all = new ArrayList<>(List.of(status(fields.required("status"))));
+    fields
+        .optional("contains")
+        .map(Value::text)
+        .ifPresent(text -> all.add(answer -> answer.body().contains(text)));
+    fields
+        .optional("json")
+        .ifPresent(json -> json.entries().forEach((at, field) -> all.add(field(at, field))));
+    return all.stream().reduce(Predicate::and).orElseThrow();
+  }
+
+  private static Predicate<Answer> status(Value value) {
+    long status = value.whole(200, 599);
+    return answer -> answer.status() == status;
+  }
+
+  private static Predicate<Answer> field(String pointer, Value value) {
+    if (!pointer.startsWith("/") || value.isMapping() || value.isList()) {
+      throw value.wrong("expected a JSON pointer and a plain value, such as /succeeded: true");
+    }
+    Object wanted = value.plain();
+    return answer -> {
+      JsonNode body = json(answer);
+      return !body.isMissingNode() && is(body.at(pointer), wanted);
+    };
+  }
+
+  private static boolean is(JsonNode found, Object wanted) {
+    if (wanted instanceof BigDecimal number) {
+      return found.isNumber() && found.decimalValue().compareTo(number) == 0;
+    }
+    if (wanted instanceof Boolean flag) {
+      return found.isBoolean() && found.booleanValue() == flag;
+    }
+    return wanted == null
+        ? found.isNull() || found.isMissingNode()
+        : wanted.equals(found.textValue());
+  }
+
+  /** Returns the body; a missing node if it is not JSON. */
+  static JsonNode json(Answer answer) {
+    try {
+      return JSON.readTree(answer.body());
+    } catch (JsonProcessingException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  Meaning of(Answer answer) {
+    return rules.stream()
+        .filter(rule -> rule.fits().test(answer))
+        .map(Rule::meaning)
+        .findFirst()
+        .orElse(Meaning.UNKNOWN);
+  }
+}

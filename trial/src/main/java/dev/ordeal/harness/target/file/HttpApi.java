@@ -1,0 +1,90 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The section {@code http} of a target file.
+ *
+ * @param value the JSON pointer to the value in the answer to a read; empty for the whole body
+ * @param base64 whether that value is encoded
+ * @param version the JSON pointer to its version, or the name of a header
+ */
+record HttpApi(
+    Map<RegisterCall, Call> calls,
+    List<Call> setup,
+    Optional<String> value,
+    boolean base64,
+    Optional<String> version) {
+
+  /** A request, and what its answers mean. */
+  record Call(HttpRequestTemplate request, HttpAnswers answers) {}
+
+  static HttpApi read(Value section) {
+    Fields http =
+        section.fields(List.of("headers", "fail", "setup", "read", "write", "cas", "create"));
+    Map<RegisterCall, Call> calls = RegisterCall.read(http, (kind, each) -> call(http, kind, each));
+    List<Call> setup =
+        http.optional("setup").stream()
+            .flatMap(list -> list.list().stream())
+            .map(each -> call(http, each, List.of(), List.of()))
+            .toList();
+    Fields read = http.required("read").fields(keys(ownKeys(RegisterCall.READ)));
+    Optional<String> version = read.optional("version").map(Value::text);
+    Call cas = calls.get(RegisterCall.CAS);
+    if (cas != null && cas.request().uses(RegisterCall.VERSION) && version.isEmpty()) {
+      throw read.wrong("cas uses ${version}, so 'version' must say here where the answer has it");
+    }
+    return new HttpApi(
+        calls,
+        setup,
+        read.optional("value").map(HttpApi::pointer),
+        read.optional("base64").map(Value::flag).orElse(false),
+        version);
+  }
+
+  private static String pointer(Value value) {
+    if (!value.text().startsWith("/")) {
+      throw value.wrong("expected a JSON pointer, such as /items/0/value");
+    }
+    return value.text();
+  }
+
+  private static List<String> ownKeys(RegisterCall kind) {
+    return switch (kind) {
+      case READ -> List.of("absent", "value", "base64", "version");
+      case WRITE -> List.of();
+      case CAS, CREATE -> List.of("mismatch");
+    };
+  }
+
+  private static List<String> keys(List<String> own) {
+    List<String> keys = new ArrayList<>(HttpRequestTemplate.KEYS);
+    keys.addAll(List.of("ok", "fail"));
+    keys.addAll(own);
+    return keys;
+  }
+
+  private static Call call(Fields http, RegisterCall kind, Value value) {
+    List<String> names = new ArrayList<>(kind.placeholders());
+    if (kind == RegisterCall.CAS) {
+      names.add(RegisterCall.VERSION);
+    }
+    return call(http, value, ownKeys(kind), names);
+  }
+
+  private static Call call(Fields http, Value value, List<String> ownKeys, List<String> names) {
+    return new Call(
+        new HttpRequestTemplate(value.fields(keys(ownKeys)), http.optional("headers"), names),
+        HttpAnswers.read(value, http.optional("fail")));
+  }
+
+  Set<String> functions() {
+    return RegisterCall.functions(calls.keySet(), !setup.isEmpty());
+  }
+}

@@ -1,0 +1,156 @@
+package dev.ordeal.harness.target.file;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.file.HttpAnswers.Meaning;
+import dev.ordeal.harness.target.request.SingleRequest;
+import dev.ordeal.harness.target.request.SingleRequest.Answer;
+import dev.ordeal.workload.RefusedException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
+
+/** Sends the requests of an {@link HttpApi}, each once and over a connection of its own. */
+final class HttpStoreClient extends TemplateClient<AutoCloseable> {
+  private static final Duration CONNECT = Duration.ofSeconds(1);
+
+  /** Frees the thread at last; the trial has given up on the operation long before. */
+  private static final Duration ANSWER = Duration.ofMinutes(1);
+
+  private final HttpApi api;
+  private final HostPort node;
+
+  private record Reply(Answer answer, Meaning meaning) {}
+
+  HttpStoreClient(HttpApi api, boolean numbers, HostPort node) {
+    super(numbers);
+    this.api = api;
+    this.node = node;
+  }
+
+  static Answer send(HostPort node, SingleRequest.Request request) throws IOException {
+    return SingleRequest.send(node.host(), node.port(), request, CONNECT, ANSWER);
+  }
+
+  static String words(Answer answer) {
+    return Exchange.shortened("HTTP " + answer.status() + " " + answer.body());
+  }
+
+  @Override
+  protected AutoCloseable connect() {
+    return () -> {};
+  }
+
+  @Override
+  void setUp(AutoCloseable none) throws IOException, RefusedException {
+    for (HttpApi.Call call : api.setup()) {
+      ask(call, Map.of());
+    }
+  }
+
+  @Override
+  protected String read(AutoCloseable none, String key) throws IOException, RefusedException {
+    return text(read(key));
+  }
+
+  private Reply read(String key) throws IOException, RefusedException {
+    return ask(api.calls().get(RegisterCall.READ), Map.of(RegisterCall.KEY, key));
+  }
+
+  /** Returns the value in the answer to a read; null if there is none. */
+  private String text(Reply read) throws IOException {
+    if (read.meaning() == Meaning.ABSENT) {
+      return null;
+    }
+    String text = read.answer().body().strip();
+    if (api.value().isPresent()) {
+      JsonNode value = field(read.answer(), api.value().get());
+      if (value.isNull()) {
+        return null;
+      }
+      text = value.isTextual() ? value.textValue() : value.toString();
+    }
+    try {
+      return api.base64()
+          ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
+          : text;
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the value is not base64", e);
+    }
+  }
+
+  private static JsonNode field(Answer answer, String pointer) throws IOException {
+    JsonNode field = HttpAnswers.json(answer).at(pointer);
+    if (field.isMissingNode()) {
+      throw new IOException("the answer has nothing at " + pointer);
+    }
+    return field;
+  }
+
+  @Override
+  protected void write(AutoCloseable none, String key, String text)
+      throws IOException, RefusedException {
+    ask(api.calls().get(RegisterCall.WRITE), values(key, null, text));
+  }
+
+  @Override
+  protected boolean compareAndSet(AutoCloseable none, String key, String expected, String text)
+      throws IOException, RefusedException {
+    HttpApi.Call call = api.calls().get(expected == null ? RegisterCall.CREATE : RegisterCall.CAS);
+    Map<String, Object> values = values(key, expected, text);
+    if (call.request().uses(RegisterCall.VERSION)) {
+      try {
+        Reply read = read(key);
+        if (!expected.equals(text(read))) {
+          return false;
+        }
+        values.put(RegisterCall.VERSION, version(read.answer()));
+      } catch (IOException e) {
+        throw new RefusedException("not sent: the read before failed: " + e.getMessage());
+      }
+    }
+    return ask(call, values).meaning() == Meaning.OK;
+  }
+
+  private Object version(Answer answer) throws IOException {
+    String place = api.version().orElseThrow();
+    if (place.startsWith("/")) {
+      JsonNode version = field(answer, place);
+      return version.isNumber() ? version.numberValue() : version.asText();
+    }
+    String header = answer.headers().get(place.toLowerCase(Locale.ROOT));
+    if (header == null) {
+      throw new IOException("the answer has no header " + place);
+    }
+    return header;
+  }
+
+  private Reply ask(HttpApi.Call call, Map<String, Object> values)
+      throws IOException, RefusedException {
+    SingleRequest.Request request;
+    try {
+      request = call.request().fill(values);
+    } catch (IllegalArgumentException e) {
+      throw new RefusedException("not sent: " + e.getMessage());
+    }
+    // Without the headers, which may hold a password.
+    exchange.asked(request.method() + " " + request.path() + " " + request.body());
+    Answer answer;
+    try {
+      answer = send(node, request);
+    } catch (ConnectException e) {
+      throw new RefusedException("not sent: cannot connect to " + node);
+    }
+    exchange.answered(words(answer));
+    Meaning meaning = call.answers().of(answer);
+    return switch (meaning) {
+      case OK, ABSENT, MISMATCH -> new Reply(answer, meaning);
+      case FAIL -> throw new RefusedException("refused: " + words(answer));
+      case UNKNOWN -> throw new IOException(words(answer));
+    };
+  }
+}

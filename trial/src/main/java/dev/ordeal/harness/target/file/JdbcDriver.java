@@ -1,0 +1,118 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.FileException;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.target.HostPort;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.function.UnaryOperator;
+
+/** The driver that a target file names, loaded at first use and apart from Ordeal's libraries. */
+final class JdbcDriver {
+  private final Value artifact;
+  private final Value url;
+  private final Template address;
+  private final Path folder;
+  private final Properties login = new Properties();
+
+  /** Null until it is loaded. */
+  private Driver driver;
+
+  JdbcDriver(Fields sql, Path folder) {
+    this.artifact = sql.required("driver");
+    this.url = sql.required("url");
+    this.folder = folder;
+    if (!artifact.text().matches("[^:\\s]+(:[^:\\s]+){2}|.*\\.jar")) {
+      throw artifact.wrong("expected group:artifact:version of Maven, or the path of a jar");
+    }
+    // A fixed address would send all clients to one server, which may not even be on trial.
+    this.address = Template.read(url.checkedText(), List.of("host", "port"));
+    if (!address.uses("host")) {
+      throw url.wrong("the URL must name the node: jdbc:…://${host}:${port}/…");
+    }
+    for (String key : List.of("user", "password")) {
+      sql.optional(key).ifPresent(value -> login.setProperty(key, value.text()));
+    }
+  }
+
+  /** Returns why it cannot be used, with the place in the file. */
+  Optional<String> refusal() {
+    try {
+      driver();
+      return Optional.empty();
+    } catch (FileException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+
+  Connection connect(HostPort node) throws SQLException {
+    Connection connection = driver().connect(url(node), (Properties) login.clone());
+    try {
+      connection.setAutoCommit(true);
+      return connection;
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  private String url(HostPort node) {
+    return address.fill(Map.of("host", node.host(), "port", node.port()), UnaryOperator.identity());
+  }
+
+  private synchronized Driver driver() {
+    if (driver == null) {
+      try {
+        driver = load();
+      } catch (IOException | SQLException | ServiceConfigurationError | LinkageError e) {
+        throw artifact.wrong("cannot load the driver: " + Exchange.shortened(e.toString()), e);
+      }
+    }
+    return driver;
+  }
+
+  private Driver load() throws IOException, SQLException {
+    List<URL> urls = new ArrayList<>();
+    for (Path jar : jars()) {
+      urls.add(jar.toUri().toURL());
+    }
+    ClassLoader loader =
+        new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    for (Driver each : ServiceLoader.load(Driver.class, loader)) {
+      if (each.acceptsURL(url(new HostPort("localhost", 1)))) {
+        return each;
+      }
+    }
+    throw url.wrong(artifact.text() + " has no JDBC driver for such a URL");
+  }
+
+  private List<Path> jars() {
+    if (artifact.text().endsWith(".jar")) {
+      Path jar = folder.resolve(artifact.text());
+      if (!Files.isRegularFile(jar)) {
+        throw artifact.wrong("there is no file " + jar);
+      }
+      return List.of(jar);
+    }
+    try {
+      return ClassPath.maven(artifact.text()).entries();
+    } catch (IllegalStateException e) {
+      throw artifact.wrong(e.getMessage(), e);
+    }
+  }
+}

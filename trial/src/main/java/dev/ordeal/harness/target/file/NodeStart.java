@@ -1,0 +1,110 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The section {@code node} of a target file: how Ordeal starts a node if Compose does not.
+ *
+ * @param user empty for root
+ */
+record NodeStart(
+    List<Template> command,
+    Map<String, Template> environment,
+    Map<String, Template> files,
+    List<Port> peerPorts,
+    Optional<Image> image,
+    String user) {
+  private static final List<String> NAMES =
+      List.of("host", "port", "node", "number", Template.NODES, "data", "config");
+
+  static NodeStart read(Value section) {
+    Fields node =
+        section.fields(
+            List.of("command", "image", "debian", "peer-ports", "environment", "files", "user"));
+    return new NodeStart(
+        node.required("command").list().stream().map(word -> Template.read(word, NAMES)).toList(),
+        templates(node.optional("environment")),
+        templates(node.optional("files")),
+        node.optional("peer-ports").stream()
+            .flatMap(list -> list.list().stream())
+            .map(TargetFile::port)
+            .distinct()
+            .map(port -> new Port("peer" + port, port, Port.Role.PEER))
+            .toList(),
+        image(node),
+        node.optional("user").map(Value::text).orElse(""));
+  }
+
+  private static Map<String, Template> templates(Optional<Value> mapping) {
+    Map<String, Template> templates = new LinkedHashMap<>();
+    mapping
+        .map(Value::entries)
+        .orElse(Map.of())
+        .forEach(
+            (name, value) -> {
+              if (!name.matches("\\w[\\w.-]*")) {
+                throw value.wrong("expected a name of letters, digits, '.', '_' and '-' for this");
+              }
+              templates.put(name, Template.read(value, NAMES));
+            });
+    return templates;
+  }
+
+  private static Optional<Image> image(Fields node) {
+    Optional<Image> named =
+        node.optional("image")
+            .map(value -> matching(value, "[a-z0-9][\\w./:@-]*", "an image such as redis:7"))
+            .map(name -> new Image("ordeal/file:1", "FROM " + name + "\n", Map.of()));
+    if (named.isPresent() && node.optional("debian").isPresent()) {
+      throw node.wrong("give only one of image and debian");
+    }
+    return named.or(() -> node.optional("debian").map(NodeStart::debian));
+  }
+
+  private static Image debian(Value list) {
+    String[] packages =
+        list.list().stream()
+            .map(value -> matching(value, "[a-z0-9][a-z0-9+.-]*", "the name of a package"))
+            .toArray(String[]::new);
+    // Not every name of a package can be part of a tag.
+    return new Image("ordeal/file:1", Image.debian(packages).dockerfile(), Map.of());
+  }
+
+  private static String matching(Value value, String pattern, String expected) {
+    if (!value.text().matches(pattern)) {
+      throw value.wrong("expected " + expected);
+    }
+    return value.text();
+  }
+
+  Launch launch(NodeView view, String clientPort) {
+    HostPort address = view.bind(clientPort);
+    Map<String, Object> values =
+        Map.of(
+            "host", address.host(),
+            "port", address.port(),
+            "node", view.node(),
+            "number", view.nodes().indexOf(view.node()) + 1,
+            "data", view.dataDirectory(),
+            "config", view.configDirectory());
+    Launch launch =
+        Launch.of(command.stream().map(word -> word.fill(values, view.nodes())).toList());
+    for (Map.Entry<String, Template> each : environment.entrySet()) {
+      launch = launch.environment(each.getKey(), each.getValue().fill(values, view.nodes()));
+    }
+    for (Map.Entry<String, Template> each : files.entrySet()) {
+      launch = launch.file(each.getKey(), each.getValue().fill(values, view.nodes()));
+    }
+    return peerPorts.isEmpty() ? launch.user(user) : launch.user(user).withPeersByName();
+  }
+}

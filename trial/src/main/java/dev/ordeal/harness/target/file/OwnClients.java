@@ -1,0 +1,86 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Client;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The clients that a file describes itself, in the place of a built-in target's.
+ *
+ * @param unusable says why they cannot be made, such as a missing driver
+ */
+record OwnClients(
+    int port,
+    Set<String> functions,
+    boolean storesAnyValue,
+    Function<ClientView, Client> clients,
+    Supplier<Optional<String>> unusable)
+    implements Target {
+  static final String PORT = "client";
+
+  private static final long READ_SECONDS = 5;
+
+  @Override
+  public String name() {
+    return "clients";
+  }
+
+  @Override
+  public String description() {
+    return "the clients of a target file";
+  }
+
+  @Override
+  public List<Port> ports() {
+    return List.of(new Port(PORT, port, Port.Role.CLIENT));
+  }
+
+  @Override
+  public Launch launch(NodeView view) {
+    throw new IllegalStateException("clients have no nodes");
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return unusable.get();
+  }
+
+  @Override
+  public Client client(int process, ClientView view) {
+    return clients.apply(view);
+  }
+
+  /** A node is ready when it answers a read. */
+  @Override
+  public CompletionStage<Boolean> ready(ClientView view) {
+    if (!functions.contains("read")) {
+      return ReadyTest.accepts(view.address(PORT));
+    }
+    Client client = clients.apply(view);
+    return client
+        .invoke(new Operation("read", "ordeal-ready", null))
+        .toCompletableFuture()
+        .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
+        .whenComplete((read, failure) -> client.close())
+        .thenApply(
+            read -> {
+              if (read.type() != EventType.OK) {
+                throw new IllegalStateException(
+                    "a read fails (if it may, set 'ready' in the file): " + read.error());
+              }
+              return true;
+            });
+  }
+}

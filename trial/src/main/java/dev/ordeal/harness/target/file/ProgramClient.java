@@ -1,0 +1,179 @@
+package dev.ordeal.harness.target.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.target.BlockingClient;
+import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.history.Call;
+import dev.ordeal.history.JsonValue;
+import dev.ordeal.history.Operation;
+import dev.ordeal.history.text.Limits;
+import dev.ordeal.workload.RefusedException;
+import java.io.BufferedReader;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Passes each operation to a program of its own as a line of JSON, and reads one line back. */
+final class ProgramClient extends BlockingClient<ProgramClient.Running>
+    implements CheckedTarget.Witness {
+  private static final Log LOG = Log.of(ProgramClient.class);
+
+  /** Sorts the fields of objects, so that equal values give equal texts. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+
+  /** The functions whose result is their own value. */
+  private static final Set<String> CHANGES =
+      Set.of(
+          "write",
+          "cas",
+          "add",
+          "append",
+          "inc",
+          "dec",
+          "enqueue",
+          "release",
+          "transfer",
+          CheckedTarget.SETUP);
+
+  private final ProcessBuilder program;
+  private final Exchange exchange = new Exchange();
+  private long requests;
+
+  ProgramClient(ProcessBuilder program) {
+    this.program = program;
+  }
+
+  /** A process of the program. Its standard error goes to the log. */
+  static final class Running implements AutoCloseable {
+    private final Process process;
+    private final Thread errors = new Thread(this::logErrors, "client-stderr");
+    private volatile String lastError = "";
+
+    Running(Process process) {
+      this.process = process;
+      errors.setDaemon(true);
+      errors.start();
+    }
+
+    private void logErrors() {
+      try (BufferedReader reader = process.errorReader(UTF_8)) {
+        while (true) {
+          String line = line(reader);
+          LOG.info("client program: {}", line);
+          lastError = line.isBlank() ? lastError : line;
+        }
+      } catch (IOException ended) {
+        // There is no more to log.
+      }
+    }
+
+    private static String line(Reader reader) throws IOException {
+      StringBuilder line = new StringBuilder();
+      for (int next = reader.read(); next != '\n'; next = reader.read()) {
+        if (next < 0) {
+          throw new EOFException("the program has closed its output");
+        }
+        if (line.append((char) next).length() > Limits.RECORD_BYTES) {
+          throw new IOException("the program writes a line without end");
+        }
+      }
+      return line.toString();
+    }
+
+    String ask(String request) throws IOException, InterruptedException {
+      try {
+        process.outputWriter(UTF_8).append(request).append('\n').flush();
+        return line(process.inputReader(UTF_8));
+      } catch (IOException e) {
+        if (!process.waitFor(1, TimeUnit.SECONDS)) {
+          throw e;
+        }
+        errors.join(1_000);
+        throw new IOException(
+            Exchange.shortened(
+                "the program ended with exit code " + process.exitValue() + ": " + lastError),
+            e);
+      }
+    }
+
+    @Override
+    public void close() {
+      List<ProcessHandle> children = process.descendants().toList();
+      process.destroyForcibly();
+      children.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  @Override
+  protected Running connect() throws IOException {
+    return new Running(program.start());
+  }
+
+  @Override
+  protected Object execute(Running running, Operation operation)
+      throws IOException, InterruptedException, RefusedException {
+    JsonNode answer = ask(running, operation);
+    String error = Exchange.shortened(answer.path("error").asText("the program gave no error"));
+    switch (answer.path("type").asText()) {
+      case "ok" -> {
+        if (CHANGES.contains(operation.f())) {
+          return operation.value();
+        }
+        if (!answer.has("value")) {
+          throw new IOException("the answer has no \"value\"; null says that there is none");
+        }
+        return JsonValue.canonical(JSON.treeToValue(answer.get("value"), Object.class));
+      }
+      case "mismatch" -> throw new RefusedException(Call.CAS_MISMATCH);
+      case "fail" -> throw new RefusedException(error);
+      case "info" -> {
+        if (isHarmless(operation)) {
+          throw new RefusedException(error); // Keeps the process.
+        }
+        throw new IOException(error);
+      }
+      default -> throw new IOException("\"type\" must be ok, mismatch, fail or info");
+    }
+  }
+
+  /** The id keeps an answer from being taken for that of the next request. */
+  private JsonNode ask(Running running, Operation operation)
+      throws IOException, InterruptedException {
+    Map<String, Object> fields = new HashMap<>();
+    fields.put("id", ++requests);
+    fields.put("f", operation.f());
+    fields.put("key", operation.key() == null ? "x" : operation.key());
+    fields.put("value", operation.value());
+    String request = JSON.writeValueAsString(fields);
+    exchange.asked(request);
+    String line = running.ask(request);
+    exchange.answered(line);
+    JsonNode answer;
+    try {
+      answer = JSON.readTree(line);
+    } catch (JsonProcessingException e) {
+      throw new IOException("the answer is not JSON; print everything else to standard error", e);
+    }
+    if (!answer.path("id").isIntegralNumber() || answer.path("id").longValue() != requests) {
+      throw new IOException("the answer does not have the \"id\" of the request");
+    }
+    return answer;
+  }
+
+  @Override
+  public String lastExchange() {
+    return exchange.toString();
+  }
+}

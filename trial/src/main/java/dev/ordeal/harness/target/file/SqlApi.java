@@ -1,0 +1,77 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The section {@code sql} of a target file.
+ *
+ * @param failures the SQL states after which a statement has surely had no effect
+ */
+record SqlApi(
+    JdbcDriver driver,
+    Map<RegisterCall, Template> calls,
+    List<String> setup,
+    Set<String> failures) {
+  /**
+   * Serialization failure, deadlock and read-only transaction. Not their whole classes: 40003 says
+   * that the outcome is unknown.
+   */
+  private static final List<String> ROLLED_BACK = List.of("40001", "40P01", "25006");
+
+  static SqlApi read(Value section, Path folder) {
+    Fields sql =
+        section.fields(
+            List.of(
+                "driver",
+                "url",
+                "user",
+                "password",
+                "fail",
+                "setup",
+                "read",
+                "write",
+                "cas",
+                "create"));
+    Set<String> failures = new TreeSet<>(ROLLED_BACK);
+    sql.optional("fail").ifPresent(list -> list.list().forEach(each -> failures.add(state(each))));
+    return new SqlApi(
+        new JdbcDriver(sql, folder),
+        RegisterCall.read(sql, SqlApi::statement),
+        sql.optional("setup").stream()
+            .flatMap(list -> list.list().stream())
+            .map(Value::text)
+            .toList(),
+        failures);
+  }
+
+  private static String state(Value value) {
+    if (!(value.plain() instanceof String state) || !state.matches("[0-9A-Z]{5}")) {
+      throw value.wrong("expected an SQL state in quotes, such as \"57P03\"");
+    }
+    return state;
+  }
+
+  private static Template statement(RegisterCall kind, Value value) {
+    Template template = Template.read(value.checkedText(), kind.placeholders());
+    long quotes = 0;
+    for (int i = 0; i < template.placeholders().size(); i++) {
+      quotes += template.texts().get(i).chars().filter(each -> each == '\'').count();
+      if (quotes % 2 == 1) {
+        throw value.wrong(
+            "${%s} is bound as a parameter: write it without quotes"
+                .formatted(template.placeholders().get(i).name()));
+      }
+    }
+    return template;
+  }
+
+  Set<String> functions() {
+    return RegisterCall.functions(calls.keySet(), !setup.isEmpty());
+  }
+}

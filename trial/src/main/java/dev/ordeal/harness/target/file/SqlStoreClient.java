@@ -1,0 +1,130 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.RefusedException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+
+/** Executes the statements of an {@link SqlApi}, each in a transaction of its own. */
+final class SqlStoreClient extends TemplateClient<Connection> {
+  /** The class of the SQL states for a violated constraint, such as a duplicate key. */
+  private static final String VIOLATED = "23";
+
+  private final SqlApi api;
+  private final HostPort node;
+
+  SqlStoreClient(SqlApi api, boolean numbers, HostPort node) {
+    super(numbers);
+    this.api = api;
+    this.node = node;
+  }
+
+  @Override
+  protected Connection connect() throws SQLException {
+    return api.driver().connect(node);
+  }
+
+  @Override
+  protected Object execute(Connection connection, Operation operation) throws Exception {
+    try {
+      return super.execute(connection, operation);
+    } catch (SQLException e) {
+      String words = words(e);
+      exchange.answered(words);
+      if (api.failures().contains(String.valueOf(e.getSQLState()))) {
+        throw new RefusedException("refused: " + words);
+      }
+      throw new SQLException(words, e);
+    }
+  }
+
+  private static String words(SQLException e) {
+    return Exchange.shortened("SQL state " + e.getSQLState() + ": " + e.getMessage());
+  }
+
+  @Override
+  void setUp(Connection connection) throws SQLException {
+    for (String sql : api.setup()) {
+      exchange.asked(sql);
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  @Override
+  protected String read(Connection connection, String key) throws SQLException {
+    try (PreparedStatement query =
+            prepare(connection, RegisterCall.READ, Map.of(RegisterCall.KEY, key));
+        ResultSet rows = query.executeQuery()) {
+      if (!rows.next()) {
+        exchange.answered("no row");
+        return null;
+      }
+      String text = rows.getString(1);
+      if (rows.next()) {
+        throw new SQLException("the query returns several rows");
+      }
+      exchange.answered(String.valueOf(text));
+      return text;
+    }
+  }
+
+  @Override
+  protected void write(Connection connection, String key, String text) throws SQLException {
+    change(connection, RegisterCall.WRITE, values(key, null, text));
+  }
+
+  @Override
+  protected boolean compareAndSet(Connection connection, String key, String expected, String text)
+      throws SQLException {
+    RegisterCall call = expected == null ? RegisterCall.CREATE : RegisterCall.CAS;
+    int rows;
+    try {
+      rows = change(connection, call, values(key, expected, text));
+    } catch (SQLException e) {
+      if (call == RegisterCall.CREATE && String.valueOf(e.getSQLState()).startsWith(VIOLATED)) {
+        exchange.answered(words(e));
+        return false;
+      }
+      throw e;
+    }
+    if (rows != 0 && rows != 1) {
+      throw new SQLException("the statement changed " + rows + " rows instead of one or none");
+    }
+    return rows == 1;
+  }
+
+  private int change(Connection connection, RegisterCall call, Map<String, Object> values)
+      throws SQLException {
+    try (PreparedStatement statement = prepare(connection, call, values)) {
+      int rows = statement.executeUpdate();
+      exchange.answered("changed rows: " + rows);
+      return rows;
+    }
+  }
+
+  private PreparedStatement prepare(
+      Connection connection, RegisterCall call, Map<String, Object> values) throws SQLException {
+    Template template = api.calls().get(call);
+    String sql = template.fill(each -> "?");
+    List<Object> bound = template.placeholders().stream().map(each -> each.in(values)).toList();
+    exchange.asked(sql + " with " + bound);
+    PreparedStatement statement = connection.prepareStatement(sql);
+    try {
+      for (int i = 0; i < bound.size(); i++) {
+        statement.setObject(i + 1, bound.get(i));
+      }
+      return statement;
+    } catch (SQLException e) {
+      statement.close();
+      throw e;
+    }
+  }
+}

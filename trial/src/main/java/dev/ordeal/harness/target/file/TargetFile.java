@@ -1,0 +1,129 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.FileException;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.version.StoredFormat;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads a target file; {@code docs/schema/target.schema.json} is its schema. */
+public final class TargetFile {
+  private static final List<String> CLIENTS = List.of("http", "sql", "program", "built-in");
+  private static final List<String> KEYS =
+      List.of(
+          "port", "http", "sql", "program", "built-in", "values", "node", "ready", "start-limit");
+
+  private TargetFile() {}
+
+  /** Returns whether the name of a target is the path of a file. */
+  public static boolean isPath(String name) {
+    return name.matches("(?is).*\\.(ya?ml|json)");
+  }
+
+  /** Returns whether a file describes the target. */
+  public static boolean describes(Target target) {
+    return target instanceof FileTarget;
+  }
+
+  /**
+   * Reads a file.
+   *
+   * @param builtIn finds a target by its name, or throws an IllegalArgumentException
+   * @throws IllegalArgumentException with the position and the problem in one line
+   */
+  public static Target read(String path, Function<String, Target> builtIn) {
+    try {
+      return of(path, Yaml.read(Path.of(path)), builtIn);
+    } catch (FileException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  static Target of(String path, Value root, Function<String, Target> builtIn) {
+    if (root.isMapping() && root.entries().containsKey("services")) {
+      throw root.wrong(
+          "this is a Compose file: give it with --compose; ordeal init writes a target file for it");
+    }
+    Fields file = root.document(StoredFormat.TARGET, KEYS);
+    if (CLIENTS.stream().filter(key -> file.optional(key).isPresent()).count() != 1) {
+      throw file.wrong("give exactly one client: " + String.join(", ", CLIENTS));
+    }
+    Target clients =
+        file.optional("built-in").isPresent()
+            ? builtIn(file, builtIn)
+            : own(file, Path.of(path).toAbsolutePath().getParent());
+    Port usual = clientPort(clients).orElseThrow();
+    int port = file.optional("port").map(TargetFile::port).orElse(usual.number());
+    return new FileTarget(
+        path,
+        clients,
+        new Port(usual.name(), port, Port.Role.CLIENT),
+        file.optional("node").map(NodeStart::read),
+        file.optional("ready").map(ReadyTest::read),
+        file.optional("start-limit").map(Value::length).orElse(clients.startLimit()));
+  }
+
+  static int port(Value value) {
+    return (int) value.whole(1, 65_535);
+  }
+
+  private static Optional<Port> clientPort(Target target) {
+    return target.ports().stream().filter(port -> port.role() == Port.Role.CLIENT).findFirst();
+  }
+
+  private static Target builtIn(Fields file, Function<String, Target> builtIn) {
+    if (file.optional("values").isPresent()) {
+      throw file.required("values").wrong("a built-in client knows which values it stores");
+    }
+    Value name = file.required("built-in");
+    Target target;
+    try {
+      target = builtIn.apply(name.text());
+    } catch (IllegalArgumentException e) {
+      throw name.wrong(e.getMessage(), e);
+    }
+    if (target.messageProgram().isPresent() || clientPort(target).isEmpty()) {
+      throw name.wrong("the clients of " + target.name() + " connect to no port");
+    }
+    return target;
+  }
+
+  private static Target own(Fields file, Path folder) {
+    int port = port(file.required("port"));
+    boolean numbers =
+        file.optional("values")
+            .map(value -> value.oneOf(List.of("any", "numbers")).equals("numbers"))
+            .orElse(false);
+    if (file.optional("http").isPresent()) {
+      HttpApi api = HttpApi.read(file.required("http"));
+      return new OwnClients(
+          port,
+          api.functions(),
+          !numbers,
+          view -> new HttpStoreClient(api, numbers, view.address(OwnClients.PORT)),
+          Optional::empty);
+    }
+    if (file.optional("sql").isPresent()) {
+      SqlApi api = SqlApi.read(file.required("sql"), folder);
+      return new OwnClients(
+          port,
+          api.functions(),
+          !numbers,
+          view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT)),
+          api.driver()::refusal);
+    }
+    ClientProgram program = ClientProgram.read(file.required("program"), folder);
+    return new OwnClients(
+        port,
+        program.functions(),
+        !numbers,
+        view -> new ProgramClient(program.process(view)),
+        program::refusal);
+  }
+}
