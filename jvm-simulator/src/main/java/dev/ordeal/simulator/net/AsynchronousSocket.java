@@ -66,6 +66,7 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
     }
     boolean isEmpty = Buffers.remaining(buffers, offset, length) == 0;
     long deadline = timeoutNanos > 0 ? CurrentLoop.get().later(timeoutNanos) : 0;
+    boolean wasOpen = isOpen();
     pending |= operation;
     return () -> {
       try {
@@ -80,6 +81,8 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
           }
           await(deadline);
         }
+      } catch (ClosedChannelException e) {
+        throw wasOpen ? new AsynchronousCloseException() : e;
       } finally {
         pending &= ~operation;
       }
@@ -92,9 +95,6 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
     }
     if (Thread.currentThread().isInterrupted()) {
       close();
-    }
-    if (!isOpen()) {
-      throw new AsynchronousCloseException();
     }
   }
 

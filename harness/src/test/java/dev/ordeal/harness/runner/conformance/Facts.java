@@ -1,0 +1,55 @@
+package dev.ordeal.harness.runner.conformance;
+
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+
+/** Prints what a program sees of its JVM and machine, in words that no real machine changes. */
+public final class Facts {
+  static final String MARK = "FACT ";
+  static final int PORT = 7000;
+
+  private Facts() {}
+
+  /** Something that a program does. */
+  interface Action {
+    void run() throws Exception;
+  }
+
+  static void fact(String name, Callable<Object> question) {
+    Object answer;
+    try {
+      answer = question.call();
+    } catch (Exception | OutOfMemoryError e) {
+      answer = "throws " + e;
+    }
+    System.out.println(MARK + name + " = " + answer);
+  }
+
+  /** Returns the kind of exception that an action throws. */
+  static String thrown(Action action) {
+    try {
+      action.run();
+      return "nothing";
+    } catch (Exception e) {
+      return (e instanceof ExecutionException ? e.getCause() : e).getClass().getSimpleName();
+    }
+  }
+
+  /** The arguments are a folder of its own, and whether to listen on a port at the end. */
+  public static void main(String[] arguments) throws Exception {
+    Path folder = Path.of(arguments[0]);
+    JdkFacts.print(folder);
+    MachineFacts.print(folder);
+    ChannelFacts.print();
+    if (Boolean.parseBoolean(arguments[1])) {
+      try (ServerSocket done = new ServerSocket(PORT)) {
+        while (!done.isClosed()) {
+          done.accept().close();
+        }
+      }
+    }
+    System.exit(0);
+  }
+}
