@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +108,7 @@ final class Script {
                   Double.parseDouble(words.get(3)),
                   Double.parseDouble(words.get(4)),
                   20 * MILLION);
+      case "date" -> host.setBeginning(Instant.parse(words.get(2)));
       case "heal" -> host.network().setCut(host(words.get(2)).network(), false);
       default -> throw new IllegalArgumentException(words.get(0));
     }

@@ -12,6 +12,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.runner.http.HttpTarget;
+import dev.ordeal.harness.runner.http.LeakingTarget;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
@@ -83,12 +84,34 @@ class SimulatedProgramTests {
 
   @Test
   void json_over_http_serves_as_a_client() throws Exception {
-    TrialPlan plan = plan("pause").change().target(new HttpTarget()).nodes(1).plan();
+    TrialPlan plan =
+        plan("pause@1s+1s")
+            .change()
+            .target(new HttpTarget())
+            .timeLimit(Duration.ofSeconds(4))
+            .nodes(1)
+            .plan();
 
     TrialResult result = Trial.run(plan, TrialListener.NONE);
 
     assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
     assertThat(result.history().events()).hasSizeGreaterThan(50);
+  }
+
+  @Test
+  void twice_fails_a_valid_trial_that_its_seed_does_not_repeat() {
+    TrialPlan plan =
+        plan("none")
+            .change()
+            .target(new LeakingTarget())
+            .nodes(1)
+            .timeLimit(Duration.ofSeconds(1))
+            .environmentSettings(Map.of("twice", true))
+            .plan();
+
+    assertThatThrownBy(() -> Trial.run(plan, TrialListener.NONE))
+        .isInstanceOf(TrialException.class)
+        .hasMessageStartingWith("not repeatable from its seed: a second run parted at step");
   }
 
   @Test

@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** Registers in the memory of the JDK's HTTP server, asked by {@link JsonHttp}. */
-public final class HttpTarget implements Target {
+public class HttpTarget implements Target {
   private static final int PORT = 8080;
 
   @Override

@@ -1,0 +1,81 @@
+package dev.ordeal.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What programs learn about their machine comes from the simulation, or is named. */
+class MachineTests {
+  @TempDir private Path directory;
+
+  @Test
+  void figures_and_hash_codes_are_the_same_in_each_simulation() throws Exception {
+    List<String> lines =
+        Script.run(
+            "start n1 Machine figures",
+            "wait 100",
+            "again",
+            "start n1 Machine figures",
+            "wait 100",
+            "full n1",
+            "start n1 Machine figures",
+            "wait 100");
+
+    List<String> first = lines.subList(1, 7);
+    assertThat(first)
+        .startsWith(
+            "n1: 0.0",
+            "n1: 512",
+            "n1: [n1/10.0.0.1/24 [/10.0.0.255]]",
+            "n1: [localhost/127.0.0.1/8 [null]]");
+    assertThat(first.get(5).split(" ", -1)).doesNotHaveDuplicates().doesNotContain("1");
+    assertThat(lines.subList(7, lines.size())).containsSequence(first).contains("n1: 0");
+  }
+
+  @Test
+  void a_later_certificate_is_valid_unless_the_date_is_set() throws Exception {
+    Path keys = directory.resolve("keys.p12");
+    List<String> keytool =
+        new ArrayList<>(
+            List.of(
+                System.getProperty("java.home") + "/bin/keytool", "-keystore", keys.toString()));
+    keytool.addAll(
+        List.of(
+            "-genkeypair -keyalg EC -dname CN=n1 -storepass secret -startdate 2031/05/01"
+                .split(" ", -1)));
+    assertThat(new ProcessBuilder(keytool).start().waitFor()).isZero();
+
+    assertThat(
+            Script.run(
+                "date n2 2030-02-03T00:00:00Z",
+                "date n3 2031-06-01T00:00:00Z",
+                "start n1 Machine date " + keys,
+                "start n2 Machine date " + keys,
+                "start n3 Machine date " + keys,
+                "wait 1000"))
+        .contains(
+            "n1: valid",
+            "n2: 2030-02-03 2030-02-03T00:00:00Z",
+            "n2: CertificateNotYetValidException",
+            "n3: valid");
+  }
+
+  @Test
+  void native_code_is_named_and_a_shell_that_writes_is_refused() throws Exception {
+    assertThat(
+            Script.run(
+                "start n1 Machine native",
+                "wait 100",
+                "notes",
+                "start n1 Machine shell",
+                "wait 100"))
+        .contains(
+            "n1 ended with 0",
+            "note: the native library libmine.so can reach the real disk",
+            "problem: n1: the program starts another one: sh -c uname > answer");
+  }
+}
