@@ -87,6 +87,11 @@ jobs:
         env:
           ORDEAL_ALLOWED_SKIPS: ORDEAL_ENGINES, Knossos cannot be asked, no recorded histories, root may look
         run: sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly
+      - name: Install micromamba for the samples from conda-forge
+        if: ${{ !cancelled() }}
+        run: |
+          "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
+          echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
       - name: Run all documented commands
         if: ${{ !cancelled() }}
         run: sudo --preserve-env env "PATH=$PATH" .ci/doc-commands --nightly

@@ -1,7 +1,7 @@
 # The statements of a store of registers. ${key}, ${value} and ${expected} are bound as parameters.
 sql:
   driver: org.mariadb.jdbc:mariadb-java-client:3.5.11
-  url: jdbc:mariadb://${host}:${port}/
+  url: jdbc:mariadb://${host}:${port}/?allowPublicKeyRetrieval=true
   user: root
   password: "change this"
   setup:
