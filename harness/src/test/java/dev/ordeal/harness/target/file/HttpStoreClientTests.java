@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -94,7 +95,7 @@ class HttpStoreClientTests {
       requests.clear();
 
       invoke("write", text, text);
-      invoke("cas", text, java.util.Arrays.asList(null, text));
+      invoke("cas", text, Arrays.asList(null, text));
 
       Request write = requests.get(0);
       assertThat(write.path().substring(1) + write.query().substring(2)).matches("[\\w%]+");

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
@@ -57,18 +58,22 @@ record FileTarget(
 
   @Override
   public Set<NodeView.World> worlds() {
-    return node.map(
-            start ->
-                start.image().isPresent()
-                    ? Set.of(NodeView.World.values())
-                    : Set.of(NodeView.World.LOCAL))
-        .orElse(Set.of());
+    if (node.isEmpty()) {
+      return Set.of();
+    }
+    return namedImage().isPresent()
+        ? Set.of(NodeView.World.values())
+        : Set.of(NodeView.World.LOCAL);
   }
 
   @Override
   public Image image() {
-    return node.flatMap(NodeStart::image)
-        .orElseThrow(() -> new IllegalStateException(name + " names no image"));
+    return namedImage().orElseThrow(() -> new IllegalStateException(name + " names no image"));
+  }
+
+  /** With a built-in client, {@code --set image} goes before the file. */
+  private Optional<Image> namedImage() {
+    return ChosenImage.of(settings()).or(() -> node.flatMap(NodeStart::image));
   }
 
   @Override

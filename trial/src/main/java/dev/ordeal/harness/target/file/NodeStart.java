@@ -2,11 +2,13 @@ package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.workload.settings.Settings;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,8 @@ record NodeStart(
     Optional<Image> named =
         node.optional("image")
             .map(value -> matching(value, "[a-z0-9][\\w./:@-]*", "an image such as redis:7"))
-            .map(name -> new Image("ordeal/file:1", "FROM " + name + "\n", Map.of()));
+            .map(name -> Settings.of(ChosenImage.SETTING).with(ChosenImage.SETTING, name))
+            .flatMap(ChosenImage::of);
     if (named.isPresent() && node.optional("debian").isPresent()) {
       throw node.wrong("give only one of image and debian");
     }
