@@ -5,11 +5,8 @@ import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Scheduler;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -65,7 +62,7 @@ final class Patience {
 
   /** Asks these nodes in turn for a short while, and tells whether one has served. */
   void attempt(List<String> nodes, Request request, Consumer<Boolean> served) {
-    new Wait(nodes, request, SHORT_PATIENCE_NANOS, served).ask();
+    new Wait(nodes, request, /* isPromised= */ false, served).ask();
   }
 
   /**
@@ -79,7 +76,7 @@ final class Patience {
     new Wait(
             nodes,
             request,
-            Standstill.PATIENCE_NANOS,
+            /* isPromised= */ true,
             served -> {
               if (served) {
                 then.accept(Optional.empty());
@@ -109,16 +106,16 @@ final class Patience {
     private final long began = scheduler.now();
     private final List<String> nodes;
     private final Request request;
-    private final long patienceNanos;
+    private final boolean isPromised;
     private final Consumer<Boolean> served;
-    private final Map<String, Integer> restarts = new HashMap<>();
+    private final Supervisor supervisor = new Supervisor(deployment, faults::restart);
     private long nextRestart;
     private int tries;
 
-    Wait(List<String> nodes, Request request, long patienceNanos, Consumer<Boolean> served) {
+    Wait(List<String> nodes, Request request, boolean isPromised, Consumer<Boolean> served) {
       this.nodes = nodes;
       this.request = request;
-      this.patienceNanos = patienceNanos;
+      this.isPromised = isPromised;
       this.served = served;
     }
 
@@ -159,7 +156,7 @@ final class Patience {
       if (!restartExited()) {
         return;
       }
-      if (waited() >= patienceNanos) {
+      if (waited() >= (isPromised ? Standstill.PATIENCE_NANOS : SHORT_PATIENCE_NANOS)) {
         served.accept(false);
         return;
       }
@@ -176,16 +173,18 @@ final class Patience {
       if (scheduler.now() < nextRestart) {
         return true;
       }
-      for (String node : faults.in().stream().filter(deployment.exited()::contains).toList()) {
-        faults.fast(() -> {});
-        boolean isPromised = patienceNanos == Standstill.PATIENCE_NANOS;
-        if (restarts.merge(node, 1, Integer::sum) > Standstill.RESTARTS && isPromised) {
-          stopped.accept(Standstill.cannotStart(node, deployment));
-          return false;
-        }
-        faults.restart(Set.of(node));
-        nextRestart = scheduler.now() + RESTART_NANOS;
+      List<String> exited = supervisor.exited(faults.in());
+      if (exited.isEmpty()) {
+        return true;
       }
+      faults.fast(() -> {});
+      Optional<Violation> hopeless = supervisor.hopeless(exited);
+      if (isPromised && hopeless.isPresent()) {
+        stopped.accept(hopeless.get());
+        return false;
+      }
+      supervisor.restart(exited);
+      nextRestart = scheduler.now() + RESTART_NANOS;
       return true;
     }
   }

@@ -3,7 +3,6 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.nemesis.Scheduler;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,15 +13,14 @@ final class Recovery {
   private static final long WAIT_NANOS = 30_000_000_000L;
 
   private final Scheduler scheduler;
-  private final Deployment deployment;
+  private final Supervisor supervisor;
   private final Readiness readiness;
   private final List<String> healed;
   private final long deadline;
-  private int restarts;
 
   Recovery(Scheduler scheduler, Deployment deployment, Readiness readiness, List<String> healed) {
     this.scheduler = scheduler;
-    this.deployment = deployment;
+    this.supervisor = new Supervisor(deployment, deployment.cluster()::start);
     this.readiness = readiness;
     this.healed = healed;
     this.deadline = scheduler.now() + Standstill.PATIENCE_NANOS;
@@ -30,14 +28,13 @@ final class Recovery {
 
   /** Tells how the cluster has stopped for good; empty if it has recovered. */
   void await(Consumer<Optional<Violation>> then) {
-    List<String> exited = deployment.exited().stream().filter(healed::contains).toList();
-    if (!exited.isEmpty()) {
-      if (restarts++ == Standstill.RESTARTS) {
-        then.accept(Optional.of(Standstill.cannotStart(exited.get(0), deployment)));
-        return;
-      }
-      deployment.cluster().start(new LinkedHashSet<>(exited));
+    List<String> exited = supervisor.exited(healed);
+    Optional<Violation> hopeless = supervisor.hopeless(exited);
+    if (hopeless.isPresent()) {
+      then.accept(hopeless);
+      return;
     }
+    supervisor.restart(exited);
     readiness.await(
         healed,
         scheduler.now() + WAIT_NANOS,

@@ -1,0 +1,43 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.target.Violation;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Starts nodes that have exited by themselves, while a trial waits for the cluster. */
+final class Supervisor {
+  private final Deployment deployment;
+  private final Consumer<Set<String>> start;
+  private final Map<String, Integer> restarts = new HashMap<>();
+
+  Supervisor(Deployment deployment, Consumer<Set<String>> start) {
+    this.deployment = deployment;
+    this.start = start;
+  }
+
+  /** Returns those of these nodes that have exited. */
+  List<String> exited(List<String> nodes) {
+    return nodes.stream().filter(deployment.exited()::contains).toList();
+  }
+
+  /** Returns the failure of a node that has exited again after its last chance. */
+  Optional<Violation> hopeless(List<String> exited) {
+    return exited.stream()
+        .filter(node -> restarts.getOrDefault(node, 0) >= Standstill.RESTARTS)
+        .findFirst()
+        .map(node -> Standstill.cannotStart(node, deployment));
+  }
+
+  void restart(List<String> exited) {
+    exited.forEach(node -> restarts.merge(node, 1, Integer::sum));
+    if (!exited.isEmpty()) {
+      start.accept(new LinkedHashSet<>(exited));
+    }
+  }
+}
