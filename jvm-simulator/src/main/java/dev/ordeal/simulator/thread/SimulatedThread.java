@@ -2,9 +2,12 @@ package dev.ordeal.simulator.thread;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A thread of a simulated program: a virtual thread and the platform thread it stands for. */
 public final class SimulatedThread implements Runnable {
+  private static final AtomicLong ABANDONED = new AtomicLong();
+
   private final int number;
   private final Thread virtual;
   private final Thread platform;
@@ -49,10 +52,21 @@ public final class SimulatedThread implements Runnable {
     return owner;
   }
 
+  /**
+   * Returns how many threads of this JVM were ended while they waited for a monitor. The JVM keeps
+   * a few hundred bytes of each, and frees them only if the thread runs again.
+   */
+  public static long abandoned() {
+    return ABANDONED.get();
+  }
+
   /** Frees its memory, if it has not ended; it never runs again. */
   void discard() {
     if (!discarded && !VirtualThreads.isTerminated(virtual)) {
       discarded = true;
+      if (VirtualThreads.waitsForMonitor(virtual)) {
+        ABANDONED.incrementAndGet();
+      }
       VirtualThreads.discard(virtual);
     }
   }

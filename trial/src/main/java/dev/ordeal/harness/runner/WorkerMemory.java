@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.simulator.thread.SimulatedThread;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  */
 final class WorkerMemory {
   private static final long MOST_GROWTH = 1L << 30;
+  private static final long MOST_ABANDONED_THREADS = 50_000;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
 
   /** The least that the process needed after a request. */
@@ -27,7 +29,8 @@ final class WorkerMemory {
             .map(pool -> pool.getCollectionUsage())
             .mapToLong(usage -> usage == null ? 0 : usage.getUsed())
             .sum();
-    return isUsedUp(resident(), kept, Runtime.getRuntime().maxMemory());
+    return SimulatedThread.abandoned() > MOST_ABANDONED_THREADS
+        || isUsedUp(resident(), kept, Runtime.getRuntime().maxMemory());
   }
 
   /**
