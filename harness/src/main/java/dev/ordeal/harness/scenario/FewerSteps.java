@@ -13,16 +13,22 @@ final class FewerSteps {
   /** Replaces some steps in a row by the few that leave the same faults in force. */
   static List<WalkStep> skipping(List<WalkStep> steps, int from, int to) {
     List<WalkStep> fewer = new ArrayList<>(steps.subList(0, from));
-    fewer.addAll(FaultsInForce.after(fewer).stepsTo(FaultsInForce.after(steps.subList(0, to))));
+    fewer.addAll(
+        tidy(fewer, FaultsInForce.after(fewer).stepsTo(FaultsInForce.after(steps.subList(0, to)))));
     fewer.addAll(steps.subList(to, steps.size()));
-    return tidy(fewer);
+    return fewer;
   }
 
   /** Drops the steps that do nothing, and joins neighbours that do the same. */
   static List<WalkStep> tidy(List<WalkStep> steps) {
+    return tidy(List.of(), steps);
+  }
+
+  private static List<WalkStep> tidy(List<WalkStep> earlier, List<WalkStep> steps) {
     List<WalkStep> tidy = new ArrayList<>();
     for (WalkStep each : steps) {
-      FaultsInForce before = FaultsInForce.after(tidy);
+      FaultsInForce before =
+          FaultsInForce.after(Stream.concat(earlier.stream(), tidy.stream()).toList());
       WalkStep step = each;
       if (each instanceof WalkStep.Back) {
         step = each.with(each.nodes().stream().filter(before.out()::contains).toList());

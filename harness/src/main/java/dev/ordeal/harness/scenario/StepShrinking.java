@@ -57,8 +57,9 @@ public final class StepShrinking {
   private void run() {
     while (!enough.getAsBoolean()) {
       Scenario before = best;
-      fails(best.steps());
+      endSooner();
       startLater();
+      fails(FewerSteps.tidy(best.steps()));
       dropKinds();
       skipRanges();
       dropNodes();
@@ -75,11 +76,22 @@ public final class StepShrinking {
     simplifySteps();
   }
 
+  /**
+   * Halves its way to the shortest beginning that fails. A beginning takes the very same course,
+   * and the reads after its last step find damage that the walk came upon much later.
+   */
+  private void endSooner() {
+    for (int passes = 0; passes + 1 < best.length(); ) {
+      int middle = (passes + best.length()) / 2;
+      passes = fails(best.steps().subList(0, middle)) ? passes : middle;
+    }
+  }
+
   /** Skips ever shorter ranges of steps. What follows a range finds the same faults in force. */
   private void skipRanges() {
     for (int size = best.length() / 3; size > 1; size = Math.min(size * 2 / 3, best.length() / 3)) {
-      for (int from = 0; from + 1 < best.length(); ) {
-        from += skips(from, Math.min(from + size, best.length())) ? 0 : size;
+      for (int to = best.length(); to > 1; to = Math.min(to - size, best.length())) {
+        skips(Math.max(0, to - size), to);
       }
     }
   }
@@ -179,7 +191,7 @@ public final class StepShrinking {
   }
 
   private boolean fails(List<WalkStep> steps) {
-    return fails(best.withSteps(FewerSteps.tidy(steps)));
+    return fails(best.withSteps(steps));
   }
 
   private boolean fails(Scenario candidate) {

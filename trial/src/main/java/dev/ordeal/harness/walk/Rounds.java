@@ -133,7 +133,7 @@ final class Rounds implements Walk.Steps {
       round.add(draw.aWhile(7));
       round.addAll(draw.out(leaving));
     }
-    serve(next, late);
+    serve(next, /* afresh= */ false, late);
   }
 
   /** Mostly a bare majority, and mostly with those that were out: they know least. */
@@ -154,12 +154,15 @@ final class Rounds implements Walk.Steps {
     return nodes.stream().filter(chosen::contains).toList();
   }
 
-  private void serve(List<String> in, boolean traps) {
+  private void serve(List<String> in, boolean afresh, boolean traps) {
     // Half of the rounds read first: a write can repair what a node has lost.
     if (draw.oneIn(2)) {
       round.add(new WalkStep.Write(draw.shuffled(in)));
     }
-    round.add(new WalkStep.Read(in));
+    // Those that have stayed were asked in the last round, and all are asked in the end.
+    List<String> asked =
+        in.stream().filter(node -> !position.in().contains(node) || draw.oneIn(2)).toList();
+    round.add(new WalkStep.Read(asked.isEmpty() || afresh ? in : asked));
     if (traps) {
       round.addAll(draw.traps(position.eventKinds(), in));
     }
@@ -208,7 +211,7 @@ final class Rounds implements Walk.Steps {
       back(List.of(node));
     }
     next.addAll(first);
-    serve(nodes.stream().filter(next::contains).toList(), false);
+    serve(nodes.stream().filter(next::contains).toList(), /* afresh= */ true, /* traps= */ false);
   }
 
   /** Brings all nodes back, and lets them catch up. */
