@@ -14,6 +14,7 @@ import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Target;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -133,6 +134,7 @@ final class TestCommand implements Callable<Integer> {
 
   private TrialPlan plan(PrintWriter notes) {
     Registry registry = classPath.registry();
+    checkCompose();
     boolean onDocker =
         Stream.of("engines", "compose", "project", "services")
             .anyMatch(option -> TrialArguments.given(spec, option) != null);
@@ -164,6 +166,24 @@ final class TestCommand implements Callable<Integer> {
           : plan;
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
+    }
+  }
+
+  private void checkCompose() {
+    for (String option : List.of("compose", "project")) {
+      if (TrialArguments.given(spec, option) != null) {
+        String on = TrialArguments.given(spec, "on");
+        if (on != null && !on.equals("docker")) {
+          throw new CommandFailure(
+              ExitCode.BAD_ARGUMENTS, "--" + option + " runs on docker: leave out --on " + on);
+        }
+        if (TrialArguments.given(spec, "target") == null) {
+          throw new CommandFailure(
+              ExitCode.BAD_ARGUMENTS,
+              "--%s needs --target, whose client tests the services: one of `%s`, or a file of `%s`"
+                  .formatted(option, Shell.ordeal("list", "targets"), Shell.ordeal("init")));
+        }
+      }
     }
   }
 

@@ -142,6 +142,23 @@ class RunningContainersTests {
     }
   }
 
+  @Tag("nightly")
+  @Test
+  void containers_are_partitioned_and_delayed() throws Exception {
+    try (GenericContainer<?> one = store("/data");
+        GenericContainer<?> other = store("/data")) {
+      one.start();
+      other.start();
+
+      Trial trial = trial(containers(one, other)).nemesis("partition@1s+1s,delay@4s+1s");
+      assertThat(trial.timeLimit(Duration.ofSeconds(20)).rate(20).seed(1).store(runs).run())
+          .history()
+          .hasFault("partition")
+          .hasFault("delay")
+          .hasOnlyObservedFaults();
+    }
+  }
+
   /** Compose finds its containers by these labels, too. */
   @Test
   void services_of_a_compose_file_are_found_by_name() throws Exception {

@@ -145,6 +145,7 @@ record Borrower(
         }
       }
       requireRunning(loan);
+      progress.at("waiting for port " + ports.get(0).number(), loan.name());
     } while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted());
     throw new EnvironmentException(
         "cannot connect to port %s of container %s at %s: the system must listen on all of its addresses, and these must be reachable from this machine, which they are not with a remote engine, rootless Docker or Docker Desktop%s"
