@@ -3,6 +3,8 @@ package org.example.fragile;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -68,6 +70,11 @@ public record MendedTarget(Settings settings, FragileTarget fragile) implements 
   @Override
   public List<Port> ports() {
     return fragile.ports();
+  }
+
+  @Override
+  public Image image() {
+    return JavaImage.of("ordeal/mended:test", ClassPath.of().withClassesOf(Server.class));
   }
 
   @Override

@@ -35,7 +35,15 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
     List<String> obstacles = confirming.obstacles();
     List<Confirming.Tried> tried = new ArrayList<>();
     for (int i = 1; i <= tries && obstacles.isEmpty(); i++) {
-      tried.add(confirming.attempt(run, json ? TrialListener.NONE : preparations()));
+      try {
+        tried.add(confirming.attempt(run, json ? TrialListener.NONE : preparations()));
+      } catch (TrialException e) {
+        if (tried.isEmpty() || e.kind() == TrialException.Kind.INTERRUPTED) {
+          throw e;
+        }
+        say("try %d does not count: %s".formatted(i, e.getMessage()));
+        continue;
+      }
       Confirming.Tried last = tried.get(tried.size() - 1);
       say(
           "try %d: %s: %s"

@@ -37,6 +37,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,11 @@ public final class Confirming {
     if (obstacles.isEmpty()) {
       TrialPlan plan = plan(environment);
       TrialLifecycle.refusal(plan, script(Optional.empty())).ifPresent(obstacles::add);
+      try {
+        environment.check(plan.target());
+      } catch (EnvironmentException e) {
+        obstacles.add(e.getMessage());
+      }
     }
     return obstacles;
   }
@@ -146,7 +152,8 @@ public final class Confirming {
     return plan.change()
         .name("confirm")
         .on(where)
-        .clients(clients)
+        .clients(clients * RealClients.THREADS_EACH)
+        .clientTimeout(Collections.max(List.of(plan.clientTimeout(), RealClients.TIMEOUT)))
         .nemesis(NemesisPlan.random(names.isEmpty() ? "none" : String.join(",", names), used))
         .plan();
   }
@@ -206,7 +213,7 @@ public final class Confirming {
                     Failure.of(result.violations(), result.verdict())
                         .map(other -> "Another failure: " + other.words()))
             .or(() -> performance.standstill().map(other -> "For another reason, " + other))
-            .orElse("Clients saw nothing wrong.");
+            .orElse(result.verdict().reason().replace(Performance.NO_ACQUITTAL, "").strip());
     return new Tried(
         new Confirmation.Try(
             seen.isPresent(),

@@ -28,6 +28,9 @@ final class Performance implements Director {
   /** How long real nodes get to do what simulated ones did. */
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** Why a try is never valid. */
+  static final String NO_ACQUITTAL = "A try that misses a simulated failure clears nothing.";
+
   /** How long a thread that came early to its trap waits for the moves before it. */
   private static final long EARLY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -45,6 +48,7 @@ final class Performance implements Director {
   private final Faults faults;
   private final Optional<HeldThreads> threads;
   private final boolean nodesAreAlike;
+  private final int clientThreads;
   private final List<Made> pending = new ArrayList<>();
   private final Map<Integer, FaultInjection> inForce = new HashMap<>();
   private final List<String> differences = new CopyOnWriteArrayList<>();
@@ -71,6 +75,7 @@ final class Performance implements Director {
     this.moves = rehearsal.moves().made();
     this.faults = faults;
     this.threads = threads;
+    this.clientThreads = plan.clients();
     this.cast = new Cast(plan.nodeNames(), plan.nodeNames());
     this.nodesAreAlike = plan.target().groups(plan.nodeNames()).size() == 1;
   }
@@ -88,7 +93,7 @@ final class Performance implements Director {
   @Override
   public boolean direct(Stage running) throws InterruptedException {
     stage = running;
-    clients = new RealClients(stage);
+    clients = new RealClients(stage, clientThreads);
     origin = System.nanoTime();
     for (int n = 0; n < moves.size(); n++) {
       awaitTurn(n);
@@ -108,6 +113,7 @@ final class Performance implements Director {
               .watch(rehearsal.standstill().get(), rehearsal.moves().unanswered());
       standstill.ifPresent(stage::doubt);
     }
+    stage.doubt(NO_ACQUITTAL);
     return standstill.isEmpty();
   }
 
@@ -117,18 +123,16 @@ final class Performance implements Director {
 
   private void awaitTurn(int number) throws InterruptedException {
     Move move = moves.get(number);
-    boolean trapped = false;
     for (Armed each : armed()) {
       if (each.hold().first() == number) {
         if (await(() -> each.reachedAt().isPresent())) {
           catchUp(each.hold().atNanos(), each.reachedAt().getAsLong());
-          trapped |= each.hold().isTrap();
         } else {
           differences.add("the event " + each.hold().words() + " did not come");
         }
       }
     }
-    if (trapped) {
+    if (isTrapAt(number)) {
       origin = System.nanoTime() - move.atNanos();
       return;
     }
@@ -149,7 +153,8 @@ final class Performance implements Director {
         .anyMatch(
             each ->
                 each.hold().isTrap()
-                    && each.hold().first() == number
+                    && each.hold().first() <= number
+                    && number <= each.hold().last()
                     && each.reachedAt().isPresent());
   }
 

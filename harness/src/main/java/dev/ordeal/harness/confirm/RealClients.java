@@ -2,11 +2,14 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.runner.Stage;
 import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Sends operations to real nodes. One that succeeded in the simulation is tried until it does. */
 final class RealClients {
@@ -16,22 +19,40 @@ final class RealClients {
   /** A refusal such as that of a cas may be right, so it is not tried for long. */
   private static final long REFUSALS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  /** Each simulated thread has so many real ones, which take turns when one gets no answer. */
+  static final int THREADS_EACH = 3;
+
+  /** A write that times out may happen at any later time, and so can explain a wrong answer. */
+  static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  /** Above the values that workloads write. */
+  private static final long OTHER_VALUES = 1_000_000;
+
   private final Stage stage;
+  private final int threads;
+  private final Map<Integer, Integer> turns = new HashMap<>();
+  private final AtomicLong otherValue = new AtomicLong(OTHER_VALUES);
 
   /** The last operation of each thread. */
   private final Map<Integer, CompletableFuture<Boolean>> last = new HashMap<>();
 
   private volatile boolean anySucceeded;
 
-  RealClients(Stage stage) {
+  /** Prepares to use the threads of a plan. */
+  RealClients(Stage stage, int clients) {
+    this.threads = clients / THREADS_EACH;
     this.stage = stage;
   }
 
   /** Sends an operation as soon as the thread is free; completes with whether it has succeeded. */
-  CompletableFuture<Boolean> send(int thread, Move.Call call) {
+  CompletableFuture<Boolean> send(int simulated, Move.Call call) {
+    int thread = simulated + threads * (turns.getOrDefault(simulated, 0) % THREADS_EACH);
+    if (call.success().isEmpty()) {
+      turns.merge(simulated, 1, Integer::sum);
+    }
     CompletableFuture<Boolean> done =
         last.getOrDefault(thread, CompletableFuture.completedFuture(true))
-            .thenCompose(free -> attempt(thread, call, System.nanoTime()));
+            .thenCompose(free -> attempt(thread, call, call.operation(), System.nanoTime()));
     last.put(thread, done);
     return done;
   }
@@ -40,9 +61,10 @@ final class RealClients {
     return anySucceeded;
   }
 
-  private CompletableFuture<Boolean> attempt(int thread, Move.Call call, long since) {
+  private CompletableFuture<Boolean> attempt(
+      int thread, Move.Call call, Operation operation, long since) {
     return stage
-        .invoke(thread, call.operation())
+        .invoke(thread, operation)
         .thenCompose(
             outcome -> {
               if (outcome == EventType.OK) {
@@ -56,8 +78,17 @@ final class RealClients {
                       : outcome == EventType.FAIL && waited < REFUSALS_NANOS;
               return again && call.success().isPresent()
                   ? CompletableFuture.runAsync(() -> {}, SOON)
-                      .thenCompose(later -> attempt(thread, call, since))
+                      .thenCompose(later -> attempt(thread, call, next(operation, outcome), since))
                   : CompletableFuture.completedFuture(false);
             });
+  }
+
+  /**
+   * A write with an unknown outcome would explain a stale read of its value, so it gets another.
+   */
+  private Operation next(Operation tried, EventType outcome) {
+    return outcome == EventType.INFO && tried.f().equals("write") && tried.value() instanceof Number
+        ? tried.withValue(otherValue.incrementAndGet())
+        : tried;
   }
 }

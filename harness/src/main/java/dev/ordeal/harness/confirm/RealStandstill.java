@@ -33,7 +33,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
             .toList();
     String names = String.join(" ", nodes);
     if (simulated.invariant().equals(Standstill.CANNOT_START)) {
-      return keepsExiting(nodes.get(0))
+      return keepsExiting(nodes)
           ? Optional.of("%s exited again at each of %d starts.".formatted(names, STARTS))
           : Optional.empty();
     }
@@ -49,30 +49,37 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
             .formatted(names, SECONDS, alone ? ", while other nodes were ready" : ""));
   }
 
-  private boolean keepsExiting(String node) throws InterruptedException {
+  private boolean keepsExiting(List<String> nodes) throws InterruptedException {
     for (int start = 0; start < STARTS; start++) {
-      if (!exits(node)) {
-        return false;
+      long before = start(nodes);
+      long until = System.nanoTime() + Performance.PATIENCE_NANOS;
+      while (exits(nodes) == before) {
+        if (System.nanoTime() > until || anyServes(nodes)) {
+          return false;
+        }
+        Thread.sleep(POLL_MILLIS);
       }
-      deployment.cluster().start(Set.of(node)).toCompletableFuture().join();
-    }
-    return exits(node);
-  }
-
-  private boolean exits(String node) throws InterruptedException {
-    long until = System.nanoTime() + Performance.PATIENCE_NANOS;
-    while (!deployment.exited().contains(node)) {
-      if (System.nanoTime() > until || anyServes(List.of(node))) {
-        return false;
-      }
-      Thread.sleep(POLL_MILLIS);
     }
     return true;
+  }
+
+  /** Starts those nodes that have exited, and returns how often they had done so. */
+  private long start(List<String> nodes) {
+    long before = exits(nodes);
+    deployment.cluster().start(Set.copyOf(nodes)).toCompletableFuture().join();
+    return before;
+  }
+
+  private long exits(List<String> nodes) {
+    return deployment.endings().stream()
+        .filter(ending -> nodes.contains(ending.split(" ", 2)[0]))
+        .count();
   }
 
   /** Asks as the simulation did; where that has nothing more to ask, whether a node is ready. */
   private boolean staySilent(List<String> nodes, List<Move.Call> unanswered)
       throws InterruptedException {
+    long exits = start(nodes);
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     Iterator<Move.Call> calls =
         unanswered.stream()
@@ -84,7 +91,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
       }
       Thread.sleep(PAUSE_MILLIS);
     }
-    return deployment.exited().stream().noneMatch(nodes::contains);
+    return exits(nodes) == exits;
   }
 
   private boolean succeeds(Move.Call call) throws InterruptedException {

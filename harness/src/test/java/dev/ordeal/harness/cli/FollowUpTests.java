@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.confirm.Confirming;
-import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.report.confirmed.Confirmation;
@@ -62,13 +61,16 @@ class FollowUpTests {
     return new FollowUp(failure, simulator, new PrintWriter(out), false);
   }
 
-  private int confirm(String version) throws Exception {
+  private int confirm(String version, String environment) throws Exception {
     FollowUp followUp = followUp(version);
     Confirming confirming =
         Confirming.of(
-                followUp.failure().scenario(), new LocalEnvironment(), registry.faults(), simulator)
+                followUp.failure().scenario(),
+                registry.environment(environment),
+                registry.faults(),
+                simulator)
             .orElseThrow();
-    return followUp.confirm(confirming, "local", 1);
+    return followUp.confirm(confirming, environment, 1);
   }
 
   private Path simulatedRun() {
@@ -77,7 +79,7 @@ class FollowUpTests {
 
   @Test
   void a_kill_lands_at_the_same_event_of_a_real_process() throws Exception {
-    assertThat(confirm("2")).isEqualTo(ExitCode.INVALID);
+    assertThat(confirm("2", "local")).isEqualTo(ExitCode.INVALID);
 
     assertThat(out.toString())
         .contains("n1 exited again at each of 3 starts", "confirmed in 1 of 1 try on local");
@@ -89,12 +91,21 @@ class FollowUpTests {
   }
 
   @Test
+  @Tag("nightly")
+  void a_kill_lands_at_the_same_event_in_a_container() throws Exception {
+    assertThat(confirm("2", "docker")).as(out::toString).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
   void a_failure_that_real_processes_lack_is_not_seen_and_is_no_pass() throws Exception {
-    assertThat(confirm("4")).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(confirm("4", "local")).isEqualTo(ExitCode.UNKNOWN);
 
     assertThat(out.toString())
         .contains("not seen in 1 try on local; that does not clear the system")
         .doesNotContain("did not come", "valid");
+    assertThat(store.resolve("confirm/latest/verdict.json"))
+        .content()
+        .contains("unknown", "clears nothing");
   }
 
   @Test
