@@ -3,6 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.check.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Says in a few lines why a verdict or a trial failed. */
 public final class FailureMessage {
@@ -37,9 +38,13 @@ public final class FailureMessage {
     return lines;
   }
 
-  /** Returns the same, and the seed, how to run the trial again and where it left everything. */
+  /**
+   * Returns the same, and the remarks, the seed, how to run the trial again and where it left
+   * everything.
+   */
   public static String of(TrialResult result) {
     return of(result.verdict())
+        + result.remarks().stream().map(remark -> "\nNote: " + remark).collect(Collectors.joining())
         + "\nSeed: "
         + result.plan().seed()
         + "\nTo run it again: "
