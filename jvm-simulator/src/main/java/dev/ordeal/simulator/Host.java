@@ -125,8 +125,7 @@ public final class Host {
    * @throws IllegalStateException if a program runs already
    */
   public void start(Program program, IntConsumer whenEnded) throws IOException {
-    SystemProperties properties = propertiesOfJvm();
-    properties.keySet().removeIf(name -> name.toString().startsWith("ordeal."));
+    SystemProperties properties = propertiesOfProgram();
     properties.setProperty("user.dir", disk.directory().toString());
     properties.setProperty("java.class.path", joined(program.classPath()));
     properties.setProperty(
@@ -148,6 +147,12 @@ public final class Host {
           classes.begin(number);
           launcher.start();
         });
+  }
+
+  private SystemProperties propertiesOfProgram() {
+    SystemProperties properties = propertiesOfJvm();
+    properties.keySet().removeIf(name -> name.toString().startsWith("ordeal."));
+    return properties;
   }
 
   private SystemProperties propertiesOfJvm() {
@@ -200,9 +205,9 @@ public final class Host {
     process.outliveThreads();
   }
 
-  /** The same with a log whose lines begin with their time, as that of a program. */
+  /** The same as for a program: with a log, and without this JVM's variables and settings. */
   public void start(Path output) throws IOException {
-    begin(propertiesOfJvm(), System.getenv(), output, code -> {});
+    begin(propertiesOfProgram(), Map.of(), output, code -> {});
     process.outliveThreads();
   }
 

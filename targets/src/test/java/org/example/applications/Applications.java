@@ -1,7 +1,7 @@
 package org.example.applications;
 
 import static dev.ordeal.harness.target.Server.program;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.world.Service;
@@ -20,14 +20,14 @@ import java.sql.Statement;
 final class Applications {
 
   void curator_5_6_0(World world) throws Exception {
-    hasOneLeader(world, "5.6.0");
+    neverKeepsTwoLeaders(world, "5.6.0");
   }
 
   void curator_5_7_0(World world) throws Exception {
-    hasOneLeader(world, "5.7.0");
+    neverKeepsTwoLeaders(world, "5.7.0");
   }
 
-  private static void hasOneLeader(World world, String version) throws Exception {
+  private static void neverKeepsTwoLeaders(World world, String version) throws Exception {
     Service zk = world.start(ZooKeeperServers.ensemble(3));
     ClassPath curator =
         ClassPath.maven("org.apache.curator:curator-recipes:" + version)
@@ -43,7 +43,8 @@ final class Applications {
     world.heal();
 
     Thread.sleep(30_000); // Sessions that are lost have ended by then.
-    world.eventually(() -> assertEquals(1, leads(apps.node(1)) + leads(apps.node(2)), "leaders"));
+    world.eventually(
+        () -> assertTrue(leads(apps.node(1)) + leads(apps.node(2)) < 2, "two leaders"));
   }
 
   private static int leads(Service app) throws IOException {

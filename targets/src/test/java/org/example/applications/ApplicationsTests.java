@@ -23,7 +23,7 @@ class ApplicationsTests {
   private String search(String test, int seeds) {
     TestSearch.Request request =
         new TestSearch.Request(
-            new TestMethod(Applications.class.getName(), test),
+            TestMethod.of(Applications.class, test),
             Trial.named(test).store(store),
             1,
             seeds,
@@ -49,7 +49,7 @@ class ApplicationsTests {
   @Test
   @Tag("nightly")
   void finds_the_two_leaders_of_curator() {
-    assertThat(search("curator_5_6_0", 100)).startsWith("leaders ==> expected: <1> but was: <2>");
+    assertThat(search("curator_5_6_0", 100)).startsWith("two leaders");
     assertThat(search("curator_5_7_0", 100)).startsWith("Passed 100 seeds");
   }
 }

@@ -83,7 +83,7 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
         AnnotationSupport.findAnnotation(method, SimulationTest.class).orElseThrow();
     String anySeed = Integer.toString(new SplittableRandom().nextInt(1, 1_000_000));
     return new TestSearch.Request(
-        new TestMethod(test.getRequiredTestClass().getName(), method.getName()),
+        TestMethod.of(test.getRequiredTestClass(), method.getName()),
         Trial.named(run.trialName()).store(run.store()),
         setting(test, "seed", anySeed, ValueType.seed()::parse),
         setting(test, "seeds", "" + given.seeds(), ValueType.whole(1, Integer.MAX_VALUE)::parse),

@@ -11,14 +11,24 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A test by its name, so that another JVM can load it anew for each run.
  *
  * @param type the class whose instance runs it; the method may be inherited
+ * @param properties the system properties that the build has given it
  */
-public record TestMethod(String type, String method) {
+public record TestMethod(String type, String method, SortedMap<String, String> properties) {
+  /** Those of the JDK and of test runners, which must not differ when a failure is repeated. */
+  private static final Pattern OF_TOOLS =
+      Pattern.compile(
+          "(test|basedir|localRepository)|(ordeal|java|jdk|sun|os|user|file|path|line|native|stdout"
+              + "|stderr|env|maven|surefire|junit|idea|org\\.gradle)\\..*");
+
   private static final String BEFORE = "org.junit.jupiter.api.BeforeEach";
   private static final String AFTER = "org.junit.jupiter.api.AfterEach";
 
@@ -29,8 +39,18 @@ public record TestMethod(String type, String method) {
     }
   }
 
+  /** Returns a test with the system properties of this JVM. */
+  public static TestMethod of(Class<?> type, String method) {
+    SortedMap<String, String> properties = new TreeMap<>();
+    System.getProperties().stringPropertyNames().stream()
+        .filter(OF_TOOLS.asMatchPredicate().negate())
+        .forEach(name -> properties.put(name, System.getProperty(name)));
+    return new TestMethod(type.getName(), method, properties);
+  }
+
   /** Runs it with its methods for set-up and tear-down, and returns what it threw. */
   Optional<Throwable> run(ClassLoader classes, World world) {
+    properties.forEach(System::setProperty);
     try {
       List<Object> instances = instances(classes.loadClass(type));
       for (Call before : calls(instances, BEFORE)) {
