@@ -146,6 +146,17 @@ class TrialChoicesTests {
         .isEqualTo(
             "valid: %s\nSeed: 7\nTo run it again: the same program, with -Dordeal.seed=7\nReport: %s"
                 .formatted(result.verdict().reason(), result.run().report()));
+    List<String> remarks = List.of("not repeatable from its seed");
+    assertThat(
+            new TrialResult(
+                    result.plan(),
+                    result.run(),
+                    List.of(),
+                    result.verdict(),
+                    remarks,
+                    result.trace())
+                .account())
+        .contains("\nNote: not repeatable from its seed\n");
   }
 
   @Test

@@ -39,7 +39,7 @@ final class IncidentDraw {
     for (int left = 1 + random.nextInt(INCIDENTS_MAX); left > 0; left--) {
       List<String> service = any(services);
       Moment moment = moment(incidents.isEmpty() || random.nextBoolean() ? calm : all, service);
-      Harm harm = any(harms);
+      Harm harm = harm(harms, moment);
       long nanos = harm == Harm.RESET ? 0 : any(LENGTHS_MILLIS) * MILLI;
       incidents.add(new Incident(moment, harm, victims(moment, service), nanos));
     }
@@ -49,8 +49,7 @@ final class IncidentDraw {
   /** Half of all faults land at a send, since a write to another system is one, and its answer. */
   private Moment moment(List<Moment> last, List<String> service) {
     List<Moment.AtEvent> events = only(Moment.AtEvent.class, last);
-    List<Moment.AtEvent> sends =
-        events.stream().filter(each -> each.kind().action() == ProgramEvent.Kind.SEND).toList();
+    List<Moment.AtEvent> sends = events.stream().filter(IncidentDraw::isSend).toList();
     List<Moment.AtEvent> choice =
         switch (random.nextInt(6)) {
           case 0, 1 -> at(service, sends);
@@ -64,6 +63,18 @@ final class IncidentDraw {
     }
     Moment.AtEvent kind = any(choice);
     return new Moment.AtEvent(kind.node(), kind.kind(), 1 + random.nextInt(kind.count()));
+  }
+
+  /** At a send, the moment matters most for the faults that lose the answer or the next write. */
+  private Harm harm(List<Harm> harms, Moment moment) {
+    List<Harm> losing =
+        harms.stream().filter(each -> each == Harm.RESET || each == Harm.KILL).toList();
+    boolean atSend = moment instanceof Moment.AtEvent event && isSend(event);
+    return any(atSend && !losing.isEmpty() && random.nextBoolean() ? losing : harms);
+  }
+
+  private static boolean isSend(Moment.AtEvent event) {
+    return event.kind().action() == ProgramEvent.Kind.SEND;
   }
 
   private List<String> victims(Moment moment, List<String> service) {

@@ -162,7 +162,9 @@ final class RunningTest {
     for (String node : bed.crashed()) {
       if (!stage.faults().hasHadAny()) {
         fail(TestFailure.ofNode("has crashed without any fault" + lastWords(node), node));
-      } else if (awaitsNodes && crashes.merge(node, 1, Integer::sum) > CRASHES_MAX) {
+      } else if (awaitsNodes
+          && stage.faults().in().containsAll(roles.keySet())
+          && crashes.merge(node, 1, Integer::sum) > CRASHES_MAX) {
         fail(TestFailure.ofNode("cannot start again" + lastWords(node), node));
       } else if (stage.faults().lives(node)) {
         stage.faults().restart(Set.of(node));
