@@ -92,6 +92,7 @@ class ServersTests {
     Trial trial =
         unfinished
             .on(new SimEnvironment())
+            .environmentSettings(Map.of(SimEnvironment.TWICE, true))
             .interval(Duration.ofSeconds(3))
             .timeLimit(Duration.ofSeconds(14))
             .clients(3)
@@ -108,7 +109,8 @@ class ServersTests {
         .filteredOn(event -> event.operation().f().equals("start-kill"))
         .isNotEmpty()
         .allSatisfy(kill -> assertThat(servedAfter(kill, events)).containsAll(nodesOf(kill)));
-    assertThat(trial.run().trace()).isNotEmpty().isEqualTo(first.trace());
+    // There is none if the second run, in the same JVM, has differed.
+    assertThat(first.trace()).isNotEmpty();
   }
 
   private static List<String> nodesOf(Event fault) {

@@ -230,8 +230,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(RUNTIME, "getStartTime", PASS_RETURN, "ManagementHooks.startTime"),
           first(RUNTIME, "getUptime", PASS_RETURN, "ManagementHooks.uptime"),
           first(CLASSES, "getLoadedClassCount", PASS_RETURN, "ManagementHooks.noClasses"),
-          first(CLASSES, "getTotalLoadedClassCount", PASS_RETURN, "ManagementHooks.none"),
-          first(CLASSES, "getUnloadedClassCount", PASS_RETURN, "ManagementHooks.none"),
+          first(CLASSES, "getTotalLoadedClassCount", PASS_RETURN, "MachineHooks.none"),
+          first(CLASSES, "getUnloadedClassCount", PASS_RETURN, "MachineHooks.none"),
           first(THREAD, "getAllThreads", PASS_RETURN, "ManagementHooks.threads"),
           first(THREAD, "getAllStackTraces", RETURN_UNLESS_NULL, "ManagementHooks.stackTraces"),
           first(THREAD, "getThreadGroup", PASS_RETURN, "ManagementHooks.group"),
@@ -240,7 +240,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(THREADS, "getPeakThreadCount", PASS_RETURN, "ManagementHooks.threadCount"),
           first(THREADS, "getDaemonThreadCount", PASS_RETURN, "ManagementHooks.daemonCount"),
           first(THREADS, "getTotalStartedThreadCount", PASS_RETURN, "ManagementHooks.startedCount"),
-          first(THREADS, "getTotalThreadAllocatedBytes", PASS_RETURN, "ManagementHooks.none"),
+          first(THREADS, "getTotalThreadAllocatedBytes", PASS_RETURN, "MachineHooks.none"),
           first(THREADS, "getThreadInfo([JI" + INFOS, RETURN_UNLESS_NULL, "ManagementHooks.infos"),
           first(
               THREADS,
@@ -252,6 +252,11 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(THREADS, "getCurrentThreadUserTime", PASS_RETURN, "ManagementHooks.ownTime"),
           first(THREADS, "getThreadCpuTime(J)J", PASS_RETURN, "ManagementHooks.timeOf"),
           first(THREADS, "getThreadUserTime(J)J", PASS_RETURN, "ManagementHooks.timeOf"),
+          first(
+              "sun/rmi/transport/GC",
+              "setLatencyTarget",
+              RETURN_IF_TRUE,
+              "MachineHooks.hidesCollector"),
 
           // Programs for JDK 11 to 21 call these as they start.
           first(SYSTEM, "setSecurityManager", RETURN_IF_TRUE, "RemovedHooks.acceptsManager"),

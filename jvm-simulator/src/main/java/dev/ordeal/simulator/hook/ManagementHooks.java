@@ -80,11 +80,6 @@ public final class ManagementHooks {
     return Running.process() == null ? real : 0;
   }
 
-  /** The same for larger counts. */
-  public static long none(long real) {
-    return Running.process() == null ? real : 0;
-  }
-
   /** Returns its platform threads. */
   public static Thread[] threads(Thread[] real) {
     SimulatedProcess process = Running.process();

@@ -41,6 +41,8 @@ public final class SimulatedSocket extends SocketImpl {
   protected void listen(int backlog) throws IOException {
     listener = HostNetwork.here().listen(bound, localport);
     localport = listener.port();
+    // For a server, this is its own address.
+    address = bound;
   }
 
   @Override

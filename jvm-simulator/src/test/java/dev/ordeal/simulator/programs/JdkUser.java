@@ -9,7 +9,9 @@ import java.net.HttpURLConnection;
 import java.net.ProxySelector;
 import java.net.URL;
 import java.net.URLConnection;
+import java.rmi.Remote;
 import java.rmi.registry.LocateRegistry;
+import java.rmi.server.UnicastRemoteObject;
 import java.security.Provider;
 import java.security.Security;
 import java.sql.DriverManager;
@@ -64,7 +66,11 @@ public final class JdkUser {
         "serial filter",
         () -> ObjectInputFilter.Config.setSerialFilter(info -> ObjectInputFilter.Status.UNDECIDED));
     once("JNDI", () -> NamingManager.setInitialContextFactoryBuilder(environment -> null));
-    once("RMI", () -> LocateRegistry.createRegistry(REGISTRY_PORT).list());
+    once(
+        "RMI",
+        () ->
+            LocateRegistry.createRegistry(REGISTRY_PORT)
+                .bind("own", UnicastRemoteObject.exportObject(new Remote() {}, 0)));
     check(
         "proxies", () -> ProxySelector.getDefault() == null, () -> ProxySelector.setDefault(null));
     check(
