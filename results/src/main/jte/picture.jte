@@ -13,4 +13,7 @@
 <svg class="lanes" x="${CounterexamplePicture.MARGIN + CounterexamplePicture.NAMES_WIDTH}" y="${picture.top()}" width="${picture.diagram().width()}" height="${picture.diagram().height()}">
 @template.diagramlanes(diagram = picture.diagram())
 </svg>
+@for(int i = 0; i < picture.story().size(); i++)
+    <text class="step" xml:space="preserve" x="${CounterexamplePicture.MARGIN}" y="${picture.top() + picture.diagram().height() + (i + 0.7) * CounterexamplePicture.LINE_HEIGHT}">${picture.story().get(i)}</text>
+@endfor
 </svg>

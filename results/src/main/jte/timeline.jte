@@ -27,11 +27,6 @@
         <canvas id="leaders" class="lane" role="img" aria-label="Number of groups that each node led"></canvas>
         <p id="leader-words" aria-live="polite">Darker means that the node leads more groups. Sampled once per second.</p>
     @endif
-    @if(!report.logLines().isEmpty())
-        <h3>Node logs</h3>
-        <canvas id="lines" class="lane" role="img" aria-label="Important lines of the nodes' logs"></canvas>
-        <p id="line-words" aria-live="polite">Point at a mark to read the line. Red marks are warnings and errors, the others starts, stops and elections.</p>
-    @endif
     @if(AffectedOperations.of(report) != null)
         <h3>Affected operations</h3>
         <canvas id="affected" class="lane" role="img" aria-label="Affected operations of each node"></canvas>

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.BugMatrix;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -22,6 +23,7 @@ import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
+import dev.ordeal.report.RunDirectory;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -58,7 +60,9 @@ import picocli.CommandLine.Option;
       "  ordeal explore --plant M09"
     })
 final class ExploreCommand implements Callable<Integer> {
-  private static final int SHRINK_ATTEMPTS = 50_000;
+  private static final Duration EXPLAIN_LIMIT = Duration.ofSeconds(20);
+
+  static final int SHRINK_ATTEMPTS = 50_000;
   private static final int GLANCE_EVENTS = 20;
   private static final Duration SHRINK = Duration.ofMinutes(1);
   private static final Duration SHRINK_PROGRAM = Duration.ofMinutes(5);
@@ -204,6 +208,9 @@ final class ExploreCommand implements Callable<Integer> {
     }
     List<FailureStore.Kept> kept =
         failures.keep(progress.findings(), most, bounds.threads(), simulator);
+    for (FailureStore.Kept each : kept) {
+      each.scenario().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
+    }
     String bug = plant == null ? "none" : plant;
     if (json) {
       out.print(JsonLine.of(ExploreTable.json(bug, progress, kept)));
@@ -281,6 +288,17 @@ final class ExploreCommand implements Callable<Integer> {
       } else {
         out.println("not shrunk: only the trial as a whole shows it");
       }
+    }
+  }
+
+  /** The failure stands without its explanation. */
+  private void explain(Path run, Scenario shrunk, TrialSimulator simulator) {
+    try {
+      if (shrunk.length() <= Explainer.LINES_MAX) {
+        new Explainer(RunDirectory.open(run), shrunk, simulator).explainShrunk(EXPLAIN_LIMIT);
+      }
+    } catch (TrialException | IOException e) {
+      spec.commandLine().getErr().println("no suspects for " + run + ": " + e.getMessage());
     }
   }
 

@@ -45,6 +45,7 @@ public final class Ordeal implements Runnable {
           "test",
           "explore",
           "replay",
+          "explain",
           "nightly",
           "experiment",
           "findings",
@@ -140,6 +141,7 @@ public final class Ordeal implements Runnable {
       case "test" -> TestCommand.commandLine();
       case "explore" -> new ExploreCommand();
       case "replay" -> new ReplayCommand();
+      case "explain" -> new ExplainCommand();
       case "nightly" -> new NightlyCommand();
       case "experiment" -> new ExperimentCommand();
       case "findings" -> new FindingsCommand();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
@@ -8,6 +9,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.report.page.HtmlReport;
 import java.io.IOException;
 import java.util.List;
 
@@ -61,9 +63,12 @@ public final class ScenarioTrial {
       Scenario scenario, TrialSimulator simulator, TrialListener listener) throws TrialException {
     String text = ScenarioText.of(scenario, List.of());
     TrialResult result = simulator.store(trial(scenario), TextReader.class, () -> text, listener);
-    if (!scenario.steps().isEmpty()) {
+    if (!scenario.steps().isEmpty() || scenario.plan().environment() instanceof SimEnvironment) {
       try {
         result.run().write(result.run().path().resolve(STEPS), text);
+        if (result.verdict().status() == Verdict.Status.INVALID) {
+          HtmlReport.write(result.run()); // The report to send quotes the scenario.
+        }
       } catch (IOException e) {
         throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
       }

@@ -27,6 +27,7 @@ final class RunListPage {
     int first = (page - 1) * RunFilter.ROWS;
     List<RunSummary> shown =
         matching.subList(first, Math.min(matching.size(), first + RunFilter.ROWS));
+    RunDifferences differences = new RunDifferences(shown);
     List<String> problems = new ArrayList<>(contents.problems());
     problems.addAll(filter.notes());
     return Pages.runs(
@@ -40,7 +41,7 @@ final class RunListPage {
             count(matching.size(), all.size())
                 + (pages == 1 ? "" : ", page " + page + " of " + pages),
             Arrays.stream(RunColumn.values()).map(column -> column(column, filter)).toList(),
-            shown.stream().map(RunListPage::row).toList(),
+            shown.stream().map(run -> row(run, differences.of(run))).toList(),
             page > 1 ? "/" + filter.turnedTo(page - 1) : null,
             page < pages ? "/" + filter.turnedTo(page + 1) : null));
   }
@@ -89,7 +90,7 @@ final class RunListPage {
         column == filter.sort() ? order : null);
   }
 
-  private static RunListView.Row row(RunSummary run) {
+  private static RunListView.Row row(RunSummary run, String settings) {
     String summary =
         Stream.of(run.target(), run.workload(), run.nemesis(), run.environment())
             .filter(each -> !each.isEmpty())
@@ -99,7 +100,7 @@ final class RunListPage {
         "/run/" + RunPage.address(run),
         run.run().trialName(),
         summary,
-        remark(run),
+        ((settings.isEmpty() ? "" : settings + ". ") + remark(run)).strip(),
         Arrays.stream(RunColumn.values()).skip(1).map(column -> cell(column, run)).toList());
   }
 

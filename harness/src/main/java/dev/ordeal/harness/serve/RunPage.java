@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prepares the page of one run: its verdict, its report, its settings and its files. */
 final class RunPage {
@@ -33,22 +34,22 @@ final class RunPage {
   static String of(RunSummary run, List<RunSummary> others) throws IOException {
     RunConfiguration configuration = RunConfiguration.read(run.run());
     RunFiles files = RunFiles.of(run.run());
+    List<RunSummary> offered =
+        others.stream().filter(each -> !each.id().equals(run.id())).limit(OTHERS_MAX).toList();
+    RunDifferences differences =
+        new RunDifferences(Stream.concat(Stream.of(run), offered.stream()).toList());
     return Pages.run(
         new RunView(
             run.id(),
             address(run),
-            verdict(run),
+            verdict(run, differences.of(run)),
             reportLink(run),
             run.problems(),
             run.figures().map(figures -> tiles(run, figures)).orElse(List.of()),
             new Choice(
                 "run",
                 "Other run",
-                others.stream()
-                    .filter(each -> !each.id().equals(run.id()))
-                    .limit(OTHERS_MAX)
-                    .map(RunPage::option)
-                    .toList()),
+                offered.stream().map(each -> option(each, differences.of(each))).toList()),
             configuration.command(),
             configuration.facts(),
             counterexample(run),
@@ -76,7 +77,7 @@ final class RunPage {
         : "";
   }
 
-  private static VerdictView verdict(RunSummary run) {
+  private static VerdictView verdict(RunSummary run, String settings) {
     String tone =
         switch (run.state()) {
           case VALID -> "valid";
@@ -90,7 +91,7 @@ final class RunPage {
         run.state().word(),
         tone,
         reason(run),
-        "");
+        settings.isEmpty() ? "" : "Unlike other runs of this name: " + settings);
   }
 
   private static String reason(RunSummary run) {
@@ -137,9 +138,9 @@ final class RunPage {
         new Tile("Checker time", RunColumn.CHECKER.words(run), false));
   }
 
-  private static Choice.Option option(RunSummary run) {
+  private static Choice.Option option(RunSummary run, String settings) {
     String text = run.run().trialName() + ", " + RunColumn.began(run) + ", " + run.state().word();
-    return new Choice.Option(run.id(), text, false);
+    return new Choice.Option(run.id(), text + (settings.isEmpty() ? "" : ", " + settings), false);
   }
 
   /** Returns the badge of a run's verdict. */

@@ -21,14 +21,14 @@ class ReadingAReportTests {
   @TempDir private Path store;
 
   @Test
-  void what_the_page_explains_are_the_headings_of_a_report() throws Exception {
+  void the_page_explains_each_heading_of_a_report() throws Exception {
     TrialResult result = DemoTrial.run(store);
 
     Set<String> headings = all("<h2[^>]*>([^<]*)</h2>", Files.readString(result.run().report()));
-    Set<String> explained = all("^### (.*)$", Files.readString(PAGE));
+    Set<String> explained = all("^(?:## |\\| )([A-Z][^|\\n]*?)(?: \\||$)", Files.readString(PAGE));
 
     assertThat(headings).isNotEmpty();
-    assertThat(explained).containsExactlyInAnyOrderElementsOf(headings);
+    assertThat(explained).containsAll(headings);
   }
 
   private static Set<String> all(String pattern, String text) throws IOException {

@@ -39,6 +39,8 @@ public enum StoredFormat {
   CONFIRMATION("confirmation", 1),
   /** The versions of a system that have a failure. */
   VERSIONS("list of versions", 1),
+  /** What tells a failing scenario from those that pass. */
+  SUSPECTS("list of suspects", 1),
   /** The trials that an exploration begins with. */
   SEARCH_CORPUS("search corpus", 1);
 

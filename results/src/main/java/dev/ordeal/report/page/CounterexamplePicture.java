@@ -10,12 +10,18 @@ import java.util.List;
  *
  * @param headline the lines of the headline
  * @param diagram the operations
+ * @param story the lanes of the nodes below them, as lines of text
  * @param width the whole width
  * @param top the height above the diagram
  * @param styles the style sheet
  */
 record CounterexamplePicture(
-    List<String> headline, Diagram diagram, double width, double top, String styles) {
+    List<String> headline,
+    Diagram diagram,
+    List<String> story,
+    double width,
+    double top,
+    String styles) {
   static final double MARGIN = 16;
   static final double NAMES_WIDTH = 74;
   static final double LINE_HEIGHT = 20;
@@ -24,19 +30,22 @@ record CounterexamplePicture(
   /** The mean width of a character in the headline, which is set in another font. */
   private static final double HEADLINE_CHARACTER = 7.8;
 
-  static CounterexamplePicture of(String headline, Diagram diagram) throws IOException {
-    double width = Math.max(WIDTH_MIN, 2 * MARGIN + NAMES_WIDTH + diagram.width());
+  static CounterexamplePicture of(String headline, Diagram diagram, List<String> story)
+      throws IOException {
+    double text = story.stream().mapToDouble(Diagram::textWidth).max().orElse(0);
+    double width = Math.max(WIDTH_MIN, 2 * MARGIN + Math.max(text, NAMES_WIDTH + diagram.width()));
     List<String> lines = lines(headline, (int) ((width - 2 * MARGIN) / HEADLINE_CHARACTER));
     return new CounterexamplePicture(
         lines,
         diagram,
+        story,
         width,
         MARGIN + lines.size() * LINE_HEIGHT + MARGIN / 2,
         PageAssets.pictureStyles());
   }
 
   double height() {
-    return top + diagram.height() + MARGIN / 2;
+    return top + diagram.height() + story.size() * LINE_HEIGHT + MARGIN / 2;
   }
 
   /** Breaks a text between words. */

@@ -121,14 +121,10 @@ record CounterexampleView(
           words,
           states,
           DiagramLayout.of(
-              error,
-              deciding,
-              decidingPoints,
-              new EvenScale(error, deciding, decidingPoints),
-              report),
+              error, deciding, decidingPoints, new EvenScale(error, deciding, decidingPoints)),
           all.stream().allMatch(each -> each.callNanos() == 0)
               ? null
-              : DiagramLayout.of(error, visible, points, scale, report),
+              : DiagramLayout.of(error, visible, points, scale),
           all.size() - deciding.size(),
           all.size() - visible.size(),
           all.stream().map(this::row).toList(),

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * The diagram of a counterexample: a lane with bars for each process and, below them, the state of
- * the object, the faults and the leaders. All lengths are pixels.
+ * the object. All lengths are pixels.
  *
  * @param width the width of the time axis
  * @param height the height with the axis

@@ -1,13 +1,10 @@
 package dev.ordeal.report.page;
 
-import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Arranges the parts of a {@link Diagram} on a scale so that no labels overlap. */
@@ -50,13 +47,10 @@ final class DiagramLayout {
       ReportedOperation error,
       List<ReportedOperation> operations,
       List<LinearizationPoint> points,
-      DiagramScale scale,
-      ReportData report) {
+      DiagramScale scale) {
     DiagramLayout layout = new DiagramLayout(error, operations, points, scale);
     layout.lanes();
     layout.states();
-    layout.faults(report);
-    layout.leaders(report.events().leaderships());
     return layout.done();
   }
 
@@ -224,70 +218,6 @@ final class DiagramLayout {
   private void strip(String name, List<Diagram.Stretch> stretches) {
     strips.add(new Diagram.Strip(name, name, rounded(y), stretches));
     y += Diagram.STRIP_HEIGHT + 4;
-  }
-
-  /** Adds the faults in force, each in a row of its own so that their names have room. */
-  private void faults(ReportData report) {
-    if (report.history() == null) {
-      return;
-    }
-    boolean some = false;
-    for (FaultWindow window : report.history().faults()) {
-      double from = inside(scale.at(window.beginNanos()));
-      double to = inside(scale.at(window.endNanos(report.history().endNanos())));
-      if (to > from) {
-        FaultRow fault = new FaultRow(window);
-        String label = fault.title() + " " + fault.description();
-        List<Diagram.Stretch> stretches = new ArrayList<>();
-        add(stretches, from, to, "injected " + tone(window.fault()), label, label);
-        strip(some ? "" : "faults", stretches);
-        some = true;
-      }
-    }
-    // A history of another tool may not record its faults.
-    if (!some && report.run() != null) {
-      strip("faults", List.of(whole("none")));
-    }
-  }
-
-  private Diagram.Stretch whole(String label) {
-    return new Diagram.Stretch(0, rounded(scale.width()), "none", label, label);
-  }
-
-  /** Returns the CSS class of a kind of fault. */
-  static String tone(String fault) {
-    return switch (fault) {
-      case "partition", "kill", "pause" -> fault;
-      default -> "other";
-    };
-  }
-
-  private void leaders(List<TrialEvents.Leadership> changes) {
-    if (changes.isEmpty()) {
-      return;
-    }
-    List<Diagram.Stretch> stretches = new ArrayList<>();
-    for (int i = 0; i < changes.size(); i++) {
-      double from = inside(scale.at(changes.get(i).nanos()));
-      double to =
-          i + 1 < changes.size() ? inside(scale.at(changes.get(i + 1).nanos())) : scale.width();
-      String label = leaders(changes.get(i).leaders());
-      add(stretches, from, to, "leader", label, "Leaders: " + label);
-    }
-    strip("leaders", stretches);
-  }
-
-  /** Names the leaders, the one with the most groups first: {@code n3 ×4, n4 ×3, n1}. */
-  private static String leaders(Map<String, String> leaders) {
-    if (leaders.isEmpty()) {
-      return "unknown";
-    }
-    Map<String, Integer> groups = new TreeMap<>();
-    leaders.values().forEach(node -> groups.merge(node, 1, Integer::sum));
-    return groups.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-        .map(each -> each.getKey() + (each.getValue() == 1 ? "" : " ×" + each.getValue()))
-        .collect(Collectors.joining(", "));
   }
 
   /** Returns the labels of the axis for which there is room. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param leftOut the number of further files of nodes
  */
 record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
-  private static final int DEPTH_MAX = 4;
+  private static final int DEPTH_MAX = 5;
   private static final int FILES_MAX = 500;
 
   /**
@@ -34,7 +34,13 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
 
   static FileLinks of(RunDirectory run) {
     List<Path> own =
-        Stream.of(run.trial(), run.history(), run.verdict(), run.harnessLog())
+        Stream.of(
+                run.trial(),
+                run.history(),
+                run.verdict(),
+                run.harnessLog(),
+                HtmlReport.markdown(run),
+                HtmlReport.mergedLog(run))
             .filter(FileLinks::isFile)
             .toList();
     List<Path> nodes = nodeFiles(run);
@@ -60,15 +66,15 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
   }
 
   private static List<Link> links(RunDirectory run, List<Path> files) {
-    return files.stream().map(file -> link(run.path().relativize(file), file)).toList();
+    return files.stream().map(file -> link(run, file, run.pathTo(file))).toList();
   }
 
-  private static Link link(Path relative, Path file) {
+  static Link link(RunDirectory run, Path file, String name) {
     List<String> parts = new ArrayList<>();
-    for (Path part : relative) {
+    for (Path part : run.path().relativize(file)) {
       parts.add(URLEncoder.encode(part.toString(), StandardCharsets.UTF_8).replace("+", "%20"));
     }
-    return new Link(String.join("/", parts), relative.toString(), size(file));
+    return new Link(String.join("/", parts), name, size(file));
   }
 
   private static String size(Path file) {

@@ -9,6 +9,7 @@ import dev.ordeal.report.RunDirectory;
 import gg.jte.html.HtmlTemplateOutput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Optional;
  */
 public final class HistoryReport {
   private static final JsonMapper MAPPER = new JsonMapper();
+  private static final int WORDS_MAX = 60;
 
   private final ReportData report;
 
@@ -60,7 +62,7 @@ public final class HistoryReport {
 
   /** Returns the page, which opens without network. */
   public String html() throws IOException {
-    return HtmlReport.page(report);
+    return HtmlReport.page(Account.of(report));
   }
 
   /** Returns the counterexample as a picture; empty if the verdict has none. */
@@ -73,15 +75,28 @@ public final class HistoryReport {
     JtepictureGenerated.render(
         (HtmlTemplateOutput) output,
         null,
-        CounterexamplePicture.of(VerdictHeader.of(report).headline(), example.even()));
+        CounterexamplePicture.of(VerdictHeader.of(report).headline(), example.even(), faults()));
     return Optional.of(output.toString());
   }
 
   /** Returns the counterexample as a drawing in characters; empty if the verdict has none. */
   public Optional<String> text() {
     CounterexampleView example = CounterexampleView.of(report);
-    return example == null || example.even() == null
-        ? Optional.empty()
-        : Optional.of(TextDiagram.of(example.even()));
+    if (example == null || example.even() == null) {
+      return Optional.empty();
+    }
+    String faults = String.join("\n", faults());
+    return Optional.of(
+        TextDiagram.of(example.even()) + (faults.isEmpty() ? "" : "\n" + faults + "\n"));
+  }
+
+  /** Returns the lanes of the nodes as text, if a fault came before the failure. */
+  private List<String> faults() {
+    return Account.of(report)
+        .story()
+        .filter(story -> story.rows().stream().anyMatch(row -> row.kind() == Story.Kind.FAULT))
+        .map(story -> story.text(WORDS_MAX, PageOutput::visible))
+        .map(lines -> lines.stream().filter(line -> !line.isBlank()).toList())
+        .orElse(List.of());
   }
 }

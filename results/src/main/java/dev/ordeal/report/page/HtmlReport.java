@@ -6,10 +6,13 @@ import dev.ordeal.report.RunFigures;
 import gg.jte.html.HtmlInterceptor;
 import gg.jte.html.HtmlTemplateOutput;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders a run as one HTML page that opens without a server and without network.
@@ -18,39 +21,62 @@ import java.util.Locale;
  * says so in its place. It changes neither the verdict nor the other sections.
  */
 public final class HtmlReport {
-  private static final List<Section> SECTIONS =
+  /** These tell of the failure, which is that of the shrunk scenario if there is one. */
+  private static final List<Section> OF_FAILURE =
       List.of(
-          new Section("glance", "", JteglanceGenerated::render),
-          new Section("counterexample", "Counterexample", JtecounterexampleGenerated::render),
-          new Section("messages", "Messages", JtemessagesGenerated::render),
-          new Section("transactions", "Contradiction", JtetransactionsGenerated::render),
-          new Section("involved", "Affected operations", JteaffectedGenerated::render),
-          new Section("time", "Timeline", JtetimelineGenerated::render),
-          new Section("availability", "Availability", JteavailabilityGenerated::render),
-          new Section("faults", "Faults", JtefaultsGenerated::render),
-          new Section("checkers", "Checkers", JtecheckersGenerated::render),
-          new Section("keys", "Keys", JtekeysGenerated::render),
-          new Section("trial", "Configuration", JtetrialGenerated::render),
-          new Section("files", "Files", JtefilesGenerated::render));
+          told("transactions", "Contradiction", JtetransactionsGenerated::render),
+          new Section("story", "What happened", JtestoryGenerated::render),
+          new Section("suspects", "Suspects", JtesuspectsGenerated::render),
+          new Section("confirmed", "Real processes and versions", JteconfirmedGenerated::render),
+          new Section("log", "Log", JtelogGenerated::render),
+          new Section("evidence", "Evidence", JteevidenceGenerated::render),
+          told("counterexample", "Counterexample", JtecounterexampleGenerated::render),
+          told("messages", "Messages", JtemessagesGenerated::render),
+          told("involved", "Affected operations", JteaffectedGenerated::render));
+
+  private static final List<Section> OVERVIEW =
+      List.of(
+          whole("glance", "", JteglanceGenerated::render),
+          whole("time", "Timeline", JtetimelineGenerated::render));
+
+  private static final List<Section> TABLES =
+      List.of(
+          whole("availability", "Availability", JteavailabilityGenerated::render),
+          whole("faults", "Faults", JtefaultsGenerated::render),
+          whole("checkers", "Checkers", JtecheckersGenerated::render),
+          whole("keys", "Keys", JtekeysGenerated::render),
+          whole("trial", "Configuration", JtetrialGenerated::render),
+          whole("files", "Files", JtefilesGenerated::render));
+
+  /** The page of a failure folds these away; most of their rows come after it. */
+  static final Set<String> FOLDED = Set.of("availability", "faults", "keys");
 
   private HtmlReport() {}
 
   /** Renders a part of the page; the build generates one from each template. */
-  private interface Template {
-    void render(HtmlTemplateOutput output, HtmlInterceptor interceptor, ReportData report);
+  private interface Template<T> {
+    void render(HtmlTemplateOutput output, HtmlInterceptor interceptor, T data);
   }
 
   /** A part of the page; it is left out if its template renders nothing. */
-  private record Section(String id, String title, Template template) {
-    RenderedSection render(ReportData report) {
+  private record Section(String id, String title, Template<Account> template) {
+    RenderedSection render(Account account) {
       PageOutput output = new PageOutput();
       try {
-        template.render(output, null, report);
+        template.render(output, null, account);
         return new RenderedSection(id, title, output.toString(), "");
       } catch (RuntimeException e) {
         return new RenderedSection(id, title, "", e.toString());
       }
     }
+  }
+
+  private static Section told(String id, String title, Template<ReportData> template) {
+    return new Section(id, title, (out, hook, all) -> template.render(out, hook, all.told()));
+  }
+
+  private static Section whole(String id, String title, Template<ReportData> template) {
+    return new Section(id, title, (out, hook, all) -> template.render(out, hook, all.trial()));
   }
 
   /**
@@ -67,7 +93,8 @@ public final class HtmlReport {
   /**
    * Reads {@code trial.json}, {@code verdict.json}, {@code history.jsonl} and the nodes' logs of a
    * run, and writes its {@code report.html}. It also writes {@code figures.json}, so that a list of
-   * runs does not have to read histories.
+   * runs does not have to read histories, and for a failure {@code report.md} and {@code
+   * merged-log.txt}.
    *
    * @return the file of the page
    * @throws IOException if a file cannot be written, or the run is of a later version; a file that
@@ -79,8 +106,34 @@ public final class HtmlReport {
     if (report.history() != null) {
       run.write(run.figures(), RunFigures.of(report.history(), report.availability()).json());
     }
-    run.write(run.report(), page(report));
+    Account account = Account.of(report);
+    if (account.story().isPresent()) {
+      run.write(markdown(run), MarkdownReport.of(account, account.story().get()));
+      run.write(mergedLog(run), account.log().text(account.fromNanos(), account.toNanos()));
+    }
+    run.write(run.report(), page(account));
     return run.report();
+  }
+
+  /** Deletes what {@link #write} has written for readers. */
+  public static void delete(RunDirectory run) throws IOException {
+    for (Path file : List.of(run.report(), markdown(run), mergedLog(run))) {
+      Files.deleteIfExists(file);
+    }
+  }
+
+  /** Returns the file of a failed run with the report that can be sent. */
+  public static Path markdown(RunDirectory run) {
+    return run.path().resolve("report.md");
+  }
+
+  static Path mergedLog(RunDirectory run) {
+    return run.path().resolve("merged-log.txt");
+  }
+
+  /** Returns when a failed run showed its failure, in the trial's time. */
+  public static long failedAt(RunDirectory run) {
+    return FailureMoment.of(ReportData.read(run)).nanos();
   }
 
   /**
@@ -98,21 +151,26 @@ public final class HtmlReport {
   }
 
   /** Returns the whole page. */
-  static String page(ReportData report) throws IOException {
-    List<RenderedSection> sections = new ArrayList<>();
-    for (Section section : SECTIONS) {
-      RenderedSection rendered = section.render(report);
-      if (!rendered.isEmpty()) {
-        sections.add(rendered);
-      }
-    }
-    VerdictHeader verdict = VerdictHeader.of(report);
-    String title = verdict.title().toLowerCase(Locale.ROOT) + " · " + report.name();
+  static String page(Account account) throws IOException {
+    List<RenderedSection> sections =
+        (account.told().failed()
+                ? Stream.of(OF_FAILURE, OVERVIEW, TABLES)
+                : Stream.of(OVERVIEW, OF_FAILURE, TABLES))
+            .flatMap(List::stream)
+            .map(section -> section.render(account))
+            .filter(section -> !section.isEmpty())
+            .toList();
+    VerdictHeader verdict = VerdictHeader.of(account.told());
+    String title =
+        Stream.of(
+                verdict.title().toLowerCase(Locale.ROOT), account.system(), account.trial().name())
+            .filter(each -> !each.isEmpty())
+            .collect(Collectors.joining(" · "));
     return PageLayout.of(title, "Times are seconds since the trial began.")
         .reporting()
         .render(
             output ->
                 JtereportGenerated.render(
-                    (HtmlTemplateOutput) output, null, report, verdict, sections));
+                    (HtmlTemplateOutput) output, null, account, verdict, sections));
   }
 }

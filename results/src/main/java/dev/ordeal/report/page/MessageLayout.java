@@ -266,7 +266,7 @@ final class MessageLayout {
         if (lanes.containsKey(node) && to > from) {
           shades.add(
               new MessageDiagram.Shade(
-                  DiagramLayout.tone(window.fault()),
+                  tone(window.fault()),
                   lanes.get(node) - MessageDiagram.SHADE_WIDTH / 2,
                   from,
                   to - from,
@@ -289,5 +289,13 @@ final class MessageLayout {
       before = time;
     }
     return ticks;
+  }
+
+  /** Returns the CSS class of a kind of fault. */
+  private static String tone(String fault) {
+    return switch (fault) {
+      case "partition", "kill", "pause" -> fault;
+      default -> "other";
+    };
   }
 }

@@ -17,7 +17,11 @@ final class PageAssets {
   private PageAssets() {}
 
   static String styles() throws IOException {
-    return read("colors.css") + read("report.css") + read("diagram.css") + read("drawing.css");
+    return read("colors.css")
+        + read("report.css")
+        + read("diagram.css")
+        + read("drawing.css")
+        + read("story.css");
   }
 
   /** Returns the styles of a diagram that stands alone as an SVG file. */
@@ -37,6 +41,10 @@ final class PageAssets {
   /** Returns the script that scrolls the counterexample into view. */
   static String counterexampleScript() throws IOException {
     return read("counterexample.js");
+  }
+
+  static String logScript() throws IOException {
+    return read("log.js");
   }
 
   /** Returns the plotting library with its licence. */

@@ -58,7 +58,12 @@ public record PageLayout(
 
   /** Adds the scripts of the report. */
   PageLayout reporting() throws IOException {
-    return withScripts("", List.of(PageAssets.counterexampleScript(), PageAssets.timelineScript()));
+    return withScripts(
+        "",
+        List.of(
+            PageAssets.counterexampleScript(),
+            PageAssets.timelineScript(),
+            PageAssets.logScript()));
   }
 
   private PageLayout withScripts(String json, List<String> added) throws IOException {

@@ -6,11 +6,17 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
+import dev.ordeal.history.HistoryReader;
+import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.DiskFailure;
 import dev.ordeal.report.RecordedHistory;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.log.LogClock;
+import dev.ordeal.report.log.LogLine;
+import dev.ordeal.report.log.NodeLogs;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -18,6 +24,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
@@ -33,7 +43,7 @@ import java.util.stream.StreamSupport;
  * @param operations the operations one by one, packed for the page
  * @param availability the availability over the history; null without history or times
  * @param events the leaders and the clock of the trial
- * @param logLines the important lines of the nodes' logs
+ * @param source goes through the events of the history again
  * @param problems why some files could not be read, in sentences
  */
 record ReportData(
@@ -46,10 +56,11 @@ record ReportData(
     OperationStream.Packed operations,
     Availability availability,
     TrialEvents events,
-    List<NodeLogLines.Line> logLines,
+    Consumer<Consumer<Event>> source,
     List<String> problems) {
 
   private static final JsonMapper MAPPER = new JsonMapper();
+  private static final int NODES_MAX = 32;
 
   static ReportData read(RunDirectory run) {
     List<String> problems = new ArrayList<>();
@@ -67,7 +78,6 @@ record ReportData(
     OperationStream operations = new OperationStream();
     RecordedHistory history = history(run.history(), operations, problems);
     TrialEvents events = TrialEvents.read(run.events(), problems);
-    List<NodeLogLines.Line> lines = NodeLogLines.read(run, events, problems);
     return new ReportData(
         trial.path("name").asText(run.trialName()),
         run,
@@ -78,7 +88,7 @@ record ReportData(
         operations.done(),
         history == null ? null : Availability.of(history),
         events,
-        lines,
+        reader -> readAgain(run.history(), reader),
         List.copyOf(problems));
   }
 
@@ -94,7 +104,7 @@ record ReportData(
         null,
         null,
         TrialEvents.NONE,
-        List.of(),
+        reader -> {},
         List.of());
   }
 
@@ -117,7 +127,7 @@ record ReportData(
         operations.done(),
         recorded.endNanos() == 0 ? null : Availability.of(recorded),
         TrialEvents.NONE,
-        List.of(),
+        history.events()::forEach,
         recorded.notes());
   }
 
@@ -151,6 +161,56 @@ record ReportData(
       problems.add("The history could not be read: " + e);
     }
     return null;
+  }
+
+  /** The first reading has named an unreadable line already. */
+  private static void readAgain(Path file, Consumer<Event> events) {
+    try (HistoryReader reader = JsonlHistory.open(file)) {
+      for (Event event = reader.next(); event != null; event = reader.next()) {
+        events.accept(event);
+      }
+    } catch (IOException unreadable) {
+      return;
+    }
+  }
+
+  /** Goes through the history, which may be too long to be held in memory. */
+  void eachEvent(Consumer<Event> reader) {
+    source.accept(reader);
+  }
+
+  /** Goes through the logs of the nodes, if it is known when the trial began. */
+  void eachLogLine(Consumer<LogLine> reader) {
+    if (run != null && events.begunAt() != null) {
+      try {
+        NodeLogs.read(
+            run.nodes(), new LogClock(events.begunAt(), events.environmentNanos()), reader);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /** Returns whether it is a run of a simulation test, whose operations only note its progress. */
+  boolean isTest() {
+    return trial.path("workload").path("name").asText("").equals("test");
+  }
+
+  boolean failed() {
+    return verdict.path("verdict").asText("").equals("invalid");
+  }
+
+  /** Returns the nodes of the plan, or else those that the history names. */
+  List<String> nodes() {
+    List<String> planned = new ArrayList<>();
+    trial.path("nodes").forEach(node -> planned.add(node.asText()));
+    if (!planned.isEmpty()) {
+      return planned;
+    }
+    Set<String> named = new TreeSet<>();
+    history.faults().forEach(fault -> named.addAll(fault.nodes()));
+    eachEvent(event -> Optional.ofNullable(event.node()).ifPresent(named::add));
+    return named.stream().limit(NODES_MAX).toList();
   }
 
   /** Returns the first counterexample of the verdict and its parts, or a missing node. */

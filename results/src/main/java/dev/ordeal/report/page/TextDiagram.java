@@ -17,7 +17,7 @@ final class TextDiagram {
     this.diagram = diagram;
   }
 
-  /** Returns one line for each process, state, fault and time, each with a line break. */
+  /** Returns one line for each process, for the state and for the time, each with a line break. */
   static String of(Diagram diagram) {
     TextDiagram text = new TextDiagram(diagram);
     text.processes();
@@ -45,14 +45,9 @@ final class TextDiagram {
     for (Diagram.Strip strip : diagram.strips()) {
       StringBuilder line = new StringBuilder();
       for (Diagram.Stretch stretch : strip.stretches()) {
-        // A fault has a row of its own, so there is room for all that is known of it.
-        boolean fault = stretch.tone().startsWith("injected");
-        String label = fault ? stretch.details() : stretch.label();
-        put(line, stretch.x(), stretch.width(), "|", label, "");
+        put(line, stretch.x(), stretch.width(), "|", stretch.label(), "");
       }
-      if (strip.stretches().stream().noneMatch(stretch -> stretch.tone().equals("none"))) {
-        add(strip.name(), line);
-      }
+      add(strip.name(), line);
     }
   }
 

@@ -15,7 +15,6 @@ import java.util.TreeSet;
  * @param levels the operations of each interval at several resolutions, the coarsest first
  * @param faults the faults
  * @param leaders the leaders over time, or null
- * @param lines the important lines of the nodes' logs, or null
  * @param affected the operations that prove a violation without a counterexample, or null
  * @param error the first error, or null
  */
@@ -24,7 +23,6 @@ record TimelineData(
     List<Level> levels,
     List<Fault> faults,
     Leaders leaders,
-    Lines lines,
     Lines affected,
     FirstError error) {
 
@@ -74,10 +72,10 @@ record TimelineData(
    */
   record Leaders(List<String> nodes, int groups, List<Double> at, List<long[]> counts) {}
 
-  /** The log lines of all nodes. */
+  /** The affected operations of all nodes. */
   record Lines(List<String> nodes, List<Line> all) {}
 
-  /** A log line, with the index of its node. */
+  /** An operation, with the index of its node. */
   record Line(double at, int node, boolean bad, String words) {}
 
   /** The operation without a valid linearization point. */
@@ -96,7 +94,6 @@ record TimelineData(
             .map(fault -> fault(fault, history.endNanos()))
             .toList(),
         leaders(report),
-        lines(report.logLines()),
         affected(AffectedOperations.of(report)),
         error(report.firstError(), history.endNanos()));
   }
@@ -157,24 +154,6 @@ record TimelineData(
       counts.add(nodes.stream().mapToLong(change::groupsOf).toArray());
     }
     return new Leaders(visible(nodes), Math.max(1, groups.size()), at, counts);
-  }
-
-  private static Lines lines(List<NodeLogLines.Line> lines) {
-    if (lines.isEmpty()) {
-      return null;
-    }
-    List<String> nodes = lines.stream().map(NodeLogLines.Line::node).distinct().sorted().toList();
-    return new Lines(
-        visible(nodes),
-        lines.stream()
-            .map(
-                line ->
-                    new Line(
-                        seconds(line.nanos()),
-                        nodes.indexOf(line.node()),
-                        line.bad(),
-                        PageOutput.visible(line.words())))
-            .toList());
   }
 
   private static Lines affected(AffectedOperations affected) {

@@ -36,7 +36,7 @@ record TransactionsView(
     List<AffectedOperations.Row> rows = rows(report, story.path("transactions"));
     return new TransactionsView(
         story.path("promise").asText(""),
-        lanes(report, rows),
+        lanes(rows),
         rows,
         steps,
         story.path("conclusion").asText(""),
@@ -58,7 +58,7 @@ record TransactionsView(
     return rows;
   }
 
-  private static Diagram lanes(ReportData report, List<AffectedOperations.Row> rows) {
+  private static Diagram lanes(List<AffectedOperations.Row> rows) {
     List<ReportedOperation> transactions = new ArrayList<>();
     for (AffectedOperations.Row row : rows) {
       transactions.add(row.operation().labelled(row.role() + ": " + row.operation().label()));
@@ -70,7 +70,7 @@ record TransactionsView(
     // The layout marks one operation as wrong. Here none is: they only contradict one another.
     ReportedOperation none = transactions.get(0).labelled("");
     return DiagramLayout.of(
-            none, transactions, List.of(), new EvenScale(none, transactions, List.of()), report)
+            none, transactions, List.of(), new EvenScale(none, transactions, List.of()))
         .withoutError();
   }
 }

@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -24,15 +26,18 @@ import java.util.TreeMap;
  * @param version the version that a node reported, or an empty text
  * @param leaderships the leaders, in order of time
  * @param remarks reasons to trust the verdict less, without a full stop
+ * @param broken the first violation of an invariant
  */
 record TrialEvents(
     Instant begunAt,
     long environmentNanos,
     String version,
     List<Leadership> leaderships,
-    List<String> remarks) {
+    List<String> remarks,
+    Optional<Broken> broken) {
   /** Stands for a missing file. */
-  static final TrialEvents NONE = new TrialEvents(null, 0, "", List.of(), List.of());
+  static final TrialEvents NONE =
+      new TrialEvents(null, 0, "", List.of(), List.of(), Optional.empty());
 
   private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -48,6 +53,9 @@ record TrialEvents(
     }
   }
 
+  /** The rule of an invariant, and when it was broken. */
+  record Broken(long nanos, String rule) {}
+
   /** Reads the file up to its first damaged line, which {@code problems} then mentions. */
   static TrialEvents read(Path file, List<String> problems) {
     if (Files.notExists(file)) {
@@ -56,6 +64,7 @@ record TrialEvents(
     Instant begunAt = null;
     long environmentNanos = 0;
     String version = "";
+    Optional<Broken> broken = Optional.empty();
     List<Leadership> leaderships = new ArrayList<>();
     List<String> remarks = new ArrayList<>();
     try (BufferedReader lines = Files.newBufferedReader(file)) {
@@ -72,6 +81,9 @@ record TrialEvents(
           leaderships.add(new Leadership(json.path("time").asLong(), leaders));
         } else if (json.path("version").isTextual()) {
           version = json.path("version").asText();
+        } else if (json.path("broken").isTextual()) {
+          broken =
+              Optional.of(new Broken(json.path("time").asLong(), json.path("broken").asText()));
         } else if (json.path("remark").isTextual()) {
           remarks.add(json.path("remark").asText());
         }
@@ -81,7 +93,8 @@ record TrialEvents(
     } catch (IOException e) {
       problems.add(DiskFailure.of("read", file.getFileName(), e).getMessage());
     }
+    leaderships.sort(Comparator.comparingLong(Leadership::nanos));
     return new TrialEvents(
-        begunAt, environmentNanos, version, List.copyOf(leaderships), List.copyOf(remarks));
+        begunAt, environmentNanos, version, List.copyOf(leaderships), List.copyOf(remarks), broken);
   }
 }

@@ -1,4 +1,4 @@
-/* Draws the leaders and the important lines of the nodes' logs on the time axis. */
+/* Draws the leaders and the affected operations on the time axis. */
 "use strict";
 (function () {
   var source = document.getElementById("timeline-data");
@@ -80,7 +80,7 @@
       }).join(", ") + " of " + data.leaders.groups + (data.leaders.groups === 1 ? " group" : " groups");
   }
 
-  /* Draws a mark for each line of the canvas's data: log lines, or affected operations. */
+  /* Draws a mark for each affected operation. */
   function drawLines(canvas) {
     var lines = data[canvas.id];
     var ctx = begin(canvas, lines.nodes);
@@ -96,7 +96,7 @@
 
   function tellLine(event, canvas) {
     var lines = data[canvas.id];
-    var words = document.getElementById(canvas.id === "lines" ? "line-words" : "affected-words");
+    var words = document.getElementById("affected-words");
     var now = time(event, canvas);
     var node = row(event, canvas);
     var slack = NEAR * (view.max - view.min) / (view.width - view.left - view.right);
@@ -110,8 +110,7 @@
     }
   }
 
-  [["leaders", drawLeaders, tellLeaders], ["lines", drawLines, tellLine],
-    ["affected", drawLines, tellLine]].forEach(function (part) {
+  [["leaders", drawLeaders, tellLeaders], ["affected", drawLines, tellLine]].forEach(function (part) {
     var canvas = document.getElementById(part[0]);
     if (!canvas) {
       return;

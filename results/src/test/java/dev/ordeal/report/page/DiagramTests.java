@@ -3,22 +3,14 @@ package dev.ordeal.report.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.report.FaultWindow;
-import dev.ordeal.report.RunDirectory;
-import dev.ordeal.report.RunStore;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class DiagramTests {
   private static final long MILLI = 1_000_000;
-
-  @TempDir private Path directory;
 
   /** Returns an operation; the index of an event is its time in milliseconds. */
   private static ReportedOperation operation(int process, String label, long call, long end) {
@@ -42,15 +34,12 @@ class DiagramTests {
   }
 
   private Diagram even(
-      ReportedOperation error, List<ReportedOperation> all, List<LinearizationPoint> points)
-      throws IOException {
-    RunDirectory run = new RunStore(directory).create("none", Instant.EPOCH);
-    return DiagramLayout.of(
-        error, all, points, new EvenScale(error, all, points), ReportData.read(run));
+      ReportedOperation error, List<ReportedOperation> all, List<LinearizationPoint> points) {
+    return DiagramLayout.of(error, all, points, new EvenScale(error, all, points));
   }
 
   @Test
-  void shows_a_stale_read_on_a_phone() throws IOException {
+  void shows_a_stale_read_on_a_phone() {
     ReportedOperation write = operation(1, "write 33", 10, 20);
     ReportedOperation overwrite = operation(2, "cas 33→34", 30, 40);
     ReportedOperation read = operation(3, "read → 33", 9_000, 9_010);
@@ -70,7 +59,7 @@ class DiagramTests {
   }
 
   @Test
-  void keeps_the_order_of_events_and_the_room_for_labels() throws IOException {
+  void keeps_the_order_of_events_and_the_room_for_labels() {
     for (int seed = 0; seed < 200; seed++) {
       List<ReportedOperation> all = random(new Random(seed));
       List<LinearizationPoint> points =

@@ -56,8 +56,12 @@ class HistoryReportTests {
             proc 1                     [write 2 ]
             proc 2                                 [✗ read → 1]
             state         | |1          |2
-            faults                    |kill n3
             time                  0.002 s      0.005 s
+
+              0.001 s   [old value] process 0: write 1
+              0.003 s   Kill n3
+              0.003 s   [newer write] process 1: write 2
+              0.006 s   [wrong] process 2: read → 1
             """);
   }
 
@@ -94,7 +98,7 @@ class HistoryReportTests {
     assertThat(picture.getTagName()).isEqualTo("svg");
     assertThat(picture.getElementsByTagName("title").item(0).getTextContent())
         .startsWith("Stale read: process 2 read 1");
-    assertThat(svg).contains("✗ read → 1", "kill n3").doesNotContain("http://www.w3.org/1999");
+    assertThat(svg).contains("✗ read → 1", "Kill n3").doesNotContain("http://www.w3.org/1999");
   }
 
   @Test

@@ -38,7 +38,7 @@ class HtmlReportTests {
         .contains("<h1 id=\"verdict\">Valid</h1>")
         .contains("<p class=\"reason\">Every one of the 11,842 operations on 10 keys has a place");
     assertThat(body.indexOf("class=\"reason\"")).isLessThan(body.indexOf("<section"));
-    assertThat(page).contains("<title>valid · register-valid · Ordeal</title>");
+    assertThat(page).contains("<title>valid · paxos · register-valid · Ordeal</title>");
   }
 
   @Test
@@ -62,7 +62,15 @@ class HtmlReportTests {
         .containsExactly("glance", "time", "availability", "faults", "keys", "trial", "files");
     assertThat(sections(page(SampleRuns.invalid(store()))))
         .containsExactly(
-            "glance", "counterexample", "time", "availability", "faults", "keys", "trial", "files");
+            "story",
+            "counterexample",
+            "glance",
+            "time",
+            "availability",
+            "faults",
+            "keys",
+            "trial",
+            "files");
   }
 
   @Test
@@ -113,7 +121,7 @@ class HtmlReportTests {
       scripts++;
       assertThat(page).contains(PageAssets.hash(script.group(1)).replace("'", "&#39;"));
     }
-    assertThat(scripts).isEqualTo(3);
+    assertThat(scripts).isEqualTo(4);
     assertThat(page).contains("Permission is hereby granted, free of charge");
   }
 

@@ -117,6 +117,29 @@ class ReportBrowserTests {
   }
 
   @Test
+  void filters_a_long_log_by_node_level_and_text_and_keeps_the_faults() throws Exception {
+    RunDirectory run = FailureReportTests.failedAssertion(directory, "Lost.");
+    FailureReportTests.addLongLog(run, 10_000);
+    chrome.open(HtmlReport.write(run), "document.documentElement.dataset.log");
+
+    assertThat(filtered("level", "2")).startsWith("15 of 10,008 lines").contains("Kill app");
+    assertThat(filtered("text", "request 7000 ")).startsWith("5 of").contains("1.200 db WARN");
+    assertThat(filtered("node", "app")).startsWith("4 of");
+    assertThat(chrome.errors()).isEmpty();
+  }
+
+  private static String filtered(String field, String value) throws Exception {
+    return chrome
+        .evaluate(
+            ("var field = document.getElementById('log-%s'); field.value = '%s';"
+                    + " field.dispatchEvent(new Event('input', {bubbles: true}));"
+                    + " document.getElementById('log-count').textContent"
+                    + " + document.getElementById('log-lines').textContent")
+                .formatted(field, value))
+        .asText();
+  }
+
+  @Test
   void jumps_to_the_affected_operations_if_there_is_no_counterexample() throws Exception {
     RunDirectory run = SampleRuns.lostElement(store());
     HtmlReport.write(run);
@@ -183,7 +206,7 @@ class ReportBrowserTests {
             .as("canvases of %s, and how many are blank", what)
             .last()
             .isEqualTo(0);
-        assertThat(chrome.canvases().get(0)).as("canvases of " + what).isGreaterThanOrEqualTo(4);
+        assertThat(chrome.canvases().get(0)).as("canvases of " + what).isGreaterThanOrEqualTo(3);
         assertThat(chrome.errors()).as(what).isEmpty();
       }
     }

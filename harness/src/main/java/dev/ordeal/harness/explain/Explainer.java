@@ -1,0 +1,216 @@
+package dev.ordeal.harness.explain;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.FailureMessage;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.runner.Inspection;
+import dev.ordeal.harness.runner.SimulatedState;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.confirmed.Suspects;
+import dev.ordeal.report.confirmed.Suspects.Neighbour;
+import dev.ordeal.report.confirmed.Suspects.Outcome;
+import dev.ordeal.report.log.LogClock;
+import dev.ordeal.report.log.LogLine;
+import dev.ordeal.report.log.NodeLogs;
+import dev.ordeal.report.log.SuspectRanking;
+import dev.ordeal.report.page.HtmlReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Adds to the run of a simulated failure the nodes' files at its moment, and what tells its
+ * scenario from the neighbours that pass. Then it writes the reports again.
+ */
+public final class Explainer {
+  /** A longer scenario is not shrunk far enough for its lines to say much. */
+  public static final int LINES_MAX = 200;
+
+  private static final int SUSPECTS_MAX = 20;
+  private static final int LOOKS_MAX = 8;
+  private static final JsonMapper JSON = new JsonMapper();
+
+  /** A line of {@code moments.jsonl}. */
+  record Leaders(long time, Map<String, String> leaders) {}
+
+  private final RunDirectory run;
+  private final Scenario scenario;
+  private final TrialSimulator simulator;
+  private final Path scratch;
+
+  /** Prepares to explain a run by a scenario of at most {@link #LINES_MAX} lines. */
+  public Explainer(RunDirectory run, Scenario scenario, TrialSimulator simulator) {
+    this.run = run;
+    this.scenario = scenario;
+    this.simulator = simulator;
+    this.scratch = run.path().resolve(".neighbour");
+  }
+
+  /**
+   * Explains a run that the scenario was shrunk from, and keeps the scenario's own run inside it.
+   *
+   * @param limit after which no further neighbour is tried
+   * @throws TrialException if the scenario does not fail, or not in the same way each time
+   */
+  public Suspects explainShrunk(Duration limit) throws TrialException, IOException {
+    Path folder = run.path().resolve(Suspects.SHRUNK);
+    try {
+      Scenario inside = scenario.with(scenario.plan().change().store(scratch).plan());
+      TrialResult result = ScenarioTrial.store(inside, simulator, TrialListener.NONE);
+      if (result.verdict().status() != Verdict.Status.INVALID) {
+        throw new TrialException(TrialException.Kind.REFUSED, "the scenario does not fail");
+      }
+      HtmlReport.delete(result.run());
+      delete(folder);
+      Files.move(result.run().path(), folder);
+    } finally {
+      delete(scratch);
+    }
+    return explain(new RunDirectory(folder, run.trialName(), run.started()), limit);
+  }
+
+  /** The same for a failed run of the scenario itself. */
+  public Suspects explain(Duration limit) throws TrialException, IOException {
+    return explain(run, limit);
+  }
+
+  private Suspects explain(RunDirectory told, Duration limit) throws TrialException, IOException {
+    long failedAt = HtmlReport.failedAt(told);
+    List<Event> history = JsonlHistory.read(told.history()).events();
+    try {
+      // Kept classes are a short cut, which counts only if it leads the same way.
+      for (TrialSimulator way : List.of(simulator.keepingClasses(), simulator)) {
+        SimulatedTrial again = inspect(scenario, way, Inspection.NONE);
+        Optional<Failure> failure = Failure.of(again);
+        if (failure.isPresent() && again.history().events().equals(history)) {
+          SuspectRanking ranking = new SuspectRanking(lines(again, failedAt));
+          keepFiles(way, failedAt);
+          if (!scenario.steps().isEmpty() && scenario.plan().target().simulated().isEmpty()) {
+            askLeaders(told, again, failedAt, way);
+          }
+          Suspects suspects = compare(failure.get(), ranking, way, limit);
+          suspects.write(run);
+          HtmlReport.write(run);
+          return suspects;
+        }
+      }
+    } finally {
+      delete(scratch);
+    }
+    throw new TrialException(
+        TrialException.Kind.REFUSED, "the scenario takes another course now than in its run");
+  }
+
+  private void keepFiles(TrialSimulator way, long failedAt) throws TrialException, IOException {
+    inspect(scenario, way, Inspection.NONE.until(Math.max(0, failedAt + 1)));
+    Path folder = run.path().resolve(Suspects.AT_FAILURE);
+    delete(folder);
+    Files.move(scratch, folder);
+  }
+
+  /** A walk asks no Java program who leads, so it is run again up to each of its last faults. */
+  private void askLeaders(
+      RunDirectory told, SimulatedTrial trial, long failedAt, TrialSimulator way)
+      throws TrialException, IOException {
+    TreeSet<Long> moments = new TreeSet<>(List.of(failedAt));
+    for (Event event : trial.history().events()) {
+      if (event.isNemesis() && event.type() == EventType.INVOKE && event.time() < failedAt) {
+        moments.add(event.time());
+      }
+    }
+    StringBuilder lines = new StringBuilder();
+    for (long nanos : moments.descendingSet().stream().limit(LOOKS_MAX).toList()) {
+      SimulatedState state = ScenarioTrial.look(scenario, trial.begunAtNanos() + nanos - 1, way);
+      lines.append(JSON.writeValueAsString(new Leaders(nanos - 1, state.leaders()))).append('\n');
+    }
+    Files.writeString(told.events(), lines, StandardOpenOption.APPEND);
+  }
+
+  private Suspects compare(
+      Failure failure, SuspectRanking ranking, TrialSimulator way, Duration limit)
+      throws TrialException, IOException {
+    long begun = System.nanoTime();
+    List<Neighbour> neighbours = new ArrayList<>();
+    for (Variant each : Variant.of(scenario)) {
+      neighbours.add(
+          System.nanoTime() - begun > limit.toNanos()
+              ? new Neighbour(each.change(), Outcome.NOT_TRIED, "")
+              : neighbour(each, failure, ranking, way));
+    }
+    String text = ScenarioText.of(scenario, List.of());
+    return new Suspects(text, neighbours, ranking.passing(), ranking.best(SUSPECTS_MAX));
+  }
+
+  private Neighbour neighbour(
+      Variant variant, Failure failure, SuspectRanking ranking, TrialSimulator way)
+      throws TrialException, IOException {
+    SimulatedTrial trial;
+    try {
+      trial = inspect(variant.scenario(), way, Inspection.NONE);
+    } catch (TrialException e) {
+      if (e.kind() == TrialException.Kind.INTERRUPTED) {
+        throw e;
+      }
+      return new Neighbour(variant.change(), Outcome.UNKNOWN, e.getMessage());
+    }
+    Optional<Failure> own = Failure.of(trial);
+    String words = FailureMessage.lines(trial.verdict()).stream().findFirst().orElse("");
+    if (own.isEmpty()) {
+      ranking.addPassing(lines(trial, Long.MAX_VALUE));
+      return trial.verdict().status() == Verdict.Status.VALID
+          ? new Neighbour(variant.change(), Outcome.PASSES, "")
+          : new Neighbour(variant.change(), Outcome.UNKNOWN, words);
+    }
+    if (!own.get().isLike(failure)) {
+      return new Neighbour(variant.change(), Outcome.FAILS_OTHERWISE, words);
+    }
+    ranking.addFailing(lines(trial, Long.MAX_VALUE));
+    return new Neighbour(variant.change(), Outcome.FAILS, "");
+  }
+
+  private SimulatedTrial inspect(Scenario which, TrialSimulator way, Inspection inspection)
+      throws TrialException, IOException {
+    delete(scratch);
+    return ScenarioTrial.run(which, way.with(inspection.into(scratch)));
+  }
+
+  /** Returns the lines of the trial that was inspected last. */
+  private List<LogLine> lines(SimulatedTrial trial, long untilNanos) throws IOException {
+    List<LogLine> lines = new ArrayList<>();
+    NodeLogs.read(scratch, new LogClock(Instant.EPOCH, trial.begunAtNanos()), lines::add);
+    lines.removeIf(line -> line.nanos() > untilNanos);
+    return lines;
+  }
+
+  private static void delete(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      try (Stream<Path> all = Files.walk(folder)) {
+        for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(each);
+        }
+      }
+    }
+  }
+}

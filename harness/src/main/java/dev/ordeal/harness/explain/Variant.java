@@ -1,0 +1,82 @@
+package dev.ordeal.harness.explain;
+
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.TimedSchedule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A scenario with one change.
+ *
+ * @param change in words, such as {@code without 'kill n1'}
+ */
+record Variant(String change, Scenario scenario) {
+  private static final int SEEDS = 2;
+
+  /** Returns the scenario without each of its lines, in their order, and with other seeds. */
+  static List<Variant> of(Scenario whole) {
+    List<Variant> all = new ArrayList<>();
+    for (int i = 0; i < whole.steps().size(); i++) {
+      List<WalkStep> left = without(whole.steps(), i);
+      // Without any step it would be no walk.
+      List<WalkStep> steps = left.isEmpty() ? List.of(new WalkStep.Wait(0)) : left;
+      all.add(
+          new Variant(
+              without(StepText.of(whole.steps().get(i))),
+              new Scenario(
+                  whole.plan(), whole.operations(), whole.injections(), steps, whole.expected())));
+    }
+    all.addAll(withoutTimedLines(whole));
+    for (long seed = whole.plan().seed() + 1, i = 0; i < SEEDS; seed++, i++) {
+      all.add(
+          new Variant("with seed " + seed, whole.with(whole.plan().change().seed(seed).plan())));
+    }
+    return all;
+  }
+
+  private static List<Variant> withoutTimedLines(Scenario whole) {
+    List<Scenario> shorter = new ArrayList<>();
+    for (int i = 0; i < whole.operations().size(); i++) {
+      shorter.add(whole.with(without(whole.operations(), i), whole.injections()));
+    }
+    for (TimedSchedule.Entry line : whole.injections()) {
+      List<TimedSchedule.Entry> left = new ArrayList<>(whole.injections());
+      left.removeIf(
+          each ->
+              each.equals(line)
+                  || (line instanceof TimedSchedule.Begin && each.number() == line.number()));
+      shorter.add(whole.with(whole.operations(), left));
+    }
+    List<String> lines = timedLines(whole);
+    List<Variant> all = new ArrayList<>();
+    for (Scenario each : shorter) {
+      List<String> missing = new ArrayList<>(lines);
+      timedLines(each).forEach(missing::remove);
+      all.add(new Variant(without(missing.get(0)), each));
+    }
+    List<String> order = lines.stream().map(Variant::without).toList();
+    all.sort(Comparator.comparing(each -> order.indexOf(each.change)));
+    return all;
+  }
+
+  private static List<String> timedLines(Scenario scenario) {
+    return ScenarioText.of(scenario, List.of())
+        .lines()
+        .filter(line -> line.startsWith("at "))
+        .toList();
+  }
+
+  private static String without(String line) {
+    return "without '" + line + "'";
+  }
+
+  private static <T> List<T> without(List<T> all, int index) {
+    List<T> left = new ArrayList<>(all);
+    left.remove(index);
+    return left;
+  }
+}

@@ -1,0 +1,172 @@
+package dev.ordeal.report.log;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Ranks the log lines of a failing run by how well they tell failing runs from passing ones, as
+ * spectrum-based fault localization ranks statements.
+ */
+public final class SuspectRanking {
+  /** A word with a digit: a number, an address, an identifier. */
+  private static final Pattern NUMBER = Pattern.compile("-?\\b\\w*\\d[\\w.]*+");
+
+  private static final Pattern SEVERAL = Pattern.compile("#(?:[, ]++#)++");
+
+  /** Lines of one node within this time tell of one event. */
+  private static final long BURST_NANOS = 50_000_000L;
+
+  /** How closely another run's line must be like a line to count as the same. */
+  private enum Likeness {
+    /** The same message with any numbers. */
+    MESSAGE(4),
+    /** That on the same node. */
+    NODE(2),
+    /** With the same numbers, too. */
+    NUMBERS(1);
+
+    final int weight;
+
+    Likeness(int weight) {
+      this.weight = weight;
+    }
+
+    String of(LogLine line, String message) {
+      return switch (this) {
+        case MESSAGE -> message;
+        case NODE -> line.node() + "\n" + message;
+        case NUMBERS -> line.node() + "\n\n" + line.text();
+      };
+    }
+  }
+
+  /**
+   * A line, and how many passing runs have it.
+   *
+   * @param anywhere with any numbers, on any node
+   * @param onNode with any numbers, on its node
+   * @param exactly with its numbers, on its node
+   */
+  public record Suspect(LogLine line, int anywhere, int onNode, int exactly) {
+    /** Says how the line differs from those of so many passing runs. */
+    public String words(int passing) {
+      if (anywhere == 0) {
+        return "in no passing run";
+      }
+      if (onNode == 0) {
+        return "in no passing run on " + line.node();
+      }
+      String some = "in %d of %d passing runs".formatted(onNode, passing);
+      return exactly == 0 ? some + ", never with these numbers" : some;
+    }
+  }
+
+  private record Scored(LogLine line, String message, double score) {}
+
+  private final List<LogLine> lines;
+  private final Map<String, Integer> inFailing = new HashMap<>();
+  private final Map<String, Integer> inPassing = new HashMap<>();
+  private int failing;
+  private int passing;
+
+  /** Begins with the lines of the failing run up to its failure. */
+  public SuspectRanking(List<LogLine> lines) {
+    this.lines = lines;
+    addFailing(lines);
+  }
+
+  /** Adds a run that fails in the same way. */
+  public void addFailing(List<LogLine> log) {
+    failing++;
+    count(log, inFailing);
+  }
+
+  /** Adds a run without the failure. */
+  public void addPassing(List<LogLine> log) {
+    passing++;
+    count(log, inPassing);
+  }
+
+  private static void count(List<LogLine> log, Map<String, Integer> runs) {
+    Set<String> seen = new HashSet<>();
+    for (LogLine line : log) {
+      String message = message(line);
+      for (Likeness likeness : Likeness.values()) {
+        seen.add(likeness.of(line, message));
+      }
+    }
+    seen.forEach(each -> runs.merge(each, 1, Integer::sum));
+  }
+
+  private static String message(LogLine line) {
+    return SEVERAL.matcher(NUMBER.matcher(line.text()).replaceAll("#")).replaceAll("#");
+  }
+
+  /** Returns how many passing runs were added. */
+  public int passing() {
+    return passing;
+  }
+
+  /**
+   * Returns the best lines first, each message once, and none that every passing run has. A line
+   * loses weight with each better one of its burst, so that the first few tell of several events.
+   */
+  public List<Suspect> best(int most) {
+    List<Scored> left = new ArrayList<>();
+    for (LogLine line : lines) {
+      String message = message(line);
+      if (passes(Likeness.NUMBERS, line, message) < passing) {
+        left.add(new Scored(line, message, score(line, message)));
+      }
+    }
+    List<Suspect> best = new ArrayList<>();
+    while (best.size() < most && !left.isEmpty()) {
+      Scored next =
+          left.stream()
+              .max(
+                  Comparator.comparingDouble((Scored each) -> each.score() * novelty(each, best))
+                      .thenComparingLong(each -> -each.line().nanos()))
+              .orElseThrow();
+      left.removeIf(each -> each.message().equals(next.message()));
+      best.add(
+          new Suspect(
+              next.line(),
+              passes(Likeness.MESSAGE, next.line(), next.message()),
+              passes(Likeness.NODE, next.line(), next.message()),
+              passes(Likeness.NUMBERS, next.line(), next.message())));
+    }
+    return best;
+  }
+
+  private int passes(Likeness likeness, LogLine line, String message) {
+    return inPassing.getOrDefault(likeness.of(line, message), 0);
+  }
+
+  private double score(LogLine line, String message) {
+    double score = 0;
+    for (Likeness likeness : Likeness.values()) {
+      double fails = (double) inFailing.get(likeness.of(line, message)) / failing;
+      double misses = 1 - (double) passes(likeness, line, message) / passing;
+      // A failing run with another seed may have other nodes in the same parts: it counts less.
+      score += likeness.weight * Math.sqrt(fails) * misses * misses;
+    }
+    return line.warns() ? score * 1.1 : score;
+  }
+
+  private static double novelty(Scored candidate, List<Suspect> chosen) {
+    LogLine line = candidate.line();
+    long near =
+        chosen.stream()
+            .map(Suspect::line)
+            .filter(each -> each.node().equals(line.node()))
+            .filter(each -> Math.abs(each.nanos() - line.nanos()) < BURST_NANOS)
+            .count();
+    return Math.pow(0.85, (double) near);
+  }
+}
