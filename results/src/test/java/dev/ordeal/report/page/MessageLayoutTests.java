@@ -111,7 +111,7 @@ class MessageLayoutTests {
   void shows_nothing_without_messages_and_survives_odd_ones() throws IOException {
     assertThat(MessageLayout.of(run("{}"))).isNull();
     assertThat(MessageLayout.of(run("{\"messages\":[7,{}]}"))).isNotNull();
-    assertThat(HtmlReport.page(run("{\"messages\":[7,{}]}")))
+    assertThat(HtmlReport.page(Account.of(run("{\"messages\":[7,{}]}"))))
         .doesNotContain("could not be rendered:");
   }
 }
