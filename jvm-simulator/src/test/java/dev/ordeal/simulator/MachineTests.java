@@ -75,7 +75,7 @@ class MachineTests {
                 "wait 100"))
         .contains(
             "n1 ended with 0",
-            "note: the native library libmine.so can reach the real disk",
+            "note: the native library libmine*.so can reach the real disk",
             "problem: n1: the program starts another one: sh -c uname > answer");
   }
 }

@@ -41,7 +41,7 @@ public final class LibraryHooks {
             .toList();
     if (!reached.isEmpty()) {
       // Libraries are unpacked under names with a random number.
-      String name = file.getFileName().toString().replaceAll("\\d{8,}", "");
+      String name = file.getFileName().toString().replaceAll("\\d{8,}", "*");
       Running.loop()
           .note("the native library " + name + " can reach the real " + String.join(", ", reached));
     }
