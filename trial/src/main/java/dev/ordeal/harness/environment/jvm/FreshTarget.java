@@ -41,9 +41,6 @@ public final class FreshTarget {
     }
   }
 
-  private static final Predicate<String> OF_ORDEAL =
-      name -> name.startsWith(ORDEAL) && !name.startsWith(OF_SYSTEMS);
-
   private FreshTarget() {}
 
   /** Returns the same target, with classes of its own. */
@@ -72,7 +69,10 @@ public final class FreshTarget {
   static ProgramClasses classesOfTest() {
     List<Path> classPath = Server.projectClassPath().entries();
     return ProgramClasses.of(
-        TestBed.HOST, classPath, FreshTarget.class.getClassLoader(), OF_ORDEAL);
+        TestBed.HOST,
+        classPath,
+        FreshTarget.class.getClassLoader(),
+        name -> name.startsWith(ORDEAL) && !name.startsWith(OF_SYSTEMS));
   }
 
   /** Returns whether a class is a record that is made again from its components. */

@@ -15,7 +15,6 @@ import java.util.Map;
 final class Incidents {
   private static final long DELAY_NANOS = 1_500_000_000L;
   private static final long FSYNC_NANOS = 500_000_000L;
-  private static final Runnable NOTHING = () -> {};
 
   private static final class Waiting {
     private final Incident incident;
@@ -35,7 +34,7 @@ final class Incidents {
   private final List<Incident> inForce = new ArrayList<>();
   private final List<Course.Taken> landed = new ArrayList<>();
   private final Map<Kind, Integer> counts = new LinkedHashMap<>();
-  private Runnable whenEnded = NOTHING;
+  private Runnable whenEnded = () -> {};
   private boolean wasOpen;
   private boolean open;
   private long openedAt;
@@ -129,12 +128,12 @@ final class Incidents {
     inForce.add(incident);
     switch (incident.harm()) {
       case DELAY ->
-          faults.slow(new WalkStep.Slow(WalkStep.Part.LINKS, nodes, DELAY_NANOS), NOTHING);
+          faults.slow(new WalkStep.Slow(WalkStep.Part.LINKS, nodes, DELAY_NANOS), () -> {});
       case SLOW_DISK ->
-          faults.slow(new WalkStep.Slow(WalkStep.Part.DISK, nodes, FSYNC_NANOS), NOTHING);
+          faults.slow(new WalkStep.Slow(WalkStep.Part.DISK, nodes, FSYNC_NANOS), () -> {});
       default ->
           faults.out(
-              new WalkStep.Out(WalkStep.Way.valueOf(incident.harm().name()), nodes), NOTHING);
+              new WalkStep.Out(WalkStep.Way.valueOf(incident.harm().name()), nodes), () -> {});
     }
     stage.after(incident.nanos(), () -> end(incident));
   }
@@ -155,13 +154,13 @@ final class Incidents {
   private void end(Incident incident) {
     inForce.remove(incident);
     if (isSlow(incident)) {
-      faults.fast(NOTHING);
+      faults.fast(() -> {});
     } else {
-      faults.back(incident.nodes(), NOTHING);
+      faults.back(incident.nodes(), () -> {});
     }
     if (inForce.isEmpty()) {
       Runnable then = whenEnded;
-      whenEnded = NOTHING;
+      whenEnded = () -> {};
       then.run();
     }
   }
