@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Without PATTERN, all benchmarks run except the grids (…GridBenchmark), which take hours,"
-          + " NodeBenchmark, which needs etcd, and ProgramBenchmark, which needs JDK 25. docs/benchmarks.md says how scores are compared.",
+          + " NodeBenchmark, which needs etcd, and ProgramBenchmark, which needs JDK 25."
+          + " docs/benchmarks.md says how scores are compared.",
       "",
       "Examples:",
       "  ordeal bench node                the built-in node beside etcd",

@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * Measures the report of a trial of a million operations in a real browser, see docs/benchmarks.md:
- * {@code PageSpeed <directory>}. It says how long the page takes to be written, to be open with
- * everything drawn, and to follow a reader who scrolls and zooms.
+ * Measures the report of a trial of a million operations in a real browser: {@code PageSpeed
+ * <directory>}. It says how long the page takes to be written, to be open with everything drawn,
+ * and to follow a reader who scrolls and zooms.
  */
 final class PageSpeed {
   private static final int TIMES = 7;
