@@ -80,7 +80,7 @@ public final class HelperHooks {
           "the program starts another one: " + String.join(" ", builder.command()));
     }
     Optional<String> answer = answer(line, process);
-    if (answer.isEmpty() || builder.redirectOutput() != ProcessBuilder.Redirect.PIPE) {
+    if (answer.isEmpty() || !builder.redirectOutput().equals(ProcessBuilder.Redirect.PIPE)) {
       Running.loop().note("the program was told that its machine cannot run: " + line);
       throw new IOException(
           "Cannot run program \"" + words.get(0) + "\": error=2, No such file or directory");

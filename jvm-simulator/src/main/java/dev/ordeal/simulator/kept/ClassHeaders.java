@@ -56,7 +56,7 @@ public final class ClassHeaders {
     long header = header(fresh);
     if (SHIFT >= 0 && header >>> SHIFT == 0) {
       try {
-        PUT.invokeExact(fresh, 0L, header | (long) hash << SHIFT);
+        PUT.invokeExact(fresh, 0L, header | ((long) hash << SHIFT));
       } catch (Throwable e) {
         throw Memory.failed(e);
       }
