@@ -34,7 +34,17 @@ class ServersTests {
   private static final List<String> NIGHTLY =
       List.of(
           // One in a line.
-          "H2", "Derby", "Hsqldb", "Jetty", "SpringBoot", "ActiveMq", "Cassandra", "KafkaStreams");
+          "Curator",
+          "Jetty",
+          "Undertow",
+          "Vertx",
+          "Netty",
+          "HttpCore",
+          "ActiveMq",
+          "Artemis",
+          "H2",
+          "Derby",
+          "Hsqldb");
 
   static Stream<String> nightly() {
     String chosen = System.getProperty("ordeal.servers");

@@ -1,3 +1,4 @@
+// needs org.apache.zookeeper:zookeeper:3.9.4
 // needs org.apache.curator:curator-recipes:5.9.0
 // needs com.h2database:h2:2.3.232
 // needs io.dropwizard.metrics:metrics-core:4.2.37

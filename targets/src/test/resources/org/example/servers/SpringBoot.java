@@ -12,19 +12,6 @@ import org.springframework.boot.loader.tools.*;
 import org.springframework.web.bind.annotation.*;
 
 public class SpringBoot extends org.example.servers.Server {
-  @EnableAutoConfiguration
-  @RestController
-  public static class Node {
-    @PostMapping("/")
-    String answer(@RequestBody String request) {
-      return Items.answer(request);
-    }
-
-    public static void main(String[] arguments) {
-      SpringApplication.run(Node.class, arguments);
-    }
-  }
-
   public Launch launch(NodeView view) throws Exception {
     List<Path> path = classPath().entries();
     Path jar = Path.of(path.get(0) + ".jar");
@@ -33,7 +20,7 @@ public class SpringBoot extends org.example.servers.Server {
       tool.run(System.out, System.err, "cf", "" + jar, "-C", "" + path.get(0), "servers");
       // What Spring Boot's plugin for Maven does.
       Repackager packager = new Repackager(jar.toFile());
-      packager.setMainClass(Node.class.getName());
+      packager.setMainClass(Application.class.getName());
       packager.repackage(
           add -> {
             for (Path library : path.subList(1, path.size())) {
@@ -42,5 +29,18 @@ public class SpringBoot extends org.example.servers.Server {
           });
     }
     return Launch.of("java", "-jar", "" + jar, "--server.port=" + PORT);
+  }
+}
+
+@EnableAutoConfiguration
+@RestController
+class Application {
+  @PostMapping("/")
+  String answer(@RequestBody String request) {
+    return Items.answer(request);
+  }
+
+  public static void main(String[] arguments) {
+    SpringApplication.run(Application.class, arguments);
   }
 }

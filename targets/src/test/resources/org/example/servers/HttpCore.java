@@ -1,0 +1,19 @@
+// needs org.apache.httpcomponents.core5:httpcore5:5.3.6
+package servers;
+
+import org.apache.hc.core5.http.impl.bootstrap.ServerBootstrap;
+import org.apache.hc.core5.http.io.entity.*;
+
+public class HttpCore extends org.example.servers.Server {
+  public static class Node {
+    public static void main(String[] hosts) throws Exception {
+      ServerBootstrap.bootstrap()
+          .setListenerPort(PORT)
+          .setCanonicalHostName(hosts[0])
+          .register("*", (request, response, context) ->
+              response.setEntity(new StringEntity(Items.answer(EntityUtils.toString(request.getEntity())))))
+          .create()
+          .start();
+    }
+  }
+}
