@@ -6,7 +6,6 @@ import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.report.log.LogLine;
-import dev.ordeal.report.log.SuspectRanking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -102,12 +101,7 @@ record Account(
     FailureMoment failure = FailureMoment.of(told);
     MergedLog log = new MergedLog(failure.nanos());
     readLogs(told, log, problems);
-    List<LogLine> first =
-        suspects.stream()
-            .flatMap(each -> each.lines().stream().limit(FIRST_SUSPECTS))
-            .map(SuspectRanking.Suspect::line)
-            .toList();
-    Story story = StoryWriter.of(told, failure, log.lines(), first);
+    Story story = StoryWriter.of(told, failure, log.lines(), suspects);
     log.add(story, told);
     // Of a scenario, each step matters.
     long from = suspects.isPresent() ? 0 : failure.lastGoodNanos();

@@ -15,7 +15,7 @@ final class FaultWords {
    * @param details its value in the history
    */
   static String begin(FaultWindow fault, Map<?, ?> details) {
-    String what = new FaultRow(fault).description();
+    String what = what(fault);
     String words =
         switch (fault.fault()) {
           case "kill" -> "Kill " + what;
@@ -25,8 +25,11 @@ final class FaultWords {
           case "wipe" -> "Kill and wipe " + what;
           case "pause" -> "Pause " + what;
           case "partition" -> "Cut the network, " + what;
-          default -> "Begin " + fault.fault() + " " + what;
+          default -> "Begin the " + fault.fault() + " fault, " + what;
         };
+    if (fault.what().startsWith("{") && details.get("kind") instanceof String kind) {
+      words += ": " + kind;
+    }
     if (fault.fault().equals("disk") && details.get("millis") instanceof Number millis) {
       words += ", " + Quantities.duration(millis.longValue() * 1_000_000) + " for each fsync";
     }
@@ -42,9 +45,16 @@ final class FaultWords {
           default ->
               NodeStates.kills(fault)
                   ? "Start " + nodes
-                  : "End " + fault.fault() + " " + new FaultRow(fault).description();
+                  : "End the " + fault.fault() + " fault, " + what(fault);
         };
     return words + doubt(fault.healing());
+  }
+
+  /** A fault from a scenario may be described by nothing but its JSON. */
+  private static String what(FaultWindow fault) {
+    return fault.what().startsWith("{") && !fault.nodes().isEmpty()
+        ? String.join(" ", fault.nodes())
+        : new FaultRow(fault).description();
   }
 
   private static String doubt(FaultEvidence evidence) {

@@ -95,7 +95,7 @@ public final class HistoryReport {
     return Account.of(report)
         .story()
         .filter(story -> story.rows().stream().anyMatch(row -> row.kind() == Story.Kind.FAULT))
-        .map(story -> story.text(WORDS_MAX, PageOutput::visible))
+        .map(story -> story.brief().text(WORDS_MAX, PageOutput::visible))
         .map(lines -> lines.stream().filter(line -> !line.isBlank()).toList())
         .orElse(List.of());
   }

@@ -23,7 +23,7 @@ import java.util.zip.DeflaterOutputStream;
  * keeps those nearest to the failure.
  */
 final class MergedLog implements Consumer<LogLine> {
-  /** Logs have microseconds, so a fault is put that much earlier to precede what it causes. */
+  /** Logs have microseconds, so a heal is put that much earlier to precede what it causes. */
   static final long ROUNDING_NANOS = 1_000;
 
   private static final int LINES_MAX = 120_000;
@@ -54,7 +54,7 @@ final class MergedLog implements Consumer<LogLine> {
   void add(Story story, ReportData report) {
     for (Story.Row row : story.all()) {
       if (row.kind() == Story.Kind.FAULT || row.kind() == Story.Kind.HEAL) {
-        fault(row.nanos(), row.words());
+        fault(row.nanos() - (row.kind() == Story.Kind.HEAL ? ROUNDING_NANOS : 0), row.words());
       }
     }
     long perOperation =
@@ -73,12 +73,12 @@ final class MergedLog implements Consumer<LogLine> {
   void add(FaultWindow fault) {
     fault(fault.beginNanos(), FaultWords.begin(fault, Map.of()));
     if (fault.healBeginNanos() != FaultWindow.NEVER) {
-      fault(fault.healBeginNanos(), FaultWords.end(fault));
+      fault(fault.healBeginNanos() - ROUNDING_NANOS, FaultWords.end(fault));
     }
   }
 
   private void fault(long nanos, String words) {
-    accept(new LogLine(nanos - ROUNDING_NANOS, "", Level.FAULT, "", words, ""));
+    accept(new LogLine(nanos, "", Level.FAULT, "", words, ""));
   }
 
   private long distance(long nanos) {

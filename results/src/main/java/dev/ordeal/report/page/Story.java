@@ -52,6 +52,13 @@ record Story(List<String> nodes, List<Row> earlier, List<Row> rows, List<Row> la
     return Stream.of(earlier, rows, later).flatMap(List::stream).toList();
   }
 
+  /** Returns it with only the rows from shortly before the first that has a part in the failure. */
+  Story brief() {
+    int first = (int) rows.stream().takeWhile(row -> row.note().isEmpty()).count();
+    return new Story(
+        nodes, List.of(), rows.subList(Math.max(0, first - 2), rows.size()), List.of());
+  }
+
   /** Returns the states that occur, for a legend. */
   List<Lane.State> states() {
     return lanes().map(Lane::state).distinct().sorted().toList();

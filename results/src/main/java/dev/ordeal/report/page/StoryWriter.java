@@ -4,6 +4,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
+import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.log.LogLine;
 import dev.ordeal.report.page.Story.Kind;
 import java.util.ArrayList;
@@ -94,24 +95,37 @@ final class StoryWriter {
    * Returns the story of a trial with a history.
    *
    * @param log the lines of the nodes, which tell of processes that exit by themselves
-   * @param suspects the lines to show, the most suspect first
    */
   static Story of(
-      ReportData report, FailureMoment failure, List<LogLine> log, List<LogLine> suspects) {
+      ReportData report, FailureMoment failure, List<LogLine> log, Optional<Suspects> suspects) {
     StoryWriter writer = new StoryWriter(report, failure);
     writer.faults();
     report.events().leaderships().forEach(writer::leaders);
     log.forEach(writer::process);
-    for (LogLine line : suspects) {
-      writer.show(
-          Moment.after(Math.min(line.nanos(), failure.nanos() - 1)),
-          Kind.SUSPECT,
-          line.node(),
-          line.node() + ": " + line.text(),
-          "suspect " + (suspects.indexOf(line) + 1));
-    }
+    suspects.ifPresent(writer::suspects);
     writer.operations();
     return writer.story();
+  }
+
+  /** Shows those of the first suspects that most passing runs lack. */
+  private void suspects(Suspects suspects) {
+    for (int i = 0; i < Math.min(Account.FIRST_SUSPECTS, suspects.lines().size()); i++) {
+      LogLine line = suspects.lines().get(i).line();
+      if (2 * suspects.lines().get(i).onNode() <= suspects.passing()) {
+        Moment moment = Moment.after(Math.min(afterStart(line), failure.nanos() - 1));
+        String words = line.node() + ": " + line.text();
+        show(moment, Kind.SUSPECT, line.node(), words, "suspect " + (i + 1));
+      }
+    }
+  }
+
+  /** The time of a line is rounded down, perhaps to before the start of its process. */
+  private long afterStart(LogLine line) {
+    return steps.stream()
+        .filter(step -> step.kind() == Kind.HEAL && step.at().contains(line.node()))
+        .mapToLong(step -> step.moment().nanos())
+        .filter(nanos -> nanos <= line.nanos() + MergedLog.ROUNDING_NANOS)
+        .reduce(line.nanos(), Math::max);
   }
 
   private void show(Moment moment, Kind kind, String node, String words, String note) {
@@ -183,19 +197,17 @@ final class StoryWriter {
   }
 
   private void leaders(TrialEvents.Leadership sample) {
-    List<String> leaders = List.copyOf(new TreeSet<>(sample.leaders().values()));
-    String words =
-        leaders.isEmpty()
-            ? "No node is seen to lead"
-            : String.join(" ", leaders) + (leaders.size() == 1 ? " is" : " are") + " seen to lead";
-    steps.add(
-        new Step(
-            Moment.after(sample.nanos()),
-            Kind.LEADER,
-            leaders,
-            words,
-            "",
-            () -> states.lead(leaders)));
+    BooleanSupplier effect = () -> states.lead(sample.leaders().values());
+    steps.add(new Step(Moment.after(sample.nanos()), Kind.LEADER, List.of(), "", "", effect));
+  }
+
+  /** Goes by the lanes, since a sample may name a node that is down by now. */
+  private String leaderWords(List<Lane> lanes) {
+    List<String> leaders =
+        nodes.stream().filter(node -> lanes.get(nodes.indexOf(node)).leads()).toList();
+    return leaders.isEmpty()
+        ? "No node is seen to lead"
+        : String.join(" ", leaders) + (leaders.size() == 1 ? " is" : " are") + " seen to lead";
   }
 
   /** Takes what the environment has written to a node's log about its process. */
@@ -284,9 +296,9 @@ final class StoryWriter {
     for (Step step : steps) {
       if (step.effect().getAsBoolean()) {
         long nanos = step.moment().nanos();
-        rows.add(
-            new Story.Row(
-                nanos, step.kind(), step.at(), step.words(), step.note(), states.lanes()));
+        List<Lane> lanes = states.lanes();
+        String words = step.kind() == Kind.LEADER ? leaderWords(lanes) : step.words();
+        rows.add(new Story.Row(nanos, step.kind(), step.at(), words, step.note(), lanes));
         boolean leadsThere = !failed && nanos <= failure.nanos();
         end = leadsThere || step.kind() == Kind.DECIDING ? rows.size() : end;
         failed |= step.kind() == Kind.FAILURE;

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.confirmed.Confirmation;
+import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.confirmed.Versions;
+import dev.ordeal.report.log.LogLine;
+import dev.ordeal.report.log.SuspectRanking.Suspect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +92,24 @@ class FailureReportTests {
     assertThat(HtmlReport.mergedLog(run))
         .content()
         .contains("   0.500 s app INFO   charges order 3\n   1.000 s -   FAULT  Kill app\n");
+  }
+
+  @Test
+  void draws_the_first_line_of_a_process_after_its_start_and_no_common_line() throws IOException {
+    RunDirectory run = failedAssertion(directory, "Lost.");
+    Files.writeString(run.nodes().resolve("db/node.log"), "5.000000 goes on\n");
+    LogLine rounded = new LogLine(2_999_999_100L, "db", LogLine.Level.INFO, "", "a gap", "");
+    LogLine common = new LogLine(0, "app", LogLine.Level.INFO, "", "hello", "");
+    List<Suspect> lines = List.of(new Suspect(rounded, 0, 0, 0), new Suspect(common, 3, 3, 3));
+    new Suspects("target shop", List.of(), 4, lines).write(run);
+
+    HtmlReport.write(run);
+
+    assertThat(HtmlReport.markdown(run))
+        .content()
+        .containsSubsequence(
+            "+    Start db", "exits", "+    Start db", "[suspect 1] db: a gap", "in 3 of 4")
+        .doesNotContain("[suspect 2]");
   }
 
   @Test
