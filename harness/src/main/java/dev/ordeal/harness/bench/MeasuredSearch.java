@@ -101,7 +101,7 @@ final class MeasuredSearch {
         Duration until = clock.read().plus(shrinkLimit);
         FailureStore.Kept kept =
             store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0, simulator);
-        counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get());
+        counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get(), fresh.get());
         failures.add(
             new SearchResult.Found(
                 fresh.get().failure().kind(), seconds(), counts, kept.directory().toString()));
@@ -130,14 +130,16 @@ final class MeasuredSearch {
   }
 
   /** With some seeds the scenario may not reach its end, which shows neither. */
-  private boolean passesWhenFixed(Scenario scenario) throws TrialException {
+  private boolean passesWhenFixed(Scenario scenario, Finding finding) throws TrialException {
+    TrialSimulator quick =
+        finding.repeatsWithKeptClasses() ? simulator.keepingClasses() : simulator;
     TrialPlan plan = scenario.plan();
     Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
     boolean passed = false;
     try {
       for (int i = 0; i < SEEDS_ON_FIXED; i++) {
         TrialPlan other = plan.change().target(fixed).seed(plan.seed() + i).plan();
-        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), simulator.keepingClasses());
+        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), quick);
         if (Failure.of(run).isPresent()) {
           return false;
         }
