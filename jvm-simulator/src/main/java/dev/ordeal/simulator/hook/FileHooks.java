@@ -15,7 +15,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.Arrays;
+import java.util.Set;
 
 /** Files: a process keeps no locks after its end, and a host knows what was forced to its disk. */
 public final class FileHooks {
@@ -169,4 +171,30 @@ public final class FileHooks {
     }
     return lock;
   }
+
+  // ---- public in a release, but no longer called
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void openOutput(FileOutputStream stream, String path) {}
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void openPath(FileSystemProvider provider, Path path, Set<?> options) {}
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void openRandom(RandomAccessFile file, String path, int mode) {}
 }

@@ -3,7 +3,10 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.Enumeration;
 import java.util.stream.Stream;
 
 /** Names in the simulated network. */
@@ -57,5 +60,106 @@ public final class NetworkHooks {
     return process == null
         ? address.isReachable(timeoutMillis)
         : process.network().reaches(address, timeoutMillis);
+  }
+
+  // ---- public in a release, but no longer called
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static InetAddress getLocalHost() throws UnknownHostException {
+    return InetAddress.getLocalHost();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Enumeration<NetworkInterface> getNetworkInterfaces() throws SocketException {
+    return NetworkInterface.getNetworkInterfaces();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static NetworkInterface getByInetAddress(InetAddress address) throws SocketException {
+    return NetworkInterface.getByInetAddress(address);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static boolean isUp(NetworkInterface network) throws SocketException {
+    return network.isUp();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static boolean isLoopback(NetworkInterface network) throws SocketException {
+    return network.isLoopback();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static boolean isPointToPoint(NetworkInterface network) throws SocketException {
+    return network.isPointToPoint();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static boolean supportsMulticast(NetworkInterface network) throws SocketException {
+    return network.supportsMulticast();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static int getMTU(NetworkInterface network) throws SocketException {
+    return network.getMTU();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static byte[] getHardwareAddress(NetworkInterface network) throws SocketException {
+    return network.getHardwareAddress();
   }
 }

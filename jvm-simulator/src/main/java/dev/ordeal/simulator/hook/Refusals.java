@@ -54,4 +54,46 @@ public final class Refusals {
       process.disk().setNativeStorage(name);
     }
   }
+
+  // ---- public in a release, but no longer called
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void openAsynchronousSocket() {}
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void openDatagramSocket() {}
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void openPipe() {}
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void startProcess(ProcessBuilder builder) {}
+
+  /**
+   * Does nothing.
+   *
+   * @deprecated the simulator no longer refuses this
+   */
+  @Deprecated
+  public static void watchFolders() {}
 }

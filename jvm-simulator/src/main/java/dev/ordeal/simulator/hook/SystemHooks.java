@@ -3,10 +3,14 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.RuntimeMXBean;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import javax.management.MBeanServer;
 
 /** What each process has for itself: properties, standard output, its own end. */
 public final class SystemHooks {
@@ -238,5 +242,207 @@ public final class SystemHooks {
   /** Waits for a reference without end; returns false if the caller is not simulated. */
   public static boolean sleepForever(ReferenceQueue<?> queue) throws InterruptedException {
     return sleepFor(queue, 0);
+  }
+
+  // ---- public in a release, but no longer called
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Properties getProperties() {
+    return System.getProperties();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static String getProperty(String name) {
+    return System.getProperty(name);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static String getProperty(String name, String otherwise) {
+    return System.getProperty(name, otherwise);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static String setProperty(String name, String value) {
+    return System.setProperty(name, value);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static String clearProperty(String name) {
+    return System.clearProperty(name);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static boolean getBoolean(String name) {
+    return Boolean.getBoolean(name);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Integer getInteger(String name) {
+    return Integer.getInteger(name);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Integer getInteger(String name, int otherwise) {
+    return Integer.getInteger(name, otherwise);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Integer getInteger(String name, Integer otherwise) {
+    return Integer.getInteger(name, otherwise);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Long getLong(String name) {
+    return Long.getLong(name);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Long getLong(String name, long otherwise) {
+    return Long.getLong(name, otherwise);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Long getLong(String name, Long otherwise) {
+    return Long.getLong(name, otherwise);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static long getPid(RuntimeMXBean bean) {
+    return bean.getPid();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static String getName(RuntimeMXBean bean) {
+    return bean.getName();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static long getStartTime(RuntimeMXBean bean) {
+    return bean.getStartTime();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static long getUptime(RuntimeMXBean bean) {
+    return bean.getUptime();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static MBeanServer getPlatformMBeanServer() {
+    return ManagementFactory.getPlatformMBeanServer();
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static List<String> optionsOfJvm() {
+    return Running.process() == null
+        ? null
+        : ManagementFactory.getRuntimeMXBean().getInputArguments();
   }
 }

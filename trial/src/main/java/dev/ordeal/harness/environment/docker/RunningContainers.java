@@ -78,8 +78,12 @@ public final class RunningContainers implements Environment {
   }
 
   @Override
-  public List<Leftover> leftovers() throws EnvironmentException {
-    return DockerLeftovers.find(engine());
+  public List<Leftover> leftovers() {
+    try {
+      return DockerLeftovers.find(engine());
+    } catch (EnvironmentException e) { // A release had this method without the exception.
+      throw new IllegalStateException(e.getMessage(), e);
+    }
   }
 
   private Engine engine() {
