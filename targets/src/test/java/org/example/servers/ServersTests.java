@@ -35,10 +35,12 @@ class ServersTests {
       List.of(
           // One in a line.
           "Curator",
+          "SpringBoot",
           "Jetty",
           "Undertow",
           "Vertx",
           "Netty",
+          "Grizzly",
           "HttpCore",
           "ActiveMq",
           "Artemis",
