@@ -26,9 +26,9 @@ public final class LinkFaults {
 
   private final MachineNetwork network;
   private final LinkProbe probe;
-  private final List<String> nodes;
+  private final Collection<String> nodes;
 
-  public LinkFaults(MachineWorld world, MachineNetwork network, List<String> nodes) {
+  public LinkFaults(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
     this.network = network;
     this.nodes = nodes;
     this.probe = new LinkProbe(world, network, nodes);

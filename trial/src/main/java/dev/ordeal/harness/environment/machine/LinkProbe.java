@@ -3,8 +3,8 @@ package dev.ordeal.harness.environment.machine;
 import dev.ordeal.harness.environment.ImpairmentEvidence;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,9 +66,9 @@ public final class LinkProbe {
 
   private final MachineWorld world;
   private final MachineNetwork network;
-  private final List<String> nodes;
+  private final Collection<String> nodes;
 
-  public LinkProbe(MachineWorld world, MachineNetwork network, List<String> nodes) {
+  public LinkProbe(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
     this.world = world;
     this.network = network;
     this.nodes = nodes;

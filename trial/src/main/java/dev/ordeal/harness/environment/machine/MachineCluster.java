@@ -27,13 +27,13 @@ public abstract class MachineCluster<M extends Machine> implements Cluster {
   /**
    * Creates a cluster.
    *
-   * @param machines by the names of their nodes, in order
+   * @param machines by the names of their nodes, in order; more may be added later
    */
   protected MachineCluster(MachineWorld world, MachineNetwork network, Map<String, M> machines) {
     this.machines = machines;
     this.observer = new MachineObserver<>(world, machines);
     this.network = network;
-    this.links = new LinkFaults(world, network, List.copyOf(machines.keySet()));
+    this.links = new LinkFaults(world, network, machines.keySet());
     this.processes = new ProcessFaults<>(observer, network);
     this.clocks = new ClockFaults(world, observer);
     this.disks = new DiskFaults<>(observer, processes);
