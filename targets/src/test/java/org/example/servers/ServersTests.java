@@ -42,6 +42,7 @@ class ServersTests {
           "Netty",
           "Grizzly",
           "HttpCore",
+          "Grpc",
           "ActiveMq",
           "Artemis",
           "H2",
