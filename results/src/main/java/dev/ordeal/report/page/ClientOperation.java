@@ -57,15 +57,17 @@ record ClientOperation(Event call, Optional<Event> completion) {
 
   /** Returns the label with the node, and with the outcome unless that was a quick success. */
   String words() {
-    String who = node().isEmpty() ? "process " + call.process() : node();
+    return (node().isEmpty() ? "process " + call.process() : node()) + ": " + outcome();
+  }
+
+  /** The same without the node. */
+  String outcome() {
     if (completion.isEmpty()) {
-      return who + ": " + label() + " (never completed)";
+      return label() + " (never completed)";
     }
     long nanos = completion.get().time() - call.time();
     String error = completion.get().error() == null ? "" : completion.get().error() + ", ";
-    return who
-        + ": "
-        + label()
+    return label()
         + (succeeded() && nanos < LONG_NANOS
             ? ""
             : " (" + error + "after " + Quantities.duration(nanos) + ")");

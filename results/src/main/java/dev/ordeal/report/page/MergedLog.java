@@ -64,7 +64,7 @@ final class MergedLog implements Consumer<LogLine> {
         each -> {
           long nanos = each.completion().orElse(each.call()).time();
           if (distance(nanos) / Math.max(1, perOperation) < LINES_MAX / 10) {
-            accept(new LogLine(nanos, each.node(), Level.CLIENT, "", each.words(), ""));
+            accept(new LogLine(nanos, each.node(), Level.CLIENT, "", each.outcome(), ""));
           }
         });
   }

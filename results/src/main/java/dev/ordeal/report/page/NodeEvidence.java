@@ -60,10 +60,10 @@ record NodeEvidence(String node, List<FileLinks.Link> files, List<String> waits)
 
   private static List<String> waits(Path node) throws IOException {
     Path threads = node.resolve("threads.txt");
-    if (!Files.isRegularFile(threads, LinkOption.NOFOLLOW_LINKS)) {
-      return List.of();
-    }
     List<String> waits = new ArrayList<>();
+    if (!Files.isRegularFile(threads, LinkOption.NOFOLLOW_LINKS)) {
+      return waits;
+    }
     String thread = "";
     for (String line : Files.readAllLines(threads)) {
       if (line.startsWith("\"")) {
