@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import picocli.CommandLine.Help;
@@ -123,7 +124,8 @@ final class HelpGroups {
                           : names.apply(each).stream().anyMatch(group.names()::contains))
               .toList();
       if (!members.isEmpty()) {
-        text.append(String.format("%n%s:%n", group.heading())).append(list.apply(members));
+        text.append(String.format(Locale.ROOT, "%n%s:%n", group.heading()))
+            .append(list.apply(members));
       }
     }
     return text.toString();
