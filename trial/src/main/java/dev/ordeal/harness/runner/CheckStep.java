@@ -120,7 +120,7 @@ record CheckStep(Operation operation, Expectation expectation, Object result) {
     Object found = JsonValue.canonical(completion.value());
     Object right = JsonValue.canonical(result);
     boolean same =
-        found instanceof List<?> elements && right instanceof List<?> all
+        (found instanceof List<?> elements && right instanceof List<?> all)
             ? elements.containsAll(all) && all.containsAll(elements)
             : Objects.equals(found, right);
     return switch (expectation) {

@@ -72,7 +72,9 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
         while (true) {
           String line = line(reader);
           LOG.info("client program: {}", line);
-          lastError = line.isBlank() ? lastError : line;
+          if (!line.isBlank()) {
+            lastError = line;
+          }
         }
       } catch (IOException ended) {
         // There is no more to log.
