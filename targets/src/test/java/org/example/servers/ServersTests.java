@@ -40,6 +40,7 @@ class ServersTests {
           "Undertow",
           "Vertx",
           "Netty",
+          "ReactorNetty",
           "Grizzly",
           "HttpCore",
           "Grpc",
