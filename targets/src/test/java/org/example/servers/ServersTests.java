@@ -45,6 +45,7 @@ class ServersTests {
           "HttpCore",
           "Grpc",
           "AeronCluster",
+          "Ignite",
           "Infinispan",
           "JGroups",
           "ActiveMq",
