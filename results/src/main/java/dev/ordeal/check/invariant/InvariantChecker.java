@@ -34,10 +34,10 @@ final class InvariantChecker<K> implements Checker {
 
   @Override
   public Verdict check(History history, Budget budget) {
-    return SucceededOperations.proven(decide(history, budget), history);
+    return SucceededOperations.proven(decide(history), history);
   }
 
-  private Verdict decide(History history, Budget budget) {
+  private Verdict decide(History history) {
     long begun = System.nanoTime();
     List<Call> calls = invariant.judged(history.calls());
     Map<String, List<Call>> byKey = new LinkedHashMap<>();
