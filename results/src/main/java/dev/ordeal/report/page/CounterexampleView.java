@@ -92,13 +92,11 @@ record CounterexampleView(
 
   /** Selects the operations for each diagram. */
   private static final class Operations {
-    private final ReportData report;
     private final ReportedOperation error;
     private final Map<ReportedOperation, String> roles = new LinkedHashMap<>();
     private final List<LinearizationPoint> points;
 
     Operations(ReportData report, ReportedOperation error) {
-      this.report = report;
       this.error = error;
       roles.put(error, "");
       for (JsonNode involved : report.involved()) {

@@ -40,7 +40,7 @@ class StoryTests {
 
     World(Random random) {
       operation("n1");
-      for (long step = 1 + random.nextInt(60); step > 0; step--) {
+      for (int step = 1 + random.nextInt(60); step > 0; step--) {
         // Steps may share an instant, or lie far apart.
         now += random.nextInt(3) == 0 ? 0 : 1L << random.nextInt(34);
         String node = NODES.get(random.nextInt(NODES.size()));
