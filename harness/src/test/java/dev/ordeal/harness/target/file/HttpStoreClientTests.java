@@ -49,6 +49,9 @@ class HttpStoreClientTests {
 
   private volatile String body = "{}";
 
+  /** The next answers; after them, {@link #body}. */
+  private final List<String> bodies = new CopyOnWriteArrayList<>();
+
   @BeforeEach
   void start() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -64,7 +67,8 @@ class HttpStoreClientTests {
           if (status != 0) {
             exchange.getResponseHeaders().add("ETag", "Ab");
             exchange.sendResponseHeaders(status, 0);
-            exchange.getResponseBody().write(body.getBytes(UTF_8));
+            String next = bodies.isEmpty() ? body : bodies.remove(0);
+            exchange.getResponseBody().write(next.getBytes(UTF_8));
           }
           exchange.close();
         });
@@ -148,8 +152,16 @@ class HttpStoreClientTests {
 
     assertThat(invoke("cas", "k", List.of(1, 3)).type()).isEqualTo(EventType.OK);
     assertThat(requests.get(2).query()).isEqualTo("version=Ab");
+  }
 
-    body = "{\"v\": 1, \"done\": false}";
-    assertThat(invoke("cas", "k", List.of(1, 3)).error()).isEqualTo("cas-mismatch");
+  @ParameterizedTest
+  @CsvSource({"1, refused:", "2, cas-mismatch"})
+  void another_version_is_a_mismatch_only_with_another_value(int written, String error) {
+    bodies.addAll(List.of("{\"v\": 1}", "{\"done\": false}", "{\"v\": " + written + "}"));
+
+    Completion cas = invoke("cas", "k", List.of(1, 3));
+
+    assertThat(cas.type()).isEqualTo(EventType.FAIL);
+    assertThat(cas.error()).startsWith(error);
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Sends the requests of an {@link HttpApi}, each once and over a connection of its own. */
 final class HttpStoreClient extends TemplateClient<AutoCloseable> {
@@ -102,18 +103,32 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
       throws IOException, RefusedException {
     HttpApi.Call call = api.calls().get(expected == null ? RegisterCall.CREATE : RegisterCall.CAS);
     Map<String, Object> values = values(key, expected, text);
-    if (call.request().uses(RegisterCall.VERSION)) {
-      try {
-        Reply read = read(key);
-        if (!expected.equals(text(read))) {
-          return false;
-        }
-        values.put(RegisterCall.VERSION, version(read.answer()));
-      } catch (IOException e) {
-        throw new RefusedException("not sent: the read before failed: " + e.getMessage());
-      }
+    if (!call.request().uses(RegisterCall.VERSION)) {
+      return ask(call, values).meaning() == Meaning.OK;
     }
-    return ask(call, values).meaning() == Meaning.OK;
+    Optional<Object> version = versionWith(key, expected);
+    if (version.isEmpty()) {
+      return false;
+    }
+    values.put(RegisterCall.VERSION, version.get());
+    if (ask(call, values).meaning() == Meaning.OK) {
+      return true;
+    }
+    // The checker takes a mismatch as proof of another value, which another version is not.
+    if (versionWith(key, expected).isPresent()) {
+      throw new RefusedException("refused: another version has the same value");
+    }
+    return false;
+  }
+
+  /** Reads the version of a key; empty if it has another value. */
+  private Optional<Object> versionWith(String key, String expected) throws RefusedException {
+    try {
+      Reply read = read(key);
+      return expected.equals(text(read)) ? Optional.of(version(read.answer())) : Optional.empty();
+    } catch (IOException e) {
+      throw new RefusedException("cannot read the version: " + e.getMessage());
+    }
   }
 
   private Object version(Answer answer) throws IOException {
