@@ -23,6 +23,12 @@ final class Incidents {
     Waiting(Incident incident) {
       this.incident = incident;
     }
+
+    boolean counts(ProgramEvent event) {
+      return incident.moment() instanceof Moment.AtEvent at
+          && at.node().equals(event.host())
+          && at.kind().matches(event);
+    }
   }
 
   private record Kind(String node, EventKind kind) {}
@@ -34,6 +40,7 @@ final class Incidents {
   private final List<Incident> inForce = new ArrayList<>();
   private final List<Course.Taken> landed = new ArrayList<>();
   private final Map<Kind, Integer> counts = new LinkedHashMap<>();
+  private final List<ProgramEvent> heard = new ArrayList<>();
   private Runnable whenEnded = () -> {};
   private boolean wasOpen;
   private boolean open;
@@ -52,8 +59,8 @@ final class Incidents {
 
   /** Allows faults, and adds these to those that have not landed yet. */
   void open(List<Incident> more) {
-    more.forEach(incident -> waiting.add(new Waiting(incident)));
     earlierNanos = elapsed();
+    more.forEach(this::await);
     openedAt = stage.now();
     open = true;
     wasOpen = true;
@@ -70,8 +77,22 @@ final class Incidents {
     }
   }
 
-  /** Allows no more faults, and goes on when those in force have taken their time. */
+  /** Moments count from the first {@link #open}, as they do when the run is repeated. */
+  private void await(Incident incident) {
+    if (incident.moment() instanceof Moment.AtTime time && time.nanos() < earlierNanos) {
+      return;
+    }
+    Waiting each = new Waiting(incident);
+    each.seen = (int) heard.stream().filter(each::counts).count();
+    waiting.add(each);
+  }
+
+  /**
+   * Allows no more faults, and goes on when those in force have taken their time. Those that were
+   * drawn are dropped, since the test may allow other faults or victims next.
+   */
   void close(Runnable then) {
+    waiting.removeIf(each -> !given.contains(each.incident));
     earlierNanos = elapsed();
     open = false;
     if (inForce.isEmpty()) {
@@ -90,13 +111,13 @@ final class Incidents {
     if (!open) {
       return false;
     }
+    heard.add(event);
     EventKind.of(event)
         .ifPresent(kind -> counts.merge(new Kind(event.host(), kind), 1, Integer::sum));
     boolean any = false;
     for (Waiting each : List.copyOf(waiting)) {
       if (each.incident.moment() instanceof Moment.AtEvent at
-          && at.node().equals(event.host())
-          && at.kind().matches(event)
+          && each.counts(event)
           && ++each.seen == at.count()) {
         waiting.remove(each);
         stage.deployment().loop().execute(() -> land(each.incident));
