@@ -103,8 +103,7 @@ public final class HelperHooks {
           case "uname", "uname -s" -> "Linux";
           case "arch", "uname -m" -> System.getProperty("os.arch").replace("amd64", "x86_64");
           case "uname -o" -> "GNU/Linux";
-          case "nproc", "getconf _NPROCESSORS_ONLN" ->
-              "" + Runtime.getRuntime().availableProcessors();
+          case "nproc", "getconf _NPROCESSORS_ONLN" -> "" + process.processors();
           case "getconf PAGESIZE", "getconf PAGE_SIZE" -> "4096";
           case "getconf CLK_TCK" -> "100";
           case "ulimit -n" -> "" + MachineHooks.mostFiles(0);
