@@ -78,7 +78,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
       Target fresh;
-      if (isTest) {
+      if (target instanceof StartsItsNodes test) {
+        clientHost.setAssertions(test.assertions());
         clientHost.start(JvmMachine.log(directory.nodeDirectory(own)));
         ProgramClasses classes = clientHost.load(FreshTarget::classesOfTest);
         clientHost.setClasses(classes);

@@ -1,6 +1,11 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.target.Target;
+import java.util.List;
 
 /** A target whose cluster begins empty, since a test starts the nodes through a {@link TestBed}. */
-public interface StartsItsNodes extends Target {}
+public interface StartsItsNodes extends Target {
+
+  /** Returns the options that turn {@code assert} on in the test's own process. */
+  List<String> assertions();
+}

@@ -48,6 +48,16 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
     return new TestMethod(type.getName(), method, properties);
   }
 
+  /**
+   * Returns the options that turn {@code assert} on for the test's organisation, such as {@code
+   * org.example}, and leave it off in client libraries. Kotlin asks a class of its own.
+   */
+  List<String> assertions() {
+    List<String> names = List.of(type.split("\\.", -1));
+    String own = String.join(".", names.subList(0, Math.min(2, names.size() - 1)));
+    return List.of("-ea:" + own + "...", "-ea:kotlin...");
+  }
+
   /** Runs it with its methods for set-up and tear-down, and returns what it threw. */
   Optional<Throwable> run(ClassLoader classes, World world) {
     properties.forEach(System::setProperty);

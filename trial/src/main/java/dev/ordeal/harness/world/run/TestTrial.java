@@ -104,6 +104,11 @@ record TestTrial(
   }
 
   @Override
+  public List<String> assertions() {
+    return test.assertions();
+  }
+
+  @Override
   public String name() {
     return test.type().substring(test.type().lastIndexOf('.') + 1);
   }
