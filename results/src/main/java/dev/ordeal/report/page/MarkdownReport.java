@@ -111,7 +111,7 @@ final class MarkdownReport {
       return;
     }
     Versions versions = account.versions().get();
-    paragraph("It " + plain(versions.words()) + ".");
+    paragraph("Result: " + plain(versions.words()) + ".");
     text.append("| version | result |\n|---|---|\n");
     for (Versions.Tried each : versions.tried()) {
       row(each.version(), each.outcome().name().toLowerCase(Locale.ROOT) + ": " + each.words());

@@ -128,6 +128,7 @@ class FailureReportTests {
           .content()
           .contains("confirmed in 1 of 1 try on local", "It lost 3.", "three seeds");
     }
+    assertThat(HtmlReport.markdown(run)).content().contains("Result: no version was seen to fail.");
   }
 
   @Test
