@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.confirm.Confirming;
@@ -59,18 +60,27 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
     if (!obstacles.isEmpty()) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, confirmation.words());
     }
-    say(
-        confirmation.words()
-            + (confirmation.seen() == 0 ? "; that does not clear the system" : ""));
+    boolean failed = confirmation.seen() > 0 || tried.stream().anyMatch(FollowUp::isInvalid);
+    String caveat =
+        failed ? "; but a try failed in another way" : "; that does not clear the system";
+    say(confirmation.words() + (confirmation.seen() == 0 ? caveat : ""));
     say("report: " + run.report());
     if (json) {
       Confirming.Tried best =
-          tried.stream().max(Comparator.comparing(each -> each.outcome().seen())).orElseThrow();
+          tried.stream()
+              .max(
+                  Comparator.comparing((Confirming.Tried each) -> each.outcome().seen())
+                      .thenComparing(FollowUp::isInvalid))
+              .orElseThrow();
       Map<String, Object> summary = TrialSummary.of(best.result().plan(), best.result()).json();
       summary.put("confirmation", confirmation);
       print(summary);
     }
-    return confirmation.seen() > 0 ? ExitCode.INVALID : ExitCode.UNKNOWN;
+    return failed ? ExitCode.INVALID : ExitCode.UNKNOWN;
+  }
+
+  private static boolean isInvalid(Confirming.Tried tried) {
+    return tried.result().verdict().status() == Verdict.Status.INVALID;
   }
 
   /** Shows only what comes before a trial, such as the building of an image. */

@@ -55,7 +55,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "In the simulation (sim), the trial is repeated event by event. With --on local or docker, real"
-          + " processes follow a simulated failure: exit code 1 if they show it, 2 if not. Other"
+          + " processes follow a simulated failure: exit code 1 if they fail, 2 if not. Other"
           + " trials run once, with the same faults at the same times.",
       "",
       "Examples:",
