@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.search.Reductions;
 import dev.ordeal.history.Call;
+import dev.ordeal.history.EventType;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.History;
 import dev.ordeal.history.ReadOptions;
@@ -58,7 +59,8 @@ class JepsenEtcdTests {
       for (Map.Entry<String, History> log : logs.entrySet()) {
         Verdict verdict = checker.check(log.getValue(), Budget.DEFAULT);
         found.put(log.getKey(), verdict.status().word());
-        wanted.put(log.getKey(), expected.get(log.getKey()));
+        wanted.put(
+            log.getKey(), provesNothing(log.getValue()) ? "unknown" : expected.get(log.getKey()));
       }
       System.out.printf(
           Locale.ROOT,
@@ -83,11 +85,19 @@ class JepsenEtcdTests {
     for (Map.Entry<String, History> log : read(histories).entrySet()) {
       Verdict verdict =
           new Linearizability(new CasRegister()).check(log.getValue(), Budget.DEFAULT);
-      if (expected.get(log.getKey()).equals("valid")) {
+      if (provesNothing(log.getValue())) {
+        assertThat(verdict.status()).as(log.getKey()).isEqualTo(Verdict.Status.UNKNOWN);
+      } else if (expected.get(log.getKey()).equals("valid")) {
         assertThat(verdict.status()).as(log.getKey()).isEqualTo(Verdict.Status.VALID);
+      } else {
+        assertThat(verdict.status()).as(log.getKey()).isNotEqualTo(Verdict.Status.UNKNOWN);
       }
-      assertThat(verdict.status()).as(log.getKey()).isNotEqualTo(Verdict.Status.UNKNOWN);
     }
+  }
+
+  /** Porcupine calls a log valid in which nothing succeeded. */
+  private static boolean provesNothing(History log) {
+    return log.events().stream().noneMatch(event -> event.type() == EventType.OK);
   }
 
   /** Porcupine documents how many operations its own key-value histories have. */

@@ -190,7 +190,9 @@ public record ExplorationSpace(
     return List.of(ALL, WalkText.WALK).contains(nemesis.strip())
         && isOfJavaPrograms()
         && fault.startsWith("disk:")
-        && promises(target, known, fault);
+        && promises(target, known, fault)
+        // A node whose disk has failed is killed before it comes back.
+        && (fault.equals("disk:slow") || promises(target, known, "kill"));
   }
 
   /**

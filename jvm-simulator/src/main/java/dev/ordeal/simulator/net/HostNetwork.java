@@ -300,6 +300,11 @@ public final class HostNetwork {
     return answered[0];
   }
 
+  /** Returns whether this host has a connection to another. */
+  public boolean isConnectedTo(HostNetwork other) {
+    return endpoints.stream().anyMatch(endpoint -> endpoint.isConnectedTo(other));
+  }
+
   /** Resets all connections between this host and another. */
   public int resetConnections(HostNetwork other) {
     int count = 0;

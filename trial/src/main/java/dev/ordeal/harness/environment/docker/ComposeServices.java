@@ -138,6 +138,12 @@ final class ComposeServices {
     if (file.isEmpty()) {
       return borrower.borrow(joined(), Optional.empty());
     }
+    Optional<String> shared =
+        SharedData.refusal(
+            file.get(), new DockerCleanup(engine.client()).containersWith(ComposeProject.PROJECT));
+    if (shared.isPresent()) {
+      throw EnvironmentException.refusal(shared.get());
+    }
     OwnProject own = OwnProject.next(engine.client());
     try {
       file.get().up(own.name(), line -> progress.at("starting " + file.get(), line));

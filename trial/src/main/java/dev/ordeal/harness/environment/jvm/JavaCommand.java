@@ -74,6 +74,9 @@ record JavaCommand(
       if (option.startsWith("@")) {
         List<String> more =
             ArgumentFile.words(read(home.resolve(option.substring(1)), launch, home));
+        if (more.contains(option)) {
+          throw new IllegalArgumentException("the argument file " + option + " names itself");
+        }
         rest = new ArrayDeque<>(Stream.concat(more.stream(), rest.stream()).toList());
       } else if (CLASS_PATH_OPTIONS.contains(name)) {
         classPath = entries(value(option, rest), home);

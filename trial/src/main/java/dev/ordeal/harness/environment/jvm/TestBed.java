@@ -3,10 +3,12 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.net.HostNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** What a test can do to its simulation besides faults. Call it between steps. */
 public final class TestBed {
@@ -70,14 +72,21 @@ public final class TestBed {
 
   /** Resets all connections of a node, and returns how many there were. */
   public int resetConnections(String node) {
-    Host host = deployment.host(node);
-    int count = host.network().resetConnections(own.network());
-    for (String other : deployment.cluster().nodes()) {
-      if (!other.equals(node)) {
-        count += host.network().resetConnections(deployment.host(other).network());
-      }
-    }
-    return count;
+    HostNetwork network = deployment.host(node).network();
+    return others(node).mapToInt(network::resetConnections).sum();
+  }
+
+  /** Returns whether a node has a connection to another host. */
+  public boolean hasConnections(String node) {
+    return others(node).anyMatch(deployment.host(node).network()::isConnectedTo);
+  }
+
+  private Stream<HostNetwork> others(String node) {
+    Stream<Host> nodes =
+        deployment.cluster().nodes().stream()
+            .filter(each -> !each.equals(node))
+            .map(deployment::host);
+    return Stream.concat(Stream.of(own), nodes).map(Host::network);
   }
 
   /** Sets a node's time of day ahead, or back; its monotonic clock stays. */

@@ -120,15 +120,18 @@ final class Incidents {
           && each.counts(event)
           && ++each.seen == at.count()) {
         waiting.remove(each);
-        stage.deployment().loop().execute(() -> land(each.incident));
-        any = true;
+        // One that cannot land leaves the run as it is, since a repetition will not have it.
+        if (canLand(each.incident)) {
+          stage.deployment().loop().execute(() -> land(each.incident));
+          any = true;
+        }
       }
     }
     return any;
   }
 
   /** A node has one fault at a time, so that each ends when it says. */
-  private void land(Incident incident) {
+  private boolean canLand(Incident incident) {
     List<String> nodes = incident.nodes();
     boolean busy =
         inForce.stream()
@@ -136,7 +139,15 @@ final class Incidents {
                 other ->
                     (isSlow(other) && isSlow(incident))
                         || other.nodes().stream().anyMatch(nodes::contains));
-    if (busy || !faults.in().containsAll(nodes)) {
+    return !busy
+        && faults.in().containsAll(nodes)
+        && (incident.harm() != Harm.RESET
+            || nodes.stream().anyMatch(stage.deployment().testBed()::hasConnections));
+  }
+
+  private void land(Incident incident) {
+    List<String> nodes = incident.nodes();
+    if (!canLand(incident)) {
       return;
     }
     if (incident.harm() == Harm.RESET) {

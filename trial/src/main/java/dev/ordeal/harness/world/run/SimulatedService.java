@@ -47,7 +47,7 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
     List<Port> ports = RoleTarget.clientPorts(role.target(), node);
     if (ports.isEmpty()) {
       throw new IllegalStateException(
-          name() + " has no port: name it, as in program(Shop.class).port(8080)");
+          name() + " has no port: name it, as in program(…).port(8080)");
     }
     return new HostPort(node, ports.get(0).number());
   }

@@ -21,6 +21,7 @@ final class Tally {
   private final Set<String> kinds = new HashSet<>();
   private final Map<Harm, Integer> faults = new EnumMap<>(Harm.class);
   private final SortedMap<String, Boolean> reached = new TreeMap<>();
+  private final List<String> notes = new ArrayList<>();
   private int seeds;
 
   void add(SimulatedTrial run) {
@@ -38,6 +39,10 @@ final class Tally {
           event.operation().key(), (Boolean) event.operation().value(), Boolean::logicalOr);
     }
     seeds++;
+  }
+
+  void note(String sentence) {
+    notes.add(sentence);
   }
 
   int seeds() {
@@ -72,6 +77,7 @@ final class Tally {
                 all == 0
                     ? "no fault of the search: the test allows none."
                     : Phrases.count(all, "fault") + each));
+    lines.addAll(notes);
     lines.addAll(SdkAssertions.inWords(reached));
     return String.join("\n", lines);
   }

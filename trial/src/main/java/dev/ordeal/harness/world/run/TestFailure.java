@@ -19,6 +19,8 @@ record TestFailure(String kind, String message, List<String> stack) {
           "org.junit.",
           "jdk.internal.",
           "java.lang.reflect.",
+          "java.util.stream.",
+          "java.util.Spliterators",
           "java.lang.VirtualThread");
 
   /** Two failures are alike if the same line of the test threw the same kind of exception. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.world.World;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
           "(test|basedir|localRepository)|(ordeal|java|jdk|sun|os|user|file|path|line|native|stdout"
               + "|stderr|env|maven|surefire|junit|idea|org\\.gradle)\\..*");
 
+  private static final Pattern SECRET = Pattern.compile("(?i)pass|secret|token|key|credential");
   private static final String BEFORE = "org.junit.jupiter.api.BeforeEach";
   private static final String AFTER = "org.junit.jupiter.api.AfterEach";
 
@@ -58,6 +61,14 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
     return List.of("-ea:" + own + "...", "-ea:kotlin...");
   }
 
+  /** Returns the options that give a build these properties again, but for what may be secret. */
+  String options() {
+    return properties.entrySet().stream()
+        .filter(each -> !SECRET.matcher(each.getKey()).find())
+        .map(each -> " " + Shell.quoted("-D" + each.getKey() + "=" + each.getValue()))
+        .collect(Collectors.joining());
+  }
+
   /** Runs it with its methods for set-up and tear-down, and returns what it threw. */
   Optional<Throwable> run(ClassLoader classes, World world) {
     properties.forEach(System::setProperty);
@@ -80,7 +91,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
         after.run(world);
       }
       return Optional.empty();
-    } catch (InvocationTargetException e) {
+    } catch (InvocationTargetException | ExceptionInInitializerError e) {
       return Optional.of(e.getCause());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       return Optional.of(

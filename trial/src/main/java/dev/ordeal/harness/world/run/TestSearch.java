@@ -81,8 +81,8 @@ public final class TestSearch {
           if (failure.isPresent()) {
             return failure.get();
           }
-          System.err.println(
-              "seed " + seed + " fails only with kept classes, so all are loaded anew");
+          tally.note(
+              "Seed " + seed + " failed only with kept classes, so later ones had new classes.");
           quick = simulator;
           run = run(trial, simulator);
           if (run.verdict().status() != Verdict.Status.VALID) {
@@ -91,7 +91,7 @@ public final class TestSearch {
         }
         tally.add(run);
       } catch (TrialException e) {
-        return notSimulated(e, seed, request.command().apply(request.firstSeed()));
+        return notSimulated(e, seed, command(request.firstSeed()));
       }
     }
     return tally.lacksFaults()
@@ -200,13 +200,13 @@ public final class TestSearch {
         .or(() -> run.violations().stream().map(each -> each.violation().rule()).findFirst());
   }
 
+  private String command(long seed) {
+    return request.command().apply(seed) + request.test().options();
+  }
+
   private String command(TestTrial trial) {
     String faults = trial.faults().isEmpty() ? NONE : String.join("; ", trial.faults());
-    return request.command().apply(trial.seed())
-        + " -D"
-        + FAULTS_PROPERTY
-        + "="
-        + Shell.quoted(faults);
+    return command(trial.seed()) + " -D" + FAULTS_PROPERTY + "=" + Shell.quoted(faults);
   }
 
   private static Outcome failure(TrialResult result, List<String> faults, String note) {
