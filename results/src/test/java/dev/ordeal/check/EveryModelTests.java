@@ -151,7 +151,7 @@ class EveryModelTests {
       for (Reductions variant : VARIANTS) {
         Verdict verdict =
             new Linearizability(Models.named(model), FailedCas.IGNORE, variant)
-                .check(history, BUDGET);
+                .check(history.calls(), BUDGET);
 
         assertThat(verdict.status()).as("%s, %s", plan, variant).isEqualTo(first.status());
         if (first instanceof Verdict.Invalid invalid) {

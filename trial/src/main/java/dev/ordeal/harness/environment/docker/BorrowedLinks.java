@@ -40,7 +40,6 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   private final List<Loan> loans;
   private final Probing probing;
   private final HelperContainers helpers;
-  private final Executor workers;
   private final PacketRules rules;
   private final CutLinks cuts;
   private final ImpairedLinks impaired;
@@ -66,7 +65,6 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     this.loans = loans;
     this.probing = probing;
     this.helpers = helpers;
-    this.workers = workers;
     ProbeSender probes = new ProbeSender(probing.trial, present, workers);
     rules = new PacketRules(all, workers);
     cuts = new CutLinks(present.keySet(), rules, probes, workers, clients);
