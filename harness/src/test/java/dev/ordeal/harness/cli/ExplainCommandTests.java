@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,32 @@ class ExplainCommandTests {
   }
 
   @Test
+  void tries_a_scenario_without_each_line_and_names_suspects() throws Exception {
+    String failing =
+        """
+        target paxos partitions=1 plant="M20"
+        world base="calm"
+        nodes 3
+        until 0.6s
+        clients 2
+        seed 3
+        at 0s n1 read k0
+        at 0s begin 1 partition n2 deaf to n1 n3; n1 deaf to n2; n3 deaf to n2
+        at 0.5s n2 read k0
+        """;
+    Path file = Files.writeString(store.resolve("failing.scenario"), failing);
+
+    Result result = Result.of("explain", file.toString(), "--store=" + store);
+
+    assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.VALID);
+    assertThat(result.out())
+        .containsSubsequence(
+            "without 'at 0s begin 1 partition", ": passes", "suspect 1: ", "report.md");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
   void shrinks_a_run_tries_each_line_and_tells_the_shrunk_story_first() throws Exception {
     String failing =
         "test --on=sim --plant=M20 --nemesis=partition:leader --nodes=3 --time-limit=10s --rate=50 --keys=1 --seed=1 --name=stale";

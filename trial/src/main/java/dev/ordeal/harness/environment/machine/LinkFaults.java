@@ -28,7 +28,12 @@ public final class LinkFaults {
   private final LinkProbe probe;
   private final Collection<String> nodes;
 
-  public LinkFaults(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
+  public LinkFaults(MachineWorld world, MachineNetwork network, List<String> nodes) {
+    this(world, network, (Collection<String>) nodes);
+  }
+
+  /** The same for nodes to which more may be added. */
+  LinkFaults(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
     this.network = network;
     this.nodes = nodes;
     this.probe = new LinkProbe(world, network, nodes);

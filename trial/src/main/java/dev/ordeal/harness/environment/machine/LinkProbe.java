@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,7 +69,12 @@ public final class LinkProbe {
   private final MachineNetwork network;
   private final Collection<String> nodes;
 
-  public LinkProbe(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
+  public LinkProbe(MachineWorld world, MachineNetwork network, List<String> nodes) {
+    this(world, network, (Collection<String>) nodes);
+  }
+
+  /** The same for nodes to which more may be added. */
+  LinkProbe(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
     this.world = world;
     this.network = network;
     this.nodes = nodes;
