@@ -116,11 +116,6 @@ class RepeatedTrialTests {
     a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill");
   }
 
-  @Test
-  void the_scenario_of_a_trial_of_jgroups_raft_repeats_it() throws Exception {
-    the_scenario_of_a_trial_repeats_it_step_by_step("jgroups-raft");
-  }
-
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
@@ -156,7 +151,7 @@ class RepeatedTrialTests {
   /** Shrinking begins with this scenario, which lists the operations and faults of the trial. */
   @Tag("nightly")
   @ParameterizedTest
-  @ValueSource(strings = "zookeeper")
+  @ValueSource(strings = {"zookeeper", "jgroups-raft"})
   void the_scenario_of_a_trial_repeats_it_step_by_step(String target) throws Exception {
     List<String> seeds = List.of("1", "2");
     String faults = "kill,partition,pause";

@@ -55,14 +55,15 @@ class SimulatedProgramTests {
     assertThat(first.trace()).isPresent().isEqualTo(second.trace());
   }
 
+  @Test
+  void the_usual_faults_were_there_and_are_gone() throws Exception {
+    each_fault_was_there_and_is_gone("partition delay kill disk:slow");
+  }
+
   /** Four faults in a row share a trial, because the start of its JVM takes most of the time. */
+  @Tag("nightly")
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "partition delay kill disk:slow",
-        "loss pause power disk:full",
-        "clock:jump clock:wall disk:eio wipe"
-      })
+  @ValueSource(strings = {"loss pause power disk:full", "clock:jump clock:wall disk:eio wipe"})
   void each_fault_was_there_and_is_gone(String names) throws Exception {
     List<String> faults = List.of(names.split(" "));
     String schedule =
