@@ -17,7 +17,7 @@ public final class ChannelHooks {
 
   private ChannelHooks() {}
 
-  /** Opens the channel behind a {@link DatagramSocket}, in place of the JDK's own provider. */
+  /** Opens the channel behind a {@code DatagramSocket}, in place of the JDK's own provider. */
   public static DatagramChannel ofDatagramSocket(SelectorProvider real) throws Throwable {
     if (Running.process() != null) {
       return Sockets.datagramChannel();
