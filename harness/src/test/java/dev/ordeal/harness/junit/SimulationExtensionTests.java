@@ -69,7 +69,8 @@ class SimulationExtensionTests {
         .containsPattern("with these faults:\n  [^\n]+\nTo run it again")
         .doesNotContain("not repeatable");
     assertThat(Path.of(failure.substring(failure.indexOf("Report: ") + 8))).isNotEmptyFile();
-    Matcher again = Pattern.compile("-Dordeal.seed=(\\d+) -Dordeal.faults='(.*)'").matcher(failure);
+    Matcher again =
+        Pattern.compile("-Dordeal.seed=(\\d+).*? -Dordeal.faults='(.*)'").matcher(failure);
     assertThat(again.find()).isTrue();
 
     Map<String, String> repeated =
