@@ -122,20 +122,6 @@ final class BorrowedContainers {
     return moved;
   }
 
-  /** Gives the containers back after a failed launch, and returns what to throw. */
-  EnvironmentException failed(Exception failure) {
-    EnvironmentException why =
-        failure instanceof EnvironmentException known
-            ? known
-            : new EnvironmentException(EngineError.of(failure), failure);
-    try {
-      close();
-      return why;
-    } catch (EnvironmentException left) {
-      return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
-    }
-  }
-
   /** Ends the faults that are still in force, and removes what the trial has created. */
   synchronized void close() throws EnvironmentException {
     if (isClosed) {

@@ -6,7 +6,6 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.environment.real.NodeParts;
 import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.environment.real.RealCluster;
@@ -82,7 +81,7 @@ record Borrower(
       borrowed.take();
       return deploy(borrowed, hosts, ofLinks.map(fault -> shared.iterator().next()));
     } catch (EnvironmentException | RuntimeException e) {
-      throw Uninterrupted.get(() -> borrowed.failed(e));
+      throw DockerCleanup.afterFailedLaunch(e, borrowed::close);
     }
   }
 

@@ -5,7 +5,6 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
-import dev.ordeal.harness.environment.Uninterrupted;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.settings.Nearest;
@@ -150,20 +149,7 @@ final class ComposeServices {
       return borrower.borrow(
           ComposeProject.created(engine.client(), own.name(), services), Optional.of(own));
     } catch (EnvironmentException | RuntimeException e) {
-      throw Uninterrupted.get(() -> removed(own, e));
-    }
-  }
-
-  private static EnvironmentException removed(OwnProject own, Exception failure) {
-    EnvironmentException why =
-        failure instanceof EnvironmentException known
-            ? known
-            : new EnvironmentException(EngineError.of(failure), failure);
-    try {
-      own.remove();
-      return why;
-    } catch (EnvironmentException left) {
-      return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
+      throw DockerCleanup.afterFailedLaunch(e, own::remove);
     }
   }
 }

@@ -7,6 +7,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.Uninterrupted;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -101,6 +102,29 @@ final class DockerCleanup {
   /** Removes a network without containers. */
   void remove(Network network) {
     client.removeNetworkCmd(network.getId()).exec();
+  }
+
+  /** Undoes a launch. */
+  @FunctionalInterface
+  interface Undo {
+    void run() throws EnvironmentException;
+  }
+
+  /** Undoes a failed launch, even in an interrupted thread, and returns the exception to throw. */
+  static EnvironmentException afterFailedLaunch(Exception failure, Undo undo) {
+    EnvironmentException why =
+        failure instanceof EnvironmentException known
+            ? known
+            : new EnvironmentException(EngineError.of(failure), failure);
+    return Uninterrupted.get(
+        () -> {
+          try {
+            undo.run();
+            return why;
+          } catch (EnvironmentException left) {
+            return new EnvironmentException(why.getMessage() + "; " + left.getMessage(), why);
+          }
+        });
   }
 
   /** Returns the container's name as Docker shows it. */
