@@ -193,7 +193,8 @@ record Borrower(
               loan.container(),
               ContainerFactory.clientPorts(target).get(0).number(),
               limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty(),
-              () -> borrowed.start(loan));
+              () -> borrowed.start(loan),
+              () -> false);
       processes.put(loan.node(), process);
       nodes.add(new NodeParts(process, view));
     }

@@ -165,17 +165,17 @@ final class ClusterLauncher {
     int clientPort = ContainerFactory.clientPorts(target).get(0).number();
     DockerClient client = machines.of(network.node()).client();
     return new NodeContainer(
-            client,
-            network.node(),
-            network::awaitAccepts,
-            container,
-            clientPort,
-            limit -> isReady(view, limit),
-            () -> {
-              client.startContainerCmd(container).exec();
-              return Optional.empty();
-            })
-        .startedOnce(() -> containers.isHeld(network.node()));
+        client,
+        network.node(),
+        network::awaitAccepts,
+        container,
+        clientPort,
+        limit -> isReady(view, limit),
+        () -> {
+          client.startContainerCmd(container).exec();
+          return Optional.empty();
+        },
+        () -> containers.isHeld(network.node()));
   }
 
   private void startAll(Map<String, NodeContainer> processes) throws EnvironmentException {

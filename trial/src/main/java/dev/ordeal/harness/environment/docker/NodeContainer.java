@@ -40,11 +40,16 @@ final class NodeContainer implements RealNode {
   private final int clientPort;
   private final Readiness readiness;
   private final Starter starter;
+  private final BooleanSupplier isHeld;
   private final AtomicInteger expectedExits = new AtomicInteger();
   private volatile boolean tearingDown;
-  private BooleanSupplier isHeld = () -> false;
 
-  /** Wraps a created container; a started process must answer on the client port. */
+  /**
+   * Wraps a created container; a started process must answer on the client port.
+   *
+   * @param isHeld whether the process is held at an event where a fault is about to land; a start
+   *     then returns without waiting for the port
+   */
   NodeContainer(
       DockerClient client,
       String node,
@@ -52,14 +57,16 @@ final class NodeContainer implements RealNode {
       String container,
       int clientPort,
       Readiness readiness,
-      Starter starter) {
-    this.starter = starter;
+      Starter starter,
+      BooleanSupplier isHeld) {
     this.client = client;
     this.node = node;
     this.ports = ports;
     this.container = container;
     this.clientPort = clientPort;
     this.readiness = readiness;
+    this.starter = starter;
+    this.isHeld = isHeld;
   }
 
   /** Starts the container again. */
@@ -86,12 +93,6 @@ final class NodeContainer implements RealNode {
   @Override
   public String node() {
     return node;
-  }
-
-  /** Lets a start end early if the process stands at an event, where a fault is to land. */
-  NodeContainer startedOnce(BooleanSupplier held) {
-    isHeld = held;
-    return this;
   }
 
   String container() {
