@@ -17,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Talks to a server that takes and returns JSON over HTTP. Waits for each answer, so it belongs in
@@ -27,9 +26,6 @@ import java.util.Set;
 public final class JsonHttp implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(1);
   private static final Duration ANSWER = Duration.ofSeconds(3);
-
-  /** Not 202, which says that the request is yet to be executed. */
-  private static final Set<Integer> DONE = Set.of(200, 201, 204);
 
   private final JsonMapper json = JsonMapper.builder().build();
   private final HostPort server;
@@ -115,7 +111,7 @@ public final class JsonHttp implements AutoCloseable {
     boolean connected = true;
     try {
       SingleRequest.Answer answer = exchange.run();
-      if (!DONE.contains(answer.status())) {
+      if (!answer.isDone()) {
         throw new IOException("HTTP status " + answer.status() + ": " + answer.body());
       }
       return json.readTree(answer.body());

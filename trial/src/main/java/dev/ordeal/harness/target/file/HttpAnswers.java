@@ -12,13 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Says what an answer over HTTP means. The first rule that fits counts. */
 record HttpAnswers(List<Rule> rules) {
-  /** Not 202, which says that the request is yet to be executed. */
-  private static final Set<Integer> DONE = Set.of(200, 201, 204);
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -50,13 +47,9 @@ record HttpAnswers(List<Rule> rules) {
             });
     failures.ifPresent(value -> rules.add(new Rule(Meaning.FAIL, any(value))));
     if (!request.entries().containsKey("ok")) {
-      rules.add(new Rule(Meaning.OK, HttpAnswers::isDone));
+      rules.add(new Rule(Meaning.OK, Answer::isDone));
     }
     return new HttpAnswers(rules);
-  }
-
-  static boolean isDone(Answer answer) {
-    return DONE.contains(answer.status());
   }
 
   private static Predicate<Answer> any(Value value) {

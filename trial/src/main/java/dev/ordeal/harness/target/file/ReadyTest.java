@@ -28,7 +28,7 @@ interface ReadyTest {
         Probe.ask(
             () -> {
               SingleRequest.Answer answer = HttpStoreClient.send(node, request);
-              if (!HttpAnswers.isDone(answer)) {
+              if (!answer.isDone()) {
                 throw new IOException(text + ": " + HttpStoreClient.words(answer));
               }
               return true;

@@ -35,7 +35,12 @@ public final class SingleRequest {
    *
    * @param headers by their names in lower case
    */
-  public record Answer(int status, Map<String, String> headers, String body) {}
+  public record Answer(int status, Map<String, String> headers, String body) {
+    /** Returns whether the status says that the request was executed. 202 says it is yet to be. */
+    public boolean isDone() {
+      return status == 200 || status == 201 || status == NO_CONTENT;
+    }
+  }
 
   private final Socket socket;
   private final InputStream in;
