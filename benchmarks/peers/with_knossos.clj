@@ -6,7 +6,7 @@
             [knossos.model :as model]))
 
 (defn event
-  "Reads a line of EDN or of Jepsen's log. Knossos takes a read of nil for one without a result, so
+  "Reads a line of EDN or of Jepsen's log. Knossos treats a read of nil as a read without a result, so
   the absent value becomes -1."
   [line]
   (let [{:keys [process type f value]}

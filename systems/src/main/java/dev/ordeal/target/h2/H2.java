@@ -8,8 +8,8 @@ import dev.ordeal.harness.target.Server;
 
 /**
  * A JDBC database for an application to use. It is empty at first and belongs to the user who
- * connects first. It writes each commit to its file at once, so a kill loses none; a power failure
- * may.
+ * connects first. It writes each commit to its file at once, so a kill loses no commit; a power
+ * failure may lose some.
  *
  * <p>This type is API.
  */

@@ -15,13 +15,16 @@ public final class Kafka {
   private Kafka() {}
 
   /**
-   * Returns so many brokers, named {@code kafka}, of the version that the target has by default.
+   * Returns a role named {@code kafka} with the given number of brokers, of the target's default
+   * version.
    */
   public static Role cluster(int brokers) {
     return cluster(brokers, new KafkaTarget().version());
   }
 
-  /** The same for a version from Maven Central, from 4.0.0 on. */
+  /**
+   * Returns a role as {@link #cluster(int)} does, of a version from Maven Central, 4.0.0 or later.
+   */
   public static Role cluster(int brokers, String version) {
     Server server =
         Server.like(new KafkaTarget().with(Map.of("version", version)))

@@ -14,12 +14,15 @@ public final class ZooKeeperServers {
 
   private ZooKeeperServers() {}
 
-  /** Returns so many servers, named {@code zk}, of the version that the target has by default. */
+  /**
+   * Returns a role named {@code zk} with the given number of servers, of the target's default
+   * version.
+   */
   public static Role ensemble(int servers) {
     return ensemble(servers, new ZooKeeperTarget().version());
   }
 
-  /** The same for a version from Maven Central. */
+  /** Returns a role as {@link #ensemble(int)} does, of a version from Maven Central. */
   public static Role ensemble(int servers, String version) {
     return new Role(
         "zk", servers, new ZooKeeperTarget().with(Map.of("version", version, "tick", TICK_MILLIS)));

@@ -10,8 +10,9 @@
  * <p>Like the protocol core, this package uses no threads, clocks, files or global randomness.
  *
  * <p>A tombstone is dropped once all owners have it on their disks. A node refuses stamps that are
- * more than a minute ahead of its clock. A node that owns no replica passes requests on, and stays
- * with one owner until that is silent for two seconds. The owners are those of the first placement.
+ * more than a minute ahead of its clock. A node that owns no replica forwards requests, and keeps
+ * using one owner until that owner has been silent for two seconds. The owners are those of the
+ * first placement.
  *
  * <p>This package is internal.
  */

@@ -73,7 +73,7 @@ class PlantedPlacementTests {
     return copied;
   }
 
-  /** Of 192 replicas, when a sixth node joins and leaves. */
+  /** Counts how many of 192 replicas are copied when a sixth node joins and when it leaves. */
   @Test
   void consistent_hashing_copies_far_fewer_replicas_than_a_modulo() {
     assertThat(copied("", 5, 6)).isEqualTo(33);

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>{@code log-1}: three nodes of 3eb57d82, after two starts.
  *   <li>{@code log-2}: one node of e7b52026 with format 3, with a snapshot and later writes.
- *   <li>{@code log-4}: the same with format 4, and a session, a change, a transaction and a key
- *       without consensus.
+ *   <li>{@code log-4}: like {@code log-2}, but with format 4, and with a session, a change, a
+ *       transaction and a key without consensus.
  * </ul>
  */
 final class StoredCluster implements AutoCloseable {

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The traces that the releases wrote can still be checked: that of n1 of {@code log-1}, without
- * snapshots, and one of two starts of e7b52026, with them. Never change these files.
+ * The traces that the releases wrote can still be checked: the trace of n1 in {@code log-1},
+ * without snapshots, and a trace from e7b52026 that covers two starts, with snapshots. Never change
+ * these files.
  */
 class StoredTracesTests {
 

@@ -36,7 +36,7 @@ public final class NemesisText {
     return parse(text, faults, Map.of());
   }
 
-  /** The same where faults may aim at these roles. */
+  /** Parses a nemesis whose faults may aim at roles; {@code aims} holds the nodes of each role. */
   public static NemesisPlan parse(String text, Faults faults, Map<String, List<String>> aims) {
     Optional<WalkText> walk = WalkText.parse(text);
     if (walk.isPresent()) {

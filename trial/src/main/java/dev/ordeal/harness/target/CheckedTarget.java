@@ -2,14 +2,17 @@ package dev.ordeal.harness.target;
 
 /**
  * A target whose client is checked before a trial on real nodes begins: a few operations without
- * concurrency or faults must behave as the model says, or the trial is refused. Stale answers pass
- * if the right one follows within {@link #startLimit}. The check comes before {@link #ready} is
- * asked.
+ * concurrency or faults must behave as the model says, or the trial is refused. A stale answer is
+ * accepted if the right one follows within {@link #startLimit}. The check runs before {@link
+ * #ready} is called.
  *
  * <p>This type is API.
  */
 public interface CheckedTarget extends Target {
-  /** If this is one of the {@link #functions}, it is called before the check until it succeeds. */
+  /**
+   * An optional function. If {@link #functions} has it, it is retried until it succeeds, before the
+   * check.
+   */
   String SETUP = "setup";
 
   /** A client that can show what it did when the check fails. */

@@ -27,7 +27,8 @@ public final class ChosenImage {
 
   /**
    * Many images have no shell, but targets start their programs with scripts. The image's own
-   * programs come first; images with a single one often have it in the root.
+   * programs come first on the PATH, which includes the root directory because images with a single
+   * program often keep it there.
    */
   private static final String DOCKERFILE =
       """
@@ -74,7 +75,8 @@ public final class ChosenImage {
   }
 
   /**
-   * Returns the same for a Java program, whose class path is then {@link #JARS}.
+   * Returns the chosen image as {@link #of} does, for a Java program, whose class path is then
+   * {@link #JARS}.
    *
    * @param jar a pattern such as {@code zookeeper-[0-9]*.jar}; all jars beside that file are taken
    */

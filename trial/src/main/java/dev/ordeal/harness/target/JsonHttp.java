@@ -31,7 +31,7 @@ public final class JsonHttp implements AutoCloseable {
   private final HostPort server;
   private final SentRequests sent = new SentRequests();
 
-  /** Made at the first POST, since it has a thread; null until then. */
+  /** Created at the first POST, because it starts a thread; null until then. */
   private HttpClient http;
 
   /** Prepares a client; connects at the first request. */
@@ -131,7 +131,8 @@ public final class JsonHttp implements AutoCloseable {
   /** Does not wait: a request ends within three seconds, and the connection after it. */
   @Override
   public synchronized void close() {
-    // Since Java 21. No garbage collector would end its thread in a simulation.
+    // An HttpClient can be shut down since Java 21. In a simulation, garbage collection would
+    // never end its thread.
     if (http instanceof AutoCloseable) {
       try {
         HttpClient.class.getMethod("shutdown").invoke(http);

@@ -141,7 +141,7 @@ class ComposeTests {
     String other = startOfOther();
     try (Deployment joined = join(project.name(), Set.of(Capability.PARTITION, Capability.KILL))) {
       Cluster cluster = joined.cluster();
-      // The engine would give the first to start the lowest of the two addresses.
+      // The engine would give the lower of the two addresses to the node that starts first.
       List<String> down =
           NODES.stream()
               .sorted(Comparator.comparing(node -> addresses.get(node).host()))
@@ -209,7 +209,7 @@ class ComposeTests {
     assertAsBefore();
   }
 
-  /** Injects faults into a project, starts another one, and stays. */
+  /** Injects faults into a project, starts another one, and waits to be killed. */
   static final class Harness {
     private Harness() {}
 
@@ -254,7 +254,7 @@ class ComposeTests {
       harness.destroyForcibly().waitFor();
     }
 
-    // Those of other tests are theirs to find.
+    // Leave the leftovers of other tests for them to find.
     for (Leftover each : new DockerEnvironment().leftovers()) {
       if (each.words().contains(project.name()) || each.words().contains(own)) {
         each.remove();

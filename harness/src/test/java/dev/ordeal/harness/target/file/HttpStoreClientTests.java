@@ -44,12 +44,12 @@ class HttpStoreClientTests {
   private HttpServer server;
   private Client client;
 
-  /** With 0, the connection ends without an answer. */
+  /** The status of each answer; 0 closes the connection without an answer. */
   private volatile int status = 200;
 
   private volatile String body = "{}";
 
-  /** The next answers; after them, {@link #body}. */
+  /** The bodies of the next answers; once they are used up, {@link #body} is sent. */
   private final List<String> bodies = new CopyOnWriteArrayList<>();
 
   @BeforeEach

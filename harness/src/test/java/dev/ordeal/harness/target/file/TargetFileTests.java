@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a target file may say, and how its mistakes are told. */
+/** What a target file may say, and how its mistakes are reported. */
 class TargetFileTests {
   private static final String HTTP =
       """

@@ -1,4 +1,4 @@
-# Three beacons without a shell in two networks, and a service that is no node.
+# Three beacons without a shell in two networks, and a service that is not a node.
 x-beacon: &beacon
   build: {context: ., dockerfile: beacons.Dockerfile}
   restart: always

@@ -11,7 +11,10 @@ import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The borrowed containers of a trial and all that it adds to them, until they are given back. */
+/**
+ * Holds the borrowed containers of a trial, and everything the trial adds to them, until they are
+ * given back.
+ */
 final class BorrowedContainers {
   private static final Logger log = LoggerFactory.getLogger(BorrowedContainers.class);
 
@@ -28,9 +31,9 @@ final class BorrowedContainers {
   private boolean isClosed;
 
   /**
-   * Changes nothing yet.
+   * Does not touch the containers; {@link #take} does.
    *
-   * @param own their project, if it is removed in place of being given back
+   * @param own their Compose project, if it is removed at the end instead of being given back
    */
   BorrowedContainers(
       Engine engine,
@@ -58,7 +61,7 @@ final class BorrowedContainers {
     return own.isEmpty();
   }
 
-  /** Notes the loans, and builds what a fault should not have to wait for. */
+  /** Records the loans in the engine, and builds the helper image so that no fault waits for it. */
   synchronized void take() throws EnvironmentException {
     for (Loan loan : loans) {
       log.info("{} is container {}", loan.node(), loan.name());
@@ -72,14 +75,14 @@ final class BorrowedContainers {
     }
   }
 
-  /** Prepares for faults of links. */
+  /** Prepares the links for network faults. */
   synchronized BorrowedLinks link(BorrowedLinks.Probing probing, Optional<ClientRelays> relays) {
     clients = relays;
     links = Optional.of(new BorrowedLinks(loans, probing, helpers, workers, relays));
     return links.get();
   }
 
-  /** Starts a container; returns what there is to say of its network. */
+  /** Starts a container; returns what was observed of its network, if anything. */
   synchronized Optional<Effect> start(Loan loan) {
     if (isClosed) {
       throw new IllegalStateException("the cluster is closed");
@@ -93,7 +96,10 @@ final class BorrowedContainers {
     return hasMoved(loan) ? moved.map(why -> new Effect(Status.PARTLY, why)) : seen;
   }
 
-  /** Catches up with a container that has started, perhaps by its restart policy. */
+  /**
+   * Checks the addresses and restores the packet rules of a container that has started, perhaps
+   * through its restart policy.
+   */
   synchronized void started(String node) {
     try {
       if (!isClosed) {
@@ -136,7 +142,7 @@ final class BorrowedContainers {
       for (Loan loan : noted) {
         left.addAll(DockerCleanup.attempt(loan.node(), () -> loan.giveBack(helpers)));
       }
-      if (!left.isEmpty()) { // The notes stay, for the next attempt.
+      if (!left.isEmpty()) { // The loans stay recorded, for the next attempt.
         throw new EnvironmentException("not restored: " + String.join("; ", left));
       }
       new DockerCleanup(engine.client()).all(labels.ofTrial(), workers);

@@ -38,7 +38,7 @@ final class BorrowedDeployment implements Deployment {
   private final ExitWatcher exits;
   private final RealTimeLoop loop = new RealTimeLoop();
 
-  /** Containers that are older than the trial may have logs of months. */
+  /** When the collected logs begin. Containers older than the trial may have months of logs. */
   private final Instant logsSince;
 
   /**

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   private static final Duration HELPER_LIMIT = Duration.ofSeconds(10);
 
-  /** How often links are probed if a node ends or starts meanwhile. */
+  /** The maximum number of times that links are probed if nodes end or start during the probes. */
   private static final int ATTEMPTS = 4;
 
   private static final Effect DOWN =
@@ -50,7 +50,7 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   /** The networks of the nodes that run. */
   private final Map<String, NodeNetwork> present = new LinkedHashMap<>();
 
-  /** When these were started. */
+  /** The start time of each running node. */
   private Map<String, String> started = Map.of();
 
   private boolean isClosed;
@@ -141,7 +141,7 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     }
   }
 
-  /** Starts a container; returns what probes show of the faults of its links, if it has any. */
+  /** Starts a container; if its links have faults, returns what probes show of them. */
   synchronized Optional<Effect> start(Loan loan) {
     follow();
     loan.start(helpers);
@@ -171,7 +171,10 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
     return observed(impairment.nodes(), () -> impaired.end(impairment));
   }
 
-  /** Probes that a dying node has missed show nothing, so the change is then made again. */
+  /**
+   * Makes a change, and repeats it if a node ended or started meanwhile, because probes that a
+   * dying node missed prove nothing.
+   */
   private synchronized Evidence observed(Iterable<String> nodes, Supplier<Evidence> change) {
     for (int attempt = 1; ; attempt++) {
       follow();

@@ -35,7 +35,7 @@ import org.testcontainers.containers.ContainerState;
  * <p>Clients connect to the containers' own addresses. A published port would change whenever a
  * killed container starts again.
  *
- * @param hint ends the message about a container that cannot be a node
+ * @param hint appended to the error message if a container cannot be a node
  */
 record Borrower(
     Engine engine, Target target, ClusterPlan plan, LaunchProgress progress, String hint) {
@@ -49,7 +49,7 @@ record Borrower(
    * Borrows the containers, in the order of the nodes.
    *
    * @param own their project, if it was started for this trial and ends with it
-   * @throws EnvironmentException if that fails; they are unchanged then
+   * @throws EnvironmentException if that fails; the containers are then unchanged
    */
   Deployment borrow(List<ContainerState> containers, Optional<OwnProject> own)
       throws EnvironmentException {
@@ -158,7 +158,7 @@ record Borrower(
   /**
    * Builds the deployment.
    *
-   * @param network that of probes; empty if no fault changes links
+   * @param network the network in which probes travel; empty if no fault changes links
    */
   private Deployment deploy(
       BorrowedContainers borrowed, Map<String, String> hosts, Optional<String> network)

@@ -70,7 +70,7 @@ public record ComposeFile(List<Path> files) {
   /**
    * Builds or pulls what is missing, and starts all services as this project.
    *
-   * @param progress gets each line in which Compose says what it does
+   * @param progress receives each line of Compose's progress output
    */
   void up(String project, Consumer<String> progress) throws EnvironmentException {
     Ran ran = run(command(project), List.of("up", "--detach", "--build"), progress);
@@ -111,7 +111,7 @@ public record ComposeFile(List<Path> files) {
   }
 
   private record Ran(int code, String output, List<String> errors) {
-    /** Returns the last line, with the one before it if that only introduces it. */
+    /** Returns the last error line, preceded by the previous line if that ends in a colon. */
     String complaint() {
       List<String> lines =
           errors.stream()

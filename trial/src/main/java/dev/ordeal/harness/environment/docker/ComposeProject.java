@@ -59,7 +59,7 @@ public final class ComposeProject {
         services);
   }
 
-  /** Returns the same with those that have exited. */
+  /** Returns the containers of a project's services, including those that have exited. */
   static List<ContainerState> created(DockerClient client, String project, List<String> services) {
     return among(client, new DockerCleanup(client).containersWith(PROJECT), project, services);
   }

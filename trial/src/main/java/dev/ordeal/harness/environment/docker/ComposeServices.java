@@ -18,8 +18,8 @@ import java.util.Set;
 import org.testcontainers.containers.ContainerState;
 
 /**
- * The services of Compose that are the nodes of a trial: those of a file, which are started for it
- * and removed afterwards, or those of a project that runs already.
+ * The Compose services that are a trial's nodes. They come from a file, and are then started for
+ * the trial and removed afterwards, or from a project that is already running.
  */
 final class ComposeServices {
   static final List<String> SETTINGS =
@@ -32,14 +32,14 @@ final class ComposeServices {
   private final Optional<ComposeFile> file;
   private final Optional<String> project;
 
-  /** Empty if all are nodes. */
+  /** The services that are nodes; empty if all are. */
   private final List<String> services;
 
-  /** Known once Compose has answered. */
+  /** The number of nodes; empty until Compose has answered. */
   private OptionalInt nodes = OptionalInt.empty();
 
   /**
-   * Takes some of {@link #SETTINGS}.
+   * Reads those of the {@link #SETTINGS} that are given.
    *
    * @throws IllegalArgumentException with one line if they contradict each other
    */
@@ -81,7 +81,7 @@ final class ComposeServices {
     }
   }
 
-  /** Returns what is wrong with the file; a project may still begin to run. */
+  /** Returns what is wrong with the file. A project is never refused here: it may start later. */
   Optional<String> refusal() {
     try {
       count();

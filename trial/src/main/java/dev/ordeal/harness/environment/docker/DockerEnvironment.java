@@ -31,8 +31,7 @@ import java.util.stream.Collectors;
 
 /**
  * Runs each node in a container, on the engine that Testcontainers finds or on several that the
- * user names; see {@code docs/running.md}. The containers can also be those of Compose.
- * Thread-safe.
+ * user names; see {@code docs/running.md}. The containers can also come from Compose. Thread-safe.
  *
  * <p>This type is API.
  */
@@ -40,13 +39,13 @@ public final class DockerEnvironment implements Environment {
   /** The setting that names the engines. */
   public static final String ENGINES = "engines";
 
-  /** The setting that names a Compose file to start, or several with commas between them. */
+  /** The setting that names a Compose file to start, or several, comma-separated. */
   public static final String COMPOSE = "compose";
 
   /** The setting that names a running Compose project to join. */
   public static final String PROJECT = "project";
 
-  /** The setting that names the services of Compose that are nodes; by default all are. */
+  /** The setting that names the Compose services that are nodes; by default all are. */
   public static final String SERVICES = "services";
 
   private final List<NodeAccess.Route> routes;

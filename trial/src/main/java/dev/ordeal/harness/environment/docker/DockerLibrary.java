@@ -13,7 +13,7 @@ final class DockerLibrary {
           "org.testcontainers:testcontainers:2.0.5",
           "org.testcontainers.containers.ContainerState");
 
-  /** The part of it that reads certificates, which the runnable jar does not carry. */
+  /** The part of Testcontainers that reads certificates; the runnable jar leaves it out. */
   private static final Library TLS =
       new Library(
           TESTCONTAINERS.coordinates(), "org.testcontainers.shaded.org.bouncycastle.util.Arrays");

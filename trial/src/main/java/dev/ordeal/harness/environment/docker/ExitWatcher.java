@@ -25,7 +25,7 @@ final class ExitWatcher implements AutoCloseable {
   /**
    * Starts to watch these processes, by node.
    *
-   * @param started is told the node whenever one starts
+   * @param started called with the node's name whenever a process starts
    */
   ExitWatcher(Machines machines, Map<String, NodeContainer> processes, Consumer<String> started) {
     processes.values().forEach(process -> byContainer.put(process.container(), process));

@@ -8,8 +8,8 @@ import dev.ordeal.harness.environment.LaunchProgress;
 import java.util.List;
 
 /**
- * Starts containers with Ordeal's network tools beside borrowed ones, whose images need none. The
- * image is built when the first is needed.
+ * Starts helper containers with Ordeal's network tools beside borrowed containers, so that the
+ * borrowed images need no tools. The helper image is built on first use.
  */
 final class HelperContainers {
   private final DockerClient client;

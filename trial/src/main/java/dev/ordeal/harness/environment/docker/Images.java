@@ -62,7 +62,7 @@ final class Images {
    */
   String of(Image image) throws EnvironmentException {
     Map<String, byte[]> files = read(image);
-    // The name of a base image can stand for another one tomorrow, which then is the one on trial.
+    // Hash the base image's id too: its name may later point to a new image, which must be tested.
     base(image).ifPresent(id -> files.put(".base", id.getBytes(StandardCharsets.UTF_8)));
     return present(image.tag(), files);
   }

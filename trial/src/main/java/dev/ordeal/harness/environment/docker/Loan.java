@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A container that Ordeal did not create, and how it was found: running, and with these addresses.
- * An empty volume notes that, so that another harness can give it back if this one is killed.
+ * A container that Ordeal did not create, and its original state: running, with these addresses.
+ * The labels of an empty volume record that state, so that another harness can restore it if this
+ * one is killed.
  *
  * @param addresses its IPv4 addresses, by the name of their network
  * @param getsRules whether the trial may put packet rules into its network
@@ -35,7 +36,7 @@ record Loan(
   private static final String RULES = "dev.ordeal.rules";
   private static final Duration RELEASE_LIMIT = Duration.ofSeconds(20);
 
-  /** More free addresses than this are not worth filling. */
+  /** The maximum number of free addresses that {@link #start} occupies; more are not worth it. */
   private static final int MOST_OCCUPIED = 32;
 
   /** Reads the labels of the volume that {@link #note} has created. */
@@ -69,7 +70,7 @@ record Loan(
   }
 
   /**
-   * Notes the loan in the engine.
+   * Records the loan in the engine.
    *
    * @throws EnvironmentException if another trial has borrowed the container
    */
@@ -101,7 +102,10 @@ record Loan(
     return inspect().getName().replaceFirst("^/", "");
   }
 
-  /** Returns when its process was started; empty if none runs. Each start has a new network. */
+  /**
+   * Returns the start time of the container's process; empty if none runs. Each start has a new
+   * network.
+   */
   Optional<String> started() {
     InspectContainerResponse.ContainerState state = inspect().getState();
     boolean runs =
@@ -165,7 +169,7 @@ record Loan(
     return number;
   }
 
-  /** Lets it run again, without packet rules. */
+  /** Restores the container: running, not paused, and without packet rules. */
   void giveBack(HelperContainers helpers) {
     InspectContainerResponse.ContainerState state;
     try {

@@ -72,7 +72,7 @@ final class NodeContainer implements RealNode {
   /** Starts the container again. */
   @FunctionalInterface
   interface Starter {
-    /** Returns what it saw of the node's network, if that had to be made anew. */
+    /** Returns what was observed of the node's network, if the network had to be set up again. */
     Optional<Effect> start();
   }
 

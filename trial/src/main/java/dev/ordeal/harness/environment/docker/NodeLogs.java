@@ -31,7 +31,7 @@ final class NodeLogs {
     this(client, Instant.EPOCH);
   }
 
-  /** Reads only the output since then. */
+  /** Reads only the output written from {@code since} on. */
   NodeLogs(DockerClient client, Instant since) {
     this.client = client;
     this.since = since;

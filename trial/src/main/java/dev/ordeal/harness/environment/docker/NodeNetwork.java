@@ -32,7 +32,8 @@ final class NodeNetwork {
   /**
    * Describes the network once its container runs.
    *
-   * @param addresses one in each network of the node, first that in which probes travel
+   * @param addresses one in each network of the node; the first is in the network that carries
+   *     probes
    * @param published the address on this machine for each published port
    */
   NodeNetwork(
@@ -64,7 +65,7 @@ final class NodeNetwork {
     return addresses.get(0);
   }
 
-  /** Returns its addresses in all of its networks. */
+  /** Returns the node's addresses in all of its networks. */
   List<String> addresses() {
     return addresses;
   }

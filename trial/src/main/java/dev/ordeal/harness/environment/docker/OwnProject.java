@@ -18,8 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A Compose project that a harness has started for one trial. Its name says which harness, since
- * Compose puts no labels of ours on what it creates.
+ * A Compose project that a harness has started for one trial. The project's name identifies the
+ * harness, because Compose puts no labels of ours on what it creates.
  */
 record OwnProject(DockerClient client, String name) implements Leftover {
   private static final Pattern NAME = Pattern.compile("ordeal-(\\d+)-(\\w+)-(\\w{8})-\\d+");

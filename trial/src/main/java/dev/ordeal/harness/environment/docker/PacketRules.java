@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * Keeps track of cut and impaired links, and applies both as packet rules on each node.
  *
  * <p>The receiver drops or delays incoming packets by the sender's address. The opposite direction
- * is not affected. While a receiver has no network to hold its rules, its senders drop what these
- * would apply to.
+ * is not affected. While a receiver has no network to hold its rules, its senders drop the packets
+ * that those rules would apply to.
  */
 final class PacketRules {
   private static final int ALL = 1_000_000;
@@ -57,7 +57,10 @@ final class PacketRules {
     return apply();
   }
 
-  /** Says which nodes have a network now; the next change reports errors that last. */
+  /**
+   * Sets which nodes have a network now, and updates the rules. Errors are ignored here; the next
+   * change reports them if they persist.
+   */
   void only(Set<String> present) {
     Map<String, List<String>> before = new HashMap<>();
     present.forEach(node -> before.put(node, rules(node)));

@@ -19,7 +19,10 @@ import org.testcontainers.containers.ContainerState;
  * clients and faults, and leaves the containers running.
  */
 public final class RunningContainers implements Environment {
-  /** What can be done to containers whose files and command are not Ordeal's. */
+  /**
+   * The faults that are possible when Ordeal controls neither the files nor the command of a
+   * container.
+   */
   static final Set<Capability> CAPABILITIES =
       Set.of(
           Capability.KILL,

@@ -36,7 +36,9 @@ final class SharedData {
     return Optional.empty();
   }
 
-  /** Compose 1 notes a file as it was named, which may be without its folder. */
+  /**
+   * Returns the path of a Compose file. Compose 1 records it as given, perhaps without its folder.
+   */
   private static Path origin(Container container, String name) {
     String folder = container.getLabels().getOrDefault(ComposeProject.PROJECT + ".working_dir", "");
     return Path.of(name).isAbsolute()
@@ -53,7 +55,10 @@ final class SharedData {
     return mount.getName() == null || mount.getName().isEmpty();
   }
 
-  /** Each project gets its own of the volumes that have its name in front, or no name. */
+  /**
+   * Returns whether another project would use the same mount. Anonymous volumes, and volumes
+   * prefixed with the project's name, belong to one project only.
+   */
   private static boolean isShared(ContainerMount mount, String project) {
     return isFolder(mount)
         ? mount.getSource() != null && !mount.getSource().isEmpty()

@@ -7,7 +7,7 @@ import dev.ordeal.harness.environment.real.NodeEvents;
 public final class WatchedContainers {
   private WatchedContainers() {}
 
-  /** Returns it. Its engine must see the files of this machine. */
+  /** Returns the environment. Its engine must see the files of this machine. */
   public static Environment of(NodeEvents events) {
     return new DockerEnvironment(events);
   }

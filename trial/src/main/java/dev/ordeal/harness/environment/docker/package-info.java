@@ -6,14 +6,15 @@
  * dev.ordeal.harness.environment.docker.NodeNetwork}, {@link
  * dev.ordeal.harness.environment.docker.NodeContainer} and {@link
  * dev.ordeal.harness.environment.docker.CutLinks}. {@link
- * dev.ordeal.harness.environment.docker.Borrower} does the same with containers of Compose or of a
- * test. Nothing here depends on a particular target.
+ * dev.ordeal.harness.environment.docker.Borrower} builds a cluster from containers that Compose or
+ * a test has started. Nothing here depends on a particular target.
  *
  * <p>Only the receiver drops packets, so a cut in one direction leaves the other alone. A probe is
- * a UDP datagram that needs no reply. The receiver counts probes only after one that it has sent to
- * itself, through the same queue, so a slow machine is never mistaken for a cut link. A loss is in
- * force from half of the requested share, and healed below a quarter. When a delay ends, held
- * packets leave at once and in order; a partition drops them.
+ * a UDP datagram that needs no reply. The receiver counts probes only after a probe that it sent to
+ * itself has come through the same queue, so a slow machine is never mistaken for a cut link.
+ * Packet loss counts as in force when at least half of the requested share is lost, and as healed
+ * below a quarter. When a delay ends, held packets leave at once and in order; a partition drops
+ * them.
  *
  * <p>This package is internal.
  */

@@ -36,7 +36,7 @@ record ClientProgram(Value program, List<Template> words, Set<String> functions,
         folder);
   }
 
-  /** Returns why it cannot be started, with the place in the file. */
+  /** Returns why the program cannot be started, with the position in the file. */
   Optional<String> refusal() {
     String name = program.scalar();
     Stream<Path> places =

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.target.file;
 
-/** The last request of a client and its answer, for people. */
+/** The last request of a client and its answer, for error messages. */
 final class Exchange {
   private static final int SHOWN_MAX = 300;
 

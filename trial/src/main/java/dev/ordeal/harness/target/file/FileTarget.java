@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The target of a file.
+ * The target that a target file describes.
  *
  * @param name the path of the file as it was given, so that commands and stored trials find it
  * @param clients the target whose clients talk to the nodes
@@ -50,7 +50,7 @@ record FileTarget(
     return ports;
   }
 
-  /** Nodes without ports for each other would be separate systems. */
+  /** Nodes without peer ports would be separate systems. */
   @Override
   public boolean replicates() {
     return node.map(start -> !start.peerPorts().isEmpty()).orElse(true);
@@ -71,7 +71,7 @@ record FileTarget(
     return namedImage().orElseThrow(() -> new IllegalStateException(name + " names no image"));
   }
 
-  /** With a built-in client, {@code --set image} goes before the file. */
+  /** With a built-in client, {@code --set image} overrides the file's image. */
   private Optional<Image> namedImage() {
     return ChosenImage.of(settings()).or(() -> node.flatMap(NodeStart::image));
   }

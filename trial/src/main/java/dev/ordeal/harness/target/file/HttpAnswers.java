@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Says what an answer over HTTP means. The first rule that fits counts. */
+/** Decides what an HTTP answer means. The first matching rule wins. */
 record HttpAnswers(List<Rule> rules) {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();

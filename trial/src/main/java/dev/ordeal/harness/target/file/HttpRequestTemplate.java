@@ -24,7 +24,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An HTTP request with placeholders. Each value is escaped as its place demands. */
+/**
+ * An HTTP request with placeholders. Each value is escaped for the part of the request that it is
+ * in.
+ */
 final class HttpRequestTemplate {
   static final List<String> KEYS = List.of("request", "headers", "body", "json", "form");
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class HttpStoreClient extends TemplateClient<AutoCloseable> {
   private static final Duration CONNECT = Duration.ofSeconds(1);
 
-  /** Frees the thread at last; the trial has given up on the operation long before. */
+  /** This timeout only frees the thread; the trial gives up on the operation much earlier. */
   private static final Duration ANSWER = Duration.ofMinutes(1);
 
   private final HttpApi api;
@@ -114,14 +114,14 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
     if (ask(call, values).meaning() == Meaning.OK) {
       return true;
     }
-    // The checker takes a mismatch as proof of another value, which another version is not.
+    // To the checker, a mismatch proves that the value differed. A new version does not prove that.
     if (versionWith(key, expected).isPresent()) {
       throw new RefusedException("refused: another version has the same value");
     }
     return false;
   }
 
-  /** Reads the version of a key; empty if it has another value. */
+  /** Reads the version of a key; empty if its value is not the expected one. */
   private Optional<Object> versionWith(String key, String expected) throws RefusedException {
     try {
       Reply read = read(key);

@@ -22,7 +22,9 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.UnaryOperator;
 
-/** The driver that a target file names, loaded at first use and apart from Ordeal's libraries. */
+/**
+ * The driver that a target file names, loaded at first use and isolated from Ordeal's libraries.
+ */
 final class JdbcDriver {
   private final Value artifact;
   private final Value url;
@@ -50,7 +52,7 @@ final class JdbcDriver {
     }
   }
 
-  /** Returns why it cannot be used, with the place in the file. */
+  /** Returns why the driver cannot be used, with the position in the file. */
   Optional<String> refusal() {
     try {
       driver();

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The clients that a file describes itself, in the place of a built-in target's.
+ * The clients that a file describes itself, instead of using a built-in target's.
  *
- * @param unusable says why they cannot be made, such as a missing driver
+ * @param unusable returns why the clients cannot be created, such as a missing driver
  */
 record OwnClients(
     int port,

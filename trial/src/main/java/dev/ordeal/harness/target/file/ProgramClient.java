@@ -33,7 +33,7 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
   private static final JsonMapper JSON =
       JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
 
-  /** The functions whose result is their own value. */
+  /** The functions whose result is the value that they were called with. */
   private static final Set<String> CHANGES =
       Set.of(
           "write",
@@ -150,7 +150,10 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
     }
   }
 
-  /** The id keeps an answer from being taken for that of the next request. */
+  /**
+   * Sends a request and reads its answer. The id keeps an answer from being matched to the next
+   * request.
+   */
   private JsonNode ask(Running running, Operation operation)
       throws IOException, InterruptedException {
     Map<String, Object> fields = new HashMap<>();

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** The key {@code ready} of a target file: how to ask a node, if not as its client would. */
+/** The key {@code ready} of a target file: a readiness check that replaces the client's own. */
 interface ReadyTest {
   CompletionStage<Boolean> ask(HostPort node);
 

@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 /**
  * A text with placeholders such as {@code ${key}} and {@code ${value:base64}}.
  *
- * @param texts what stands before, between and after the placeholders
+ * @param texts the literal text before, between and after the placeholders
  */
 record Template(List<String> texts, List<Placeholder> placeholders) {
-  /** Its format says how each node is written, with % for the name. */
+  /**
+   * The placeholder for all nodes. Its format says how each node is written, with % for the name.
+   */
   static final String NODES = "nodes";
 
   private static final String BASE64 = "base64";
@@ -101,7 +103,7 @@ record Template(List<String> texts, List<Placeholder> placeholders) {
     return fill(each -> escape.apply(each.in(values).toString()));
   }
 
-  /** Returns the text with the values in it, and all nodes with commas between them. */
+  /** Returns the text with the values in it, and {@link #NODES} as a comma-separated list. */
   String fill(Map<String, Object> values, List<String> nodes) {
     return fill(
         each -> {

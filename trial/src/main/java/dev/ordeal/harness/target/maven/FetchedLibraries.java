@@ -15,12 +15,12 @@ import java.util.jar.JarFile;
 /**
  * Adds libraries to the class path of the runnable jar, which carries no client of any system. The
  * jar names this class as its agent, since only an agent may extend the class path. Any other
- * program decides itself what is on its class path.
+ * program manages its own class path.
  */
 public final class FetchedLibraries {
   private static final String CLASS_PATH = "java.class.path";
 
-  /** What the jar has, and native code that no built-in client uses. */
+  /** Libraries that the runnable jar already has, and native code that no built-in client uses. */
   private static final List<String> EXCLUDED =
       List.of(
           "org.slf4j:*",
@@ -47,7 +47,7 @@ public final class FetchedLibraries {
     agent = Optional.of(new Agent(jvm, jar));
   }
 
-  /** Called by a JVM with the {@link #options}. */
+  /** Called by a JVM that was started with the {@link #options}. */
   public static void premain(String arguments, Instrumentation jvm) {
     agentmain(arguments, jvm);
   }
@@ -62,7 +62,7 @@ public final class FetchedLibraries {
     return agent.isPresent();
   }
 
-  /** Asks a question about targets as if their libraries were there, without fetching them. */
+  /** Evaluates a query about targets as if their libraries were present, without fetching them. */
   public static <T> T assumed(Supplier<T> question) {
     ASSUMED.set(true);
     try {

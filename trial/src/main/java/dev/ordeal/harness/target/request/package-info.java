@@ -1,6 +1,7 @@
 /**
- * What the connections of a client share, though a simulation loads some of them again: {@link
- * dev.ordeal.harness.target.request.SentRequests}.
+ * Support for the connections of a client. They all share {@link
+ * dev.ordeal.harness.target.request.SentRequests}, even though a simulation loads some of their
+ * classes a second time.
  *
  * <p>This package is internal.
  */

@@ -215,7 +215,7 @@ public record StdioTarget(Settings settings) implements Target, MessageProgram {
       throw new IllegalArgumentException(
           "target " + NAME + " needs the program of a node: --node ./my-node");
     }
-    // The path of the program may have blanks: it is the longest beginning that is a file.
+    // The program's path may contain spaces, so take the longest prefix that names a file.
     int end = text.length();
     while (end > 0 && !Files.isRegularFile(Path.of(text.substring(0, end)))) {
       end = text.lastIndexOf(' ', end - 1);
