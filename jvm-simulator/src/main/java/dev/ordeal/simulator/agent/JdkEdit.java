@@ -75,6 +75,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
   private static final String INTERFACE = "java/net/NetworkInterface";
   private static final String MACHINE = "com/sun/management/internal/OperatingSystemImpl";
   private static final String POOL = "sun/management/MemoryPoolImpl";
+  private static final String MEMORY = "sun/management/MemoryImpl";
+  private static final String BUFFER_POOL = "sun/management/ManagementFactoryHelper$1";
   private static final String EMITTER = "sun/management/NotificationEmitterSupport";
   private static final String STORE = "sun/nio/fs/UnixFileStore";
   private static final String SETS = "java/util/ImmutableCollections*";
@@ -420,13 +422,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "getSystemLoadAverage",
               PASS_RETURN,
               "MachineHooks.idle"),
-          first(
-              "sun/management/MemoryImpl", "getHeapMemoryUsage", PASS_RETURN, "MachineHooks.heap"),
-          first(
-              "sun/management/MemoryImpl",
-              "getNonHeapMemoryUsage",
-              PASS_RETURN,
-              "MachineHooks.besideHeap"),
+          first(MEMORY, "getHeapMemoryUsage", PASS_RETURN, "MachineHooks.heap"),
+          first(MEMORY, "getNonHeapMemoryUsage", PASS_RETURN, "MachineHooks.besideHeap"),
           first(POOL, "getUsage", PASS_RETURN, "MachineHooks.pool"),
           first(POOL, "getPeakUsage", PASS_RETURN, "MachineHooks.pool"),
           first(POOL, "getCollectionUsage", PASS_RETURN, "MachineHooks.pool"),
@@ -435,21 +432,9 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "getTotalCompilationTime",
               PASS_RETURN,
               "MachineHooks.none"),
-          first(
-              "sun/management/ManagementFactoryHelper$1",
-              "getCount",
-              PASS_RETURN,
-              "MachineHooks.none"),
-          first(
-              "sun/management/ManagementFactoryHelper$1",
-              "getTotalCapacity",
-              PASS_RETURN,
-              "MachineHooks.none"),
-          first(
-              "sun/management/ManagementFactoryHelper$1",
-              "getMemoryUsed",
-              PASS_RETURN,
-              "MachineHooks.none"),
+          first(BUFFER_POOL, "getCount", PASS_RETURN, "MachineHooks.none"),
+          first(BUFFER_POOL, "getTotalCapacity", PASS_RETURN, "MachineHooks.none"),
+          first(BUFFER_POOL, "getMemoryUsed", PASS_RETURN, "MachineHooks.none"),
           first(STORE, "getTotalSpace", PASS_RETURN, "MachineHooks.disk"),
           first(STORE, "getUsableSpace", PASS_RETURN, "MachineHooks.freeDisk"),
           first(STORE, "getUnallocatedSpace", PASS_RETURN, "MachineHooks.freeDisk"),

@@ -111,10 +111,9 @@ public final class ManagementHooks {
   /** Returns the group of a thread, also if its counterpart is asked. */
   public static ThreadGroup group(ThreadGroup real, Thread thread) {
     SimulatedThread simulated = Running.loop() == null ? null : Running.loop().find(thread);
-    if (simulated == null || simulated.visible() == simulated.virtual()) {
-      return real;
-    }
-    return thread == simulated.virtual() ? simulated.visible().getThreadGroup() : real;
+    boolean isCounterpart =
+        simulated != null && thread == simulated.virtual() && thread != simulated.visible();
+    return isCounterpart ? simulated.visible().getThreadGroup() : real;
   }
 
   /** {@link Thread#getAllStackTraces}. */

@@ -134,11 +134,10 @@ final class DatagramPort extends Waiters {
     InetSocketAddress sender = sender(address);
     String thread = CurrentLoop.get().current().visible().getName();
     Events.before(ProgramEvent.Kind.SEND, thread);
+    HostNetwork addressee = host.find(address);
     for (HostNetwork other : host.all()) {
       boolean isMeant =
-          address.isMulticastAddress()
-              ? hearsGroup(other)
-              : isBroadcast || other == host.find(address);
+          address.isMulticastAddress() ? hearsGroup(other) : isBroadcast || other == addressee;
       if (isMeant && (other == host || !sender.getAddress().isLoopbackAddress())) {
         host.to(other).sendDatagram(() -> arrive(other, sender, to, data));
       }
