@@ -108,10 +108,11 @@ public final class Host {
   }
 
   /**
-   * Gives the next programs options of {@code java}: {@code --add-opens}, {@code --add-exports},
-   * {@code -javaagent}, {@code -Xmx} and {@code -XX:ActiveProcessorCount} take effect here.
+   * Sets the {@code java} options for programs started from now on: {@code --add-opens}, {@code
+   * --add-exports}, {@code -javaagent}, {@code -Xmx} and {@code -XX:ActiveProcessorCount} take
+   * effect here.
    *
-   * @param words one for each option, as in {@code --add-opens=java.base/java.io=ALL-UNNAMED}
+   * @param words one string per option, as in {@code --add-opens=java.base/java.io=ALL-UNNAMED}
    */
   public void setOptions(List<String> words) {
     options = new JvmOptions(words);
@@ -205,13 +206,16 @@ public final class Host {
     process.outliveThreads();
   }
 
-  /** The same as for a program: with a log, and without this JVM's variables and settings. */
+  /**
+   * Starts a process for tasks, set up like a program: it has a log file, and inherits neither this
+   * JVM's environment variables nor Ordeal's system properties.
+   */
   public void start(Path output) throws IOException {
     begin(propertiesOfProgram(), Map.of(), output, code -> {});
     process.outliveThreads();
   }
 
-  /** Makes these the classes that its tasks find through the system class loader. */
+  /** Sets the system class loader that this host's tasks see. */
   public void setClasses(ProgramClasses classes) {
     process.setProgram(classes, options);
   }
@@ -311,7 +315,10 @@ public final class Host {
     return process == null ? Optional.empty() : process.lastException().inWords();
   }
 
-  /** Returns whether that exception is the simulator's doing, and not the program's. */
+  /**
+   * Returns whether the {@link #lastException last exception} was caused by the simulator rather
+   * than by the program.
+   */
   public boolean isLastExceptionOfSimulator() {
     return process != null && process.lastException().isOfSimulator();
   }

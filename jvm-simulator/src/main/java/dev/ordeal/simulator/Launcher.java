@@ -17,7 +17,9 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
-/** Does for a process what the command {@code java} does before and around {@code main}. */
+/**
+ * Starts a simulated process the way the {@code java} launcher does, and calls its {@code main}.
+ */
 final class Launcher {
   private static final MethodHandle ROOT_GROUP = JdkInternals.method(ThreadGroup.class, "<init>");
 
@@ -79,7 +81,10 @@ final class Launcher {
     Launcher.<RuntimeException>rethrow(thrown);
   }
 
-  /** Leaves even a checked exception to the thread's handler. */
+  /**
+   * Rethrows any exception, even a checked one, so that it reaches the thread's uncaught exception
+   * handler.
+   */
   @SuppressWarnings("unchecked")
   private static <T extends Throwable> void rethrow(Throwable thrown) throws T {
     throw (T) thrown;

@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** What the Java agents of a program may do: all that concerns its own process only. */
+/**
+ * The {@link Instrumentation} given to a program's Java agents. It allows only what affects their
+ * own process.
+ */
 final class ProgramAgents implements Instrumentation {
   private final Instrumentation real = Agents.ofJvm();
   private final SimulatedProcess process;
@@ -109,7 +112,10 @@ final class ProgramAgents implements Instrumentation {
     return own(real.getInitiatedClasses(loader));
   }
 
-  /** Which classes of the JDK are loaded depends on what ran before. */
+  /**
+   * Keeps only the program's own classes, since the set of loaded JDK classes depends on what ran
+   * before.
+   */
   private Class<?>[] own(Class<?>[] all) {
     changesClasses();
     return Stream.of(all)

@@ -167,7 +167,7 @@ public final class Simulation implements AutoCloseable {
   }
 
   /**
-   * Returns in words where programs have met the limits of the simulation and gone on, such as
+   * Returns notes on limits of the simulation that programs ran into without being stopped, such as
    * native code that can reach the real clock.
    */
   public List<String> notes() {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What programs learn about their machine comes from the simulation, or is named. */
+/** What programs learn about their machine comes from the simulation, or else is reported. */
 class MachineTests {
   @TempDir private Path directory;
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each process has a JDK of its own, as its command has set it up. */
+/** Each process has a JDK of its own, configured by its command line. */
 class OwnJdkTests {
   /** Runs in the simulator's JVM, and prints the fields of the table that its JDK lacks. */
   static final class Missing {

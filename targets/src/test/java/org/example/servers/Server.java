@@ -61,7 +61,7 @@ public abstract class Server {
     return web(view.address("client"));
   }
 
-  /** Connects to such a node at any address. */
+  /** Connects to a node that serves {@code Items} over HTTP at the given address. */
   protected static Connection web(HostPort address) {
     return new WebConnection(address);
   }

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param source the name of its class
  */
 record ServerTarget(String source) implements Target {
-  /** The server's one set holds those of all keys, each in a range of this length. */
+  /** The server has a single set, in which each key's numbers occupy a range of this length. */
   private static final long PER_KEY = 1_000_000;
 
   /** Each simulation has its own copy of this class, and so of the clients' libraries. */
@@ -41,7 +41,10 @@ record ServerTarget(String source) implements Target {
     return LOADED.get(source);
   }
 
-  /** Returns the server to a thread in which its libraries find their classes by name. */
+  /**
+   * Returns the server, after setting this thread's context class loader so that its libraries find
+   * their classes by name.
+   */
   private Server inThisThread() {
     Thread.currentThread().setContextClassLoader(server().getClass().getClassLoader());
     return server();

@@ -33,7 +33,7 @@ class ServersTests {
 
   private static final List<String> NIGHTLY =
       List.of(
-          // One in a line.
+          // One per line.
           "Curator",
           "SpringBoot",
           "Jetty",
@@ -127,7 +127,7 @@ class ServersTests {
         .filteredOn(event -> event.operation().f().equals("start-kill"))
         .isNotEmpty()
         .allSatisfy(kill -> assertThat(servedAfter(kill, events)).containsAll(nodesOf(kill)));
-    // There is none if the second run, in the same JVM, has differed.
+    // The trace is empty if the second run, in the same JVM, differed from the first.
     assertThat(first.trace()).isNotEmpty();
   }
 

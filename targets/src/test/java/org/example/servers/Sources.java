@@ -18,7 +18,7 @@ import javax.tools.ToolProvider;
 final class Sources {
   private static final String NEEDS = "// needs ";
 
-  /** Compiled with each of them, since nodes have no other classes of the tests. */
+  /** The source file compiled with every server, since nodes have no other test classes. */
   private static final String SHARED = "Items";
 
   private Sources() {}

@@ -46,7 +46,7 @@ public final class Agent {
       Class.forName(SimulatedProcess.class.getName());
       Agents.prepare(instrumentation);
       JdkInitialisers.prepare(jdk::copyOfInitialiser);
-      // Loads all that rewriting needs, which could not be loaded in the middle of it.
+      // Preloads the classes that rewriting needs, since they cannot be loaded during a rewrite.
       ForJvm.initialiser(jdk.copyOfInitialiser(URL.class));
       Class.forName(CurrentLoop.class.getName());
       instrumentation.addTransformer(new Transformer(jdk), true);
@@ -204,7 +204,7 @@ public final class Agent {
           return null;
         }
       }
-      // A program may make loaders that are not below its own.
+      // A program may create class loaders that do not descend from its own.
       return loader == null || loader == OF_ORDEAL.getParent() ? null : LoaderHooks.ofCaller();
     }
   }

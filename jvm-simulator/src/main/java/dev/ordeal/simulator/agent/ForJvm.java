@@ -15,9 +15,10 @@ import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 
 /**
- * Lets a method of the JDK run for the JVM, whichever process calls it: it sees no properties,
- * clock or chance of a process. Every class initialiser is one, or the first process that needs a
- * class would leave its traces in it, and would itself differ from those of later simulations.
+ * Makes a JDK method run on behalf of the whole JVM, whichever process calls it: it does not see
+ * that process's properties, clock or random numbers. All JDK class initialisers are treated this
+ * way. Otherwise the first process to need a class would leak its state into the class, and would
+ * behave differently from the processes of later simulations.
  *
  * <p>No lambdas here: this runs while the JDK loads the classes that link them.
  */
@@ -30,7 +31,10 @@ final class ForJvm extends MethodVisitor {
     super(ASM9, next);
   }
 
-  /** Returns the class with such an initialiser; null if it has none. */
+  /**
+   * Returns the class file with its initialiser rewritten to run for the JVM; null if it has no
+   * initialiser.
+   */
   static byte[] initialiser(byte[] file) {
     ClassReader reader = new ClassReader(file);
     ClassWriter writer = new ClassWriter(reader, 0);

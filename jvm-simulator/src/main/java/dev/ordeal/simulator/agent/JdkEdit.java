@@ -154,7 +154,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "refersTo",
               REPLACE,
               "HttpHooks.isCollected"),
-          // The HTTP client and server ask whether their own thread calls.
+          // The HTTP client and server check whether they are called from their own thread.
           at(
               "jdk/internal/net/http/HttpClientImpl*",
               "*",
@@ -194,7 +194,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               RETURN_IF_TRUE,
               "SystemHooks.keepsPlainLoggers"),
 
-          // Its command counts. Paths are made absolute before other hooks see them.
+          // A process's command line takes effect. Paths become absolute before other hooks run.
           first(
               LOADER,
               "<init>(Ljava/lang/Void;Ljava/lang/String;Ljava/lang/ClassLoader;)V",
@@ -220,7 +220,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(RANDOM_ACCESS, "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
           first("java/io/DeleteOnExitHook", "add", RETURN_IF_TRUE, "DirectoryHooks.deleteOnExit"),
 
-          // Management shows a process itself and its threads.
+          // The management beans describe the calling process and its threads.
           first(
               "java/lang/management/ManagementFactory",
               "getPlatformMBeanServer",
@@ -395,7 +395,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_RESULT,
               "FileHooks.sortedFiles"),
 
-          // Interfaces and figures are those of the host.
+          // Network interfaces and machine metrics are those of the simulated host.
           first(
               "java/net/InetAddress", "getLocalHost", RETURN_UNLESS_NULL, "NetworkHooks.localHost"),
           at(INTERFACE, "*", "getAll", PASS_RESULT, "InterfaceHooks.all"),

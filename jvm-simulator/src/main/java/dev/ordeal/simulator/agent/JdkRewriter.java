@@ -116,7 +116,7 @@ final class JdkRewriter {
     return changed[0] ? writer.toByteArray() : null;
   }
 
-  /** Returns the file of a class that holds the initialiser of this one as a method. */
+  /** Returns a class file that holds the initialiser of {@code type} as an ordinary method. */
   byte[] copyOfInitialiser(Class<?> type) {
     String name = Type.getInternalName(type);
     try (InputStream file = type.getModule().getResourceAsStream(name + ".class")) {

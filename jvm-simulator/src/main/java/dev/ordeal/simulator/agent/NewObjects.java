@@ -6,20 +6,24 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Makes a method of a program give identity hash codes to new objects: a constructor to its own
- * object as soon as the JDK's constructor has returned, and any method to a plain {@code Object}.
+ * Rewrites a program's method to assign identity hash codes to new objects. A constructor assigns
+ * one to {@code this} as soon as the constructor of its JDK superclass returns, and every method
+ * assigns one after {@code new Object()}.
  */
 final class NewObjects extends MethodVisitor {
   private static final HookMethod IDENTIFY = HookMethod.named("ClassHooks.identify");
   private static final String OBJECT = "java/lang/Object";
 
-  /** The superclass, if this is a constructor and that is the JDK's; otherwise null. */
+  /**
+   * The superclass, if this method is a constructor and the superclass is a JDK class; otherwise
+   * null.
+   */
   private String parent;
 
-  /** How many other objects of that class wait for their constructor. */
+  /** How many other instances of {@link #parent} are allocated but not yet constructed. */
   private int othersOfParent;
 
-  /** How many instructions of {@code new Object()} have just passed. */
+  /** How many instructions of the sequence for {@code new Object()} have just been visited. */
   private int plain;
 
   NewObjects(MethodVisitor next, String method, String superclass) {

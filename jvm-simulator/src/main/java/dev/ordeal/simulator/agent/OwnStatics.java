@@ -23,7 +23,7 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Type;
 
-/** Leads the uses of the fields in the table of {@link JdkStatic} to the calling process. */
+/** Redirects accesses to the fields listed in {@link JdkStatic} to the calling process's copies. */
 final class OwnStatics {
   private final Map<String, List<JdkStatic>> byType = new HashMap<>();
   private final Map<String, HookMethod> hooks = new HashMap<>();
@@ -44,12 +44,15 @@ final class OwnStatics {
     return nested < 0 ? className : className.substring(0, nested);
   }
 
-  /** Returns whether a class may use such a field although it is private. */
+  /** Returns whether a class can access one of the listed fields, even a private one. */
   boolean concerns(String className) {
     return byType.containsKey(outermost(className));
   }
 
-  /** Writes what stands for an instruction; returns false if its field is that of the JVM. */
+  /**
+   * Emits the replacement for a field instruction; returns false if the field is shared by the
+   * whole JVM.
+   */
   boolean rewrite(MethodVisitor out, int opcode, String owner, String name, String descriptor) {
     for (JdkStatic row : byType.getOrDefault(owner, List.of())) {
       if ((opcode == GETSTATIC || opcode == PUTSTATIC) && row.has(name)) {
@@ -71,7 +74,10 @@ final class OwnStatics {
     return false;
   }
 
-  /** Returns a class with the initialiser of a rewritten one, which writes no real field. */
+  /**
+   * Returns a class file with a copy of a rewritten class's initialiser. The copy does not write
+   * the real static fields.
+   */
   static byte[] copyOfInitialiser(byte[] rewritten) {
     ClassWriter writer = new ClassWriter(0);
     new ClassReader(rewritten)

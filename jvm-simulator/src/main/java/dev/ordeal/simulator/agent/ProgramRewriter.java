@@ -41,7 +41,8 @@ final class ProgramRewriter {
   }
 
   /**
-   * Turns a standard stream that was just read into that of the process, and says if it was one.
+   * If the instruction just emitted reads {@code System.in}, {@code out} or {@code err}, emits a
+   * call that substitutes the process's own stream. Returns whether it did.
    */
   static boolean passStream(
       MethodVisitor out, int opcode, String owner, String name, String descriptor) {

@@ -30,7 +30,7 @@ public final class ChannelHooks {
     }
   }
 
-  /** Returns what opens asynchronous channels; null if the caller is not simulated. */
+  /** Returns the provider of asynchronous channels; null if the caller is not simulated. */
   public static AsynchronousChannelProvider asynchronousProvider() {
     return Running.process() == null ? null : AsynchronousProvider.INSTANCE;
   }
@@ -40,7 +40,10 @@ public final class ChannelHooks {
     return Running.process() == null ? null : new FolderWatcher();
   }
 
-  /** Lets such a service watch a folder; null if it is the JDK's. */
+  /**
+   * Registers a folder with a simulated watch service; returns null if the service is the JDK's
+   * own.
+   */
   public static WatchKey watch(Path folder, WatchService service, WatchEvent.Kind<?>[] kinds)
       throws IOException {
     return service instanceof FolderWatcher watcher ? watcher.register(folder, kinds) : null;

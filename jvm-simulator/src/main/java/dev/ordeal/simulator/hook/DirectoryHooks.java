@@ -15,7 +15,7 @@ public final class DirectoryHooks {
     return process == null || process.classes() == null ? real : process.directory();
   }
 
-  /** The same for {@code java.nio}. */
+  /** Returns the name of the working folder as bytes, for {@code java.nio}. */
   public static byte[] bytes(byte[] real) {
     String own = name(null);
     return own == null ? real : own.getBytes(StandardCharsets.UTF_8);
@@ -26,13 +26,13 @@ public final class DirectoryHooks {
     return real || name(null) != null;
   }
 
-  /** Returns a path as the operating system must get it. */
+  /** Resolves a path against the process's working folder before the operating system sees it. */
   public static String absolute(Object caller, String path) {
     String own = path.startsWith("/") ? null : name(null);
     return own == null ? path : own + "/" + path;
   }
 
-  /** The same for a file. */
+  /** Resolves a file against the process's working folder. */
   public static File absoluteFile(File file) {
     return file.isAbsolute() || name(null) == null ? file : file.getAbsoluteFile();
   }

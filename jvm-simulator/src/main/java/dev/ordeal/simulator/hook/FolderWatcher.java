@@ -27,11 +27,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Watches folders by listing them now and then, since the kernel would tell in real time. */
+/** Watches folders by polling, since the kernel's notifications would arrive in real time. */
 final class FolderWatcher implements WatchService {
   private static final long LOOK_MILLIS = 100;
 
-  /** What shows that a file has changed. */
+  /** The attributes that are compared to detect a change in a file. */
   private record Version(FileTime changed, long size) {}
 
   private record Change(WatchEvent.Kind<Path> kind, Path context, int count)
@@ -39,7 +39,7 @@ final class FolderWatcher implements WatchService {
 
   private final Map<Path, Key> keys = new LinkedHashMap<>();
 
-  /** The keys that have events; an empty one tells those who wait that the service is closed. */
+  /** The keys that have events; an empty entry tells waiting threads that the service is closed. */
   private final BlockingQueue<Optional<WatchKey>> signalled = new LinkedBlockingQueue<>();
 
   private Thread looker;
@@ -159,7 +159,7 @@ final class FolderWatcher implements WatchService {
 
   private void checkOpen() {
     if (closed) {
-      // For the next one who waits.
+      // Wakes the next waiting thread.
       signalled.add(Optional.empty());
       throw new ClosedWatchServiceException();
     }

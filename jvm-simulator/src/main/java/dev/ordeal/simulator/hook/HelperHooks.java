@@ -14,9 +14,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Programs that a program starts. None runs, but those that only ask about the host do no harm. */
+/**
+ * Subprocesses that a program starts. None really runs, but commands that only query the host are
+ * harmless and are not refused.
+ */
 public final class HelperHooks {
-  /** They change nothing. Unless the simulation has an answer, the host does not have them. */
+  /**
+   * Read-only commands. Those for which the simulation has no answer appear not to be installed.
+   */
   private static final Set<String> ASKING =
       Set.of(
           "arch",
@@ -54,15 +59,16 @@ public final class HelperHooks {
 
   private static final Set<String> SHELLS = Set.of("sh", "bash");
 
-  /** With these a line of the shell could do more than ask. */
+  /** Characters that would let a shell command do more than query the host. */
   private static final Pattern DOES_MORE = Pattern.compile("[;&<>`$\n]");
 
   private HelperHooks() {}
 
   /**
-   * Returns a program that has answered already; null if the caller is not simulated.
+   * Returns a process that has already printed its answer and exited; null if the caller is not
+   * simulated.
    *
-   * @throws IOException if the host does not have it
+   * @throws IOException if the simulated host does not have the command
    */
   public static Process start(ProcessBuilder builder) throws IOException {
     SimulatedProcess process = Running.process();

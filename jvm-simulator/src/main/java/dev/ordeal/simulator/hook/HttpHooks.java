@@ -7,8 +7,8 @@ public final class HttpHooks {
   private HttpHooks() {}
 
   /**
-   * Returns whether a client has been collected, at which its thread ends. The garbage collector
-   * comes at any time, so in a simulation only {@code close} ends it.
+   * Returns whether a client has been garbage-collected, which ends its thread. Collections happen
+   * at unpredictable times, so in a simulation only {@code close} ends the thread.
    */
   public static boolean isCollected(WeakReference<Object> client, Object nothing) {
     return Running.process() == null && client.refersTo(nothing);

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Native code. A JVM loads each library once, so every process gets a copy of its own. What it does
- * is not simulated, so the trial says what it can reach.
+ * Native code. A JVM loads each library once, so every process gets a copy of its own. Native code
+ * is not simulated, so the trial reports which parts of the real machine it can reach.
  */
 public final class LibraryHooks {
-  /** A part of the real machine, and the functions of the C library that lead there. */
+  /** A part of the real machine, and the C library functions that give access to it. */
   private record Part(String name, List<String> functions) {}
 
   private static final List<Part> PARTS =
@@ -31,7 +31,7 @@ public final class LibraryHooks {
     if (process == null || file.startsWith(System.getProperty("java.home"))) {
       return library;
     }
-    // The names of the functions that it imports stand between zeros.
+    // The names of imported functions are delimited by NUL bytes in the file.
     String content = Files.readString(file, StandardCharsets.ISO_8859_1);
     List<String> reached =
         PARTS.stream()
@@ -48,7 +48,9 @@ public final class LibraryHooks {
     return process.ownLibrary(library);
   }
 
-  /** A program prepares to call a native function through {@code java.lang.foreign}. */
+  /**
+   * Notes that a program is preparing to call a native function through {@code java.lang.foreign}.
+   */
   public static void linking() {
     if (Running.loop() != null) {
       Running.loop()

@@ -3,17 +3,17 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.security.ProtectionDomain;
 
-/** Class loaders: each program is on a system class loader of its own. */
+/** Class loaders: each program has its own system class loader. */
 public final class LoaderHooks {
   private LoaderHooks() {}
 
-  /** The end of {@link ClassLoader#getSystemClassLoader}. */
+  /** Replaces the result of {@link ClassLoader#getSystemClassLoader} with the program's loader. */
   public static ClassLoader systemLoader(ClassLoader real) {
     SimulatedProcess process = Running.process();
     return process == null || process.classes() == null ? real : process.classes();
   }
 
-  /** The end of the constructor of each loader. */
+  /** Called at the end of every class loader's constructor. */
   public static void created(ClassLoader loader) {
     SimulatedProcess process = Running.process();
     if (process != null) {
@@ -31,7 +31,9 @@ public final class LoaderHooks {
         : process.agents().define(loader, name, data, from, length, domain);
   }
 
-  /** Returns the system class loader of the calling process; null if the caller is none. */
+  /**
+   * Returns the system class loader of the calling process; null if the caller is not simulated.
+   */
   public static ClassLoader ofCaller() {
     return Running.process() == null ? null : ClassLoader.getSystemClassLoader();
   }

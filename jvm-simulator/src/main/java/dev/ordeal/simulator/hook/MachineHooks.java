@@ -8,8 +8,8 @@ import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 
 /**
- * The figures of a host: it is idle, half of its memory and disk are free, and its garbage
- * collector never runs. The first argument of a hook is the figure of the real machine.
+ * The metrics of a simulated host: it is idle, half of its memory and disk are free, and its
+ * garbage collector never runs. The first argument of a hook is the real machine's value.
  */
 public final class MachineHooks {
   private static final long MEMORY = 8L << 30;
@@ -21,7 +21,7 @@ public final class MachineHooks {
   /** What {@link File#getTotalSpace} asks for. */
   private static final int SPACE_TOTAL = 0;
 
-  /** Those of the serial collector: eden, survivor and tenured. */
+  /** The number of heap pools of the serial collector: eden, survivor and tenured. */
   private static final int HEAP_POOLS = 3;
 
   private MachineHooks() {}
@@ -40,12 +40,12 @@ public final class MachineHooks {
     return Running.process() == null ? real : 0;
   }
 
-  /** Returns the bytes of the machine's memory. */
+  /** Returns the size of the machine's memory in bytes. */
   public static long memory(long real) {
     return figure(real, MEMORY);
   }
 
-  /** Returns half of them. */
+  /** Returns half the size of the machine's memory. */
   public static long halfOfMemory(long real) {
     return figure(real, MEMORY / 2);
   }
@@ -55,23 +55,26 @@ public final class MachineHooks {
     return figure(real, MOST_FILES);
   }
 
-  /** Returns how many are. */
+  /** Returns how many files are open. */
   public static long openFiles(long real) {
     return figure(real, OPEN_FILES);
   }
 
-  /** Returns the bytes of the disk. */
+  /** Returns the size of the disk in bytes. */
   public static long disk(long real) {
     return figure(real, DISK);
   }
 
-  /** Returns the free ones. */
+  /** Returns the free disk space in bytes. */
   public static long freeDisk(long real) {
     SimulatedProcess process = Running.process();
     return figure(real, process != null && process.disk().trouble().isFull() ? 0 : DISK / 2);
   }
 
-  /** Returns one of these two for {@link File}, which has 0 for a file that does not exist. */
+  /**
+   * Returns the total or free disk space for {@link File}, which reports 0 for a file that does not
+   * exist.
+   */
   public static long space(long real, Object system, File file, int kind) {
     if (Running.process() == null || !file.exists()) {
       return real;
@@ -79,17 +82,17 @@ public final class MachineHooks {
     return kind == SPACE_TOTAL ? disk(real) : freeDisk(real);
   }
 
-  /** Returns the figures of the heap, as {@link Runtime} has them. */
+  /** Returns the heap usage, consistent with what {@link Runtime} reports. */
   public static MemoryUsage heap(MemoryUsage real) {
     return Running.process() == null ? real : partOfHeap(1);
   }
 
-  /** Returns those of the other memory. */
+  /** Returns the non-heap memory usage. */
   public static MemoryUsage besideHeap(MemoryUsage real) {
     return Running.process() == null ? real : new MemoryUsage(0, BESIDE_HEAP / 2, BESIDE_HEAP, -1);
   }
 
-  /** Returns those of a pool; null if it has none of this kind. */
+  /** Returns the usage of a memory pool; null if the pool does not report this kind of usage. */
   public static MemoryUsage pool(MemoryUsage real, MemoryPoolMXBean pool) {
     if (Running.process() == null || real == null) {
       return real;
@@ -104,7 +107,10 @@ public final class MachineHooks {
     return new MemoryUsage(total, used, total, SystemHooks.maxMemory(runtime) / parts);
   }
 
-  /** Returns whether to skip a method about the garbage collector, which would call the program. */
+  /**
+   * Returns whether to skip a method that exposes the garbage collector, which would call back into
+   * the program.
+   */
   public static boolean hidesCollector() {
     return Running.process() != null;
   }

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import javax.management.MBeanServer;
 
 /**
- * What a process learns of itself and its threads. A hook that returns null leaves the answer to
- * the JDK, and one that takes {@code real} gets the JDK's answer.
+ * What the management API tells a process about itself and its threads. A hook that returns null
+ * leaves the answer to the JDK, and one that takes {@code real} gets the JDK's answer.
  */
 public final class ManagementHooks {
-  /** What each step of a thread counts as. */
+  /** The processor time charged for each step of a thread. */
   private static final long STEP_NANOS = 100;
 
   /** Looked up on first use. */
@@ -40,36 +40,36 @@ public final class ManagementHooks {
 
   private ManagementHooks() {}
 
-  /** Returns the process's own server of beans. */
+  /** Returns the process's own MBean server. */
   public static MBeanServer beans() {
     SimulatedProcess process = Running.process();
     return process == null ? null : process.beans();
   }
 
-  /** Returns the options of its command. */
+  /** Returns the JVM options on the process's command line. */
   public static List<String> options() {
     SimulatedProcess process = Running.process();
     return process == null ? null : process.options().all();
   }
 
-  /** Returns its number, which is 1 as in a container. */
+  /** Returns the process id, which is 1 as in a container. */
   public static long pid(long real) {
     return Running.process() == null ? real : 1;
   }
 
-  /** Returns its number and its host. */
+  /** Returns the runtime's name, in the form {@code pid@host}. */
   public static String name() {
     SimulatedProcess process = Running.process();
     return process == null ? null : "1@" + process;
   }
 
-  /** Returns when it started, in milliseconds since 1970. */
+  /** Returns when the process started, in milliseconds since 1970. */
   public static long startTime(long real) {
     SimulatedProcess process = Running.process();
     return process == null ? real : process.startMillis();
   }
 
-  /** Returns for how many milliseconds it has run. */
+  /** Returns the process's uptime in milliseconds. */
   public static long uptime(long real) {
     SimulatedProcess process = Running.process();
     return process == null ? real : process.uptimeMillis();
@@ -80,7 +80,7 @@ public final class ManagementHooks {
     return Running.process() == null ? real : 0;
   }
 
-  /** Returns its platform threads. */
+  /** Returns the process's platform threads. */
   public static Thread[] threads(Thread[] real) {
     SimulatedProcess process = Running.process();
     return process == null
@@ -91,24 +91,27 @@ public final class ManagementHooks {
             .toArray(Thread[]::new);
   }
 
-  /** Returns how many they are. */
+  /** Returns the number of the process's platform threads. */
   public static int threadCount(int real) {
     return Running.process() == null ? real : threads(null).length;
   }
 
-  /** The same where the JDK counts all that ever started. */
+  /** Returns the number of live platform threads in place of the number ever started. */
   public static long startedCount(long real) {
     return Running.process() == null ? real : threads(null).length;
   }
 
-  /** Returns how many of them are daemons. */
+  /** Returns how many of the process's platform threads are daemons. */
   public static int daemonCount(int real) {
     return Running.process() == null
         ? real
         : (int) Stream.of(threads(null)).filter(Thread::isDaemon).count();
   }
 
-  /** Returns the group of a thread, also if its counterpart is asked. */
+  /**
+   * Returns the group of a thread. A virtual thread that stands in for a platform thread reports
+   * that thread's group.
+   */
   public static ThreadGroup group(ThreadGroup real, Thread thread) {
     SimulatedThread simulated = Running.loop() == null ? null : Running.loop().find(thread);
     boolean isCounterpart =
@@ -133,13 +136,13 @@ public final class ManagementHooks {
         : LongStream.of(ids).mapToObj(id -> info(byId(id), depth)).toArray(ThreadInfo[]::new);
   }
 
-  /** The same where locks were asked for. */
+  /** Describes threads by their ids when locks are requested; the locks are still left out. */
   public static ThreadInfo[] infosWithLocks(
       Object bean, long[] ids, boolean monitors, boolean locks, int depth) {
     return infos(bean, ids, depth);
   }
 
-  /** The same for all threads. */
+  /** Describes all threads of the process, without their locks. */
   public static ThreadInfo[] dump(Object bean, boolean monitors, boolean locks, int depth) {
     return Running.process() == null
         ? null
@@ -154,7 +157,7 @@ public final class ManagementHooks {
     if (thread == null) {
       return null;
     }
-    // The flags of the JVM's tool interface.
+    // JVMTI thread state flags.
     int state =
         switch (thread.getState()) {
           case BLOCKED -> 0x401;
@@ -174,7 +177,7 @@ public final class ManagementHooks {
     return thread == null ? real : thread.steps() * STEP_NANOS;
   }
 
-  /** Returns that of a thread by its id; -1 if there is none. */
+  /** Returns the processor time of the thread with this id; -1 if there is no such thread. */
   public static long timeOf(long real, Object bean, long id) {
     if (Running.process() == null) {
       return real;

@@ -4,7 +4,7 @@ import dev.ordeal.simulator.process.JdkInternals;
 import java.lang.invoke.MethodHandle;
 import javax.security.auth.Subject;
 
-/** What programs for JDK 11 to 21 call, and JDK 25 refuses or no longer has. */
+/** Methods that programs written for JDK 11 to 21 call, but that JDK 25 rejects or has removed. */
 public final class RemovedHooks {
   /** Looked up on first use; this class is compiled for Java 17. */
   private static final class Later {
@@ -18,7 +18,7 @@ public final class RemovedHooks {
     return Running.process() != null;
   }
 
-  /** The same for a security manager, which is never asked. */
+  /** Like {@link #accepts}, for installing a security manager. The manager is never consulted. */
   public static boolean acceptsManager(Object manager) {
     if (accepts() && manager != null) {
       Running.loop().note("the program's security manager is never asked, since JDK 25 has none");

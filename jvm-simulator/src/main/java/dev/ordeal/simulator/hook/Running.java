@@ -15,7 +15,7 @@ final class Running {
     return loop == null || loop.current().isForJvm() ? null : loop;
   }
 
-  /** The same, even while the thread works for the whole JVM. */
+  /** Like {@link #loop}, but also returns the loop while the thread works for the whole JVM. */
   static ThreadLoop loopEvenForJvm() {
     ThreadLoop loop = CurrentLoop.get();
     return loop != null && loop.current() != null && loop.isInside() ? loop : null;

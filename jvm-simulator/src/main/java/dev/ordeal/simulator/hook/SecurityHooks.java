@@ -7,7 +7,10 @@ import javax.net.ssl.SSLContext;
 public final class SecurityHooks {
   private SecurityHooks() {}
 
-  /** Sets the default context where the JDK would write the real field by a handle. */
+  /**
+   * Sets the process's default context, where the JDK would write the shared field through a {@link
+   * VarHandle}.
+   */
   public static boolean firstContext(VarHandle field, Object none, SSLContext context) {
     if (Running.process() == null) {
       return field.compareAndSet((SSLContext) none, context);

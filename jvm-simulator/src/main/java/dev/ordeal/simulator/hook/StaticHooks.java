@@ -3,30 +3,32 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.process.SimulatedProcess;
 
 /**
- * Reads and writes those static fields of the JDK of which each process has its own. Each hook gets
- * what the real field holds, and the number of the field.
+ * Reads and writes the JDK's static fields that are kept per process. Each hook receives the value
+ * of the real field and the field's number.
  */
 public final class StaticHooks {
   private StaticHooks() {}
 
-  /** Returns what the caller reads. */
+  /** Returns the field's value for the caller. */
   public static Object getObject(Object real, int field) {
     SimulatedProcess process = Running.process();
     return process == null ? real : process.jdk().get(field, real);
   }
 
-  /** The same for a {@code long}. */
+  /** Reads a {@code long} field. */
   public static long getLong(long real, int field) {
     Object value = getObject(real, field);
     return value == null ? 0 : (Long) value;
   }
 
-  /** The same for smaller numbers and truth values. */
+  /** Reads a field of a smaller integer type or a {@code boolean}. */
   public static int getInt(int real, int field) {
     return (int) getLong(real, field);
   }
 
-  /** Takes what the caller writes; returns what the real field holds afterwards. */
+  /**
+   * Stores the value for the caller; returns the value that the real field must hold afterwards.
+   */
   public static Object putObject(Object value, Object real, int field) {
     SimulatedProcess process = Running.process();
     if (process == null) {
@@ -36,12 +38,12 @@ public final class StaticHooks {
     return real;
   }
 
-  /** The same for a {@code long}. */
+  /** Writes a {@code long} field. */
   public static long putLong(long value, long real, int field) {
     return (Long) putObject(value, real, field);
   }
 
-  /** The same for smaller numbers and truth values. */
+  /** Writes a field of a smaller integer type or a {@code boolean}. */
   public static int putInt(int value, int real, int field) {
     return (int) putLong(value, real, field);
   }

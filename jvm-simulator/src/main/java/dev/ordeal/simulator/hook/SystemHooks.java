@@ -83,7 +83,9 @@ public final class SystemHooks {
     return process == null ? real : process.properties();
   }
 
-  /** Replaces them; returns false if the caller is not simulated. */
+  /**
+   * Replaces the system properties of the process; returns false if the caller is not simulated.
+   */
   public static boolean setProperties(Properties properties) {
     SimulatedProcess process = Running.process();
     if (process != null && properties != null) {
@@ -121,8 +123,8 @@ public final class SystemHooks {
   }
 
   /**
-   * Returns true: the JDK's own loggers serve all processes, so they never turn to the handlers of
-   * one. They print warnings to the standard error of whoever calls them.
+   * Returns true: the JDK's own loggers serve all processes, so they are never redirected to one
+   * process's handlers. They print warnings to the caller's standard error.
    */
   public static boolean keepsPlainLoggers() {
     return true;

@@ -66,8 +66,9 @@ public final class TimeHooks {
   }
 
   /**
-   * Returns whether a certificate begins after a date. One that was made for the simulation, on a
-   * later day than its usual one, is valid from the start.
+   * Returns whether a certificate's validity begins after {@code now}. A certificate made for the
+   * simulation, on a later day than the default start date, counts as valid from the start unless
+   * the date was set.
    */
   @SuppressWarnings("JavaUtilDate") // The JDK uses it.
   public static boolean isNotYetValid(Date begins, Date now) {

@@ -51,7 +51,10 @@ public final class ClassHeaders {
     }
   }
 
-  /** Gives an object that no other thread knows yet a hash code, unless it has one. */
+  /**
+   * Sets the identity hash code of an object that no other thread can see yet, unless it already
+   * has one.
+   */
   public static void identify(Object fresh, int hash) {
     long header = header(fresh);
     if (SHIFT >= 0 && header >>> SHIFT == 0) {

@@ -17,10 +17,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A group of asynchronous channels. Each operation waits in a thread of its own, and the group's
- * pool calls the program with the result.
+ * pool calls the completion handler with the result.
  */
 final class AsynchronousGroup extends AsynchronousChannelGroup {
-  /** Null for the default group, in which the thread that has waited calls the program. */
+  /**
+   * Null for the default group, where the thread that waited calls the completion handler itself.
+   */
   private final ExecutorService pool;
 
   private final List<Channel> channels = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 /** Gives simulated threads their asynchronous channels. */
 public final class AsynchronousProvider extends AsynchronousChannelProvider {
-  /** The only one, which has no state. */
+  /** The single, stateless instance. */
   public static final AsynchronousProvider INSTANCE = new AsynchronousProvider();
 
   private AsynchronousProvider() {}
@@ -21,7 +21,7 @@ public final class AsynchronousProvider extends AsynchronousChannelProvider {
   @Override
   public AsynchronousChannelGroup openAsynchronousChannelGroup(int threads, ThreadFactory factory) {
     ThreadPoolExecutor pool = (ThreadPoolExecutor) Executors.newFixedThreadPool(threads, factory);
-    // As in the JDK, they keep the process alive.
+    // As in the JDK, the pool's threads keep the process alive.
     pool.prestartAllCoreThreads();
     return new AsynchronousGroup(this, pool);
   }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 
-/** An asynchronous channel that accepts connections, by means of a blocking one. */
+/** An asynchronous server socket channel, built on a blocking one. */
 final class AsynchronousServer extends AsynchronousServerSocketChannel {
   private final AsynchronousGroup group;
   private final SimulatedServerSocketChannel channel =

@@ -22,12 +22,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** An asynchronous connection, by means of a channel that does not block. */
+/** An asynchronous socket channel, built on a non-blocking one. */
 final class AsynchronousSocket extends AsynchronousSocketChannel {
   private final AsynchronousGroup group;
   private final SimulatedSocketChannel channel;
 
-  /** The operations that have begun and not ended, as {@link SelectionKey} has them. */
+  /** The operations in progress, as a set of {@link SelectionKey} bits. */
   private int pending;
 
   AsynchronousSocket(AsynchronousGroup group, SimulatedSocketChannel channel) {

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** Copies between buffers, for channels that read into several or write from several at once. */
+/** Copies between buffers, for scattering reads and gathering writes. */
 final class Buffers {
   private Buffers() {}
 
-  /** Moves as much as fits; returns how much that was. */
+  /** Moves as many bytes as fit, and returns their number. */
   static int move(ByteBuffer from, ByteBuffer to) {
     int count = Math.min(from.remaining(), to.remaining());
     to.put(from.slice(from.position(), count));
@@ -16,7 +16,7 @@ final class Buffers {
     return count;
   }
 
-  /** Moves as much as fits into some of these buffers. */
+  /** Moves as many bytes as fit into a range of the buffers. */
   static long scatter(ByteBuffer from, ByteBuffer[] to, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, to.length);
     long count = 0;
@@ -26,7 +26,7 @@ final class Buffers {
     return count;
   }
 
-  /** Returns how much is left in some of these buffers. */
+  /** Returns how many bytes remain in a range of the buffers. */
   static long remaining(ByteBuffer[] buffers, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, buffers.length);
     return Arrays.stream(buffers, offset, offset + length).mapToLong(ByteBuffer::remaining).sum();

@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** A UDP socket, as the kernel has it. */
+/** The kernel's side of a UDP socket. */
 final class DatagramPort extends Waiters {
-  /** The most that fits into a packet of IPv4. */
+  /** The largest UDP payload that fits into an IPv4 packet. */
   private static final int MOST_BYTES = 65_507;
 
   /** A datagram that has arrived. */
@@ -194,7 +194,10 @@ final class DatagramPort extends Waiters {
 
   // ---- receiving
 
-  /** Drops it if the buffer is full, of which Linux gives twice what was asked for. */
+  /**
+   * Queues a datagram, or drops it if the receive buffer is full. Linux allows twice the requested
+   * buffer size.
+   */
   private void put(InetSocketAddress sender, byte[] data) {
     if (receivedBytes / 2 < options.get(StandardSocketOptions.SO_RCVBUF)) {
       received.add(new Datagram(sender, ByteBuffer.wrap(data)));

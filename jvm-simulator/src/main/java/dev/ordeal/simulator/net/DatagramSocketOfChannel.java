@@ -31,7 +31,8 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Set;
 
 /**
- * The {@link MulticastSocket} view of a channel. Every UDP socket of the JDK hands its work to one.
+ * The {@link MulticastSocket} view of a channel. Every UDP socket of the JDK delegates to such a
+ * view.
  */
 @SuppressWarnings({"deprecation", "removal"}) // Programs call those methods too.
 final class DatagramSocketOfChannel extends MulticastSocket {
@@ -136,7 +137,10 @@ final class DatagramSocketOfChannel extends MulticastSocket {
     }
   }
 
-  /** A packet has room of its own, which the length of the last datagram must not change. */
+  /**
+   * Copies a datagram into a packet and preserves the packet's capacity, which must not shrink to
+   * the length of the last datagram.
+   */
   private static void fill(DatagramPacket packet, DatagramPort.Datagram datagram) {
     try {
       Field room = DatagramPacket.class.getDeclaredField("bufLength");

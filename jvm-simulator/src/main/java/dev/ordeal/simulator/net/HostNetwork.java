@@ -155,12 +155,12 @@ public final class HostNetwork {
     return at.isLoopbackAddress() || at.isAnyLocalAddress() ? this : internet.find(at);
   }
 
-  /** Returns whether this is one of its addresses, or stands for all of them. */
+  /** Returns whether an address is one of this host's, or the wildcard address. */
   boolean has(InetAddress at) {
     return find(at) == this;
   }
 
-  /** Returns the address from which it sends to another one. */
+  /** Returns the source address that this host uses for a destination. */
   InetAddress addressTowards(InetAddress to) {
     return to.isLoopbackAddress() ? LOOPBACK : address;
   }
@@ -258,9 +258,9 @@ public final class HostNetwork {
   /**
    * Repeats and reorders datagrams to another host. TCP hides both.
    *
-   * @param duplication the probability that one arrives twice, 0 to 1
-   * @param reordering the probability that one takes longer, so that others overtake it
-   * @param longer by how many nanoseconds at most
+   * @param duplication the probability that a datagram arrives twice, 0 to 1
+   * @param reordering the probability that a datagram is delayed, so that others overtake it
+   * @param longer the longest such delay, in nanoseconds
    */
   public void disorder(HostNetwork to, double duplication, double reordering, long longer) {
     to(to).disorder(duplication, reordering, longer);

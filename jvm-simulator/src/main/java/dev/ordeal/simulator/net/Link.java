@@ -36,7 +36,9 @@ final class Link {
   private double reordering;
   private long longer;
 
-  /** When the last datagram arrives that nothing may overtake; 0 before the first one. */
+  /**
+   * The arrival time of the last datagram, which later ones must not overtake; 0 before the first.
+   */
   private long lastDatagram;
 
   Link(ThreadLoop loop, SplittableRandom random, boolean toItself) {
@@ -147,7 +149,7 @@ final class Link {
     longer = newLonger;
   }
 
-  /** Sends a datagram of a program. They keep their order unless a fault changes it. */
+  /** Sends a program's datagram. Datagrams keep their order unless a fault changes it. */
   void sendDatagram(Runnable arrive) {
     boolean lost = happens(loss) || cut || down;
     lastDatagram = Math.max(lastDatagram + 1, loop.now() + (toItself ? TO_ITSELF_NANOS : travel()));

@@ -25,7 +25,7 @@ final class Listener extends Waiters {
     return address;
   }
 
-  /** Returns whether it takes connections to this one of its host's addresses. */
+  /** Returns whether it accepts connections to the given address of its host. */
   boolean isAt(InetAddress at) {
     return address.getAddress().isAnyLocalAddress() || address.getAddress().equals(at);
   }

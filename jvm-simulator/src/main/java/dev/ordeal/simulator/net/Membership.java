@@ -7,7 +7,7 @@ import java.nio.channels.MulticastChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** That a UDP socket has joined a multicast group. */
+/** A UDP socket's membership in a multicast group. */
 final class Membership extends MembershipKey {
   private final SimulatedDatagramChannel channel;
   private final InetAddress group;

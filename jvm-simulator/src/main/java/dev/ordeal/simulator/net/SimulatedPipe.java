@@ -13,10 +13,10 @@ import java.util.Objects;
 
 /** A pipe within a process, on which a simulated selector can wait. */
 final class SimulatedPipe extends Pipe {
-  /** What a pipe of Linux holds. */
+  /** The capacity of a Linux pipe. */
   private static final int BYTES = 1 << 16;
 
-  /** Its content lies before its position. */
+  /** Holds the unread bytes, from index 0 up to its position. */
   private final ByteBuffer buffer = ByteBuffer.allocate(BYTES);
 
   private final Waiters waiters = new Waiters();

@@ -34,7 +34,7 @@ final class SocketOptionValues {
 
   private static final Integer BUFFER = 65_536;
 
-  /** What Java shows of the default of Linux. */
+  /** Linux's default buffer size, as Java reports it. */
   private static final Integer DATAGRAM_BUFFER = 106_496;
 
   private final Map<String, Object> values = new HashMap<>();

@@ -13,14 +13,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The transformers that the Java agents of a process have added. They run before the JVM sees a
- * class: within the JVM's own call, the classes that they load would not be simulated.
+ * class: if they ran inside the JVM's own transformer call, the classes that they load would not be
+ * simulated.
  */
 public final class Agents {
   private static volatile Instrumentation ofJvm;
 
   private final List<ClassFileTransformer> transformers = new CopyOnWriteArrayList<>();
 
-  /** As in the JVM, what a thread loads while it transforms stays as it is. */
+  /**
+   * The threads that are inside a transformer. As in the JVM, classes that they load meanwhile are
+   * not transformed.
+   */
   private final Set<Thread> transforming = new HashSet<>();
 
   /** Looked up on first use, since few programs have agents. */
@@ -46,7 +50,7 @@ public final class Agents {
     ofJvm = instrumentation;
   }
 
-  /** Returns what changes the whole JVM. */
+  /** Returns the real instrumentation, which affects the whole JVM. */
   public static Instrumentation ofJvm() {
     return ofJvm;
   }
@@ -56,7 +60,7 @@ public final class Agents {
     transformers.add(transformer);
   }
 
-  /** Removes one; returns whether it was there. */
+  /** Removes a transformer; returns whether it was there. */
   public boolean remove(ClassFileTransformer transformer) {
     return transformers.remove(transformer);
   }

@@ -8,7 +8,10 @@ import java.time.Instant;
  * or run at another speed, or set the time of day wrong.
  */
 public final class HostClock {
-  /** When a simulation begins, unless that is set. It is fixed, so that a seed lasts. */
+  /**
+   * The default start date of a simulation. It is fixed, so that a seed gives the same run on any
+   * day.
+   */
   public static final Instant USUAL_BEGINNING = Instant.parse("2026-01-01T00:00:00Z");
 
   private static final long NANOS = 1_000_000_000L;
@@ -27,7 +30,10 @@ public final class HostClock {
     beginning = date;
   }
 
-  /** Returns whether nobody has set the date, and a time is on a later day than the usual one. */
+  /**
+   * Returns whether the start date is still the default, and {@code time} is more than a day after
+   * it.
+   */
   public boolean isStuckBefore(Instant time) {
     return beginning.equals(USUAL_BEGINNING) && time.isAfter(beginning.plus(Duration.ofDays(1)));
   }

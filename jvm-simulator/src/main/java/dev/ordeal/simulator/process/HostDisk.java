@@ -124,7 +124,7 @@ public final class HostDisk {
 
   /** Copies a native library to where programs do not see it. */
   Path copyLibrary(Path library) throws IOException {
-    // Netty's libraries read from their name in which package their classes are.
+    // Keep the file name: Netty's libraries derive the package of their classes from it.
     Path folder = Files.createDirectories(links.resolve("library-" + count++));
     return Files.copy(library, folder.resolve(library.getFileName()));
   }

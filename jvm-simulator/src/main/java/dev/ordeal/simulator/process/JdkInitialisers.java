@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** Runs class initialisers of the JDK again, each from a copy in a hidden class beside it. */
 public final class JdkInitialisers {
-  /** The method that such a copy has. */
+  /** The name of the method that holds the copied initialiser. */
   public static final String METHOD = "initialise";
 
   private static final Map<String, MethodHandle> KNOWN = new ConcurrentHashMap<>();
@@ -18,7 +18,7 @@ public final class JdkInitialisers {
 
   private JdkInitialisers() {}
 
-  /** Called by the agent with what writes the class file of a copy. */
+  /** Called by the agent with the function that generates the class file of a copy. */
   public static void prepare(Function<Class<?>, byte[]> copier) {
     copies = copier;
   }

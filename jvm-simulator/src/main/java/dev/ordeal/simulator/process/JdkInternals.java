@@ -33,7 +33,7 @@ public final class JdkInternals {
     }
   }
 
-  /** Calls what throws no checked exception. */
+  /** Calls a method that throws no checked exceptions. */
   public static Object call(MethodHandle method, Object... arguments) {
     try {
       return method.invokeWithArguments(arguments);

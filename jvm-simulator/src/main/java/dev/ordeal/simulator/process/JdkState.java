@@ -8,7 +8,7 @@ import java.util.Hashtable;
 import java.util.List;
 import java.util.Set;
 
-/** What the fields in the table of {@link JdkStatic} hold for one process. */
+/** One process's values of the fields listed in {@link JdkStatic}. */
 public final class JdkState {
   /** Stands for null, since null stands for a field that was never used. */
   private static final Object NULL = new Object();
@@ -42,7 +42,7 @@ public final class JdkState {
   /**
    * Reads a field; null also stands for zero.
    *
-   * @param ofJvm what it holds outside of all processes
+   * @param ofJvm the field's value outside of any process
    */
   public Object get(int field, Object ofJvm) {
     if (field >= values.length || values[field] == null) {

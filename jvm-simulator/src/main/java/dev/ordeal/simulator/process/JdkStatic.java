@@ -3,22 +3,22 @@ package dev.ordeal.simulator.process;
 import java.util.List;
 
 /**
- * Static fields of a class of the JDK of which each process has its own. All other static fields
- * are those of the JVM, and so is all that the JDK's class initialisers see.
+ * Static fields of a JDK class that are kept per process. All other static fields are shared by the
+ * whole JVM, and the JDK's class initialisers see only the JVM's values.
  *
  * @param type the class, as in {@code java/net/URL}
  * @param start what the fields hold when a process first uses them
- * @param fields their names; none for all
+ * @param fields their names; an empty list means all fields
  */
 public record JdkStatic(String type, Start start, List<String> fields) {
 
-  /** What a field holds at first. */
+  /** The initial value of a field. */
   public enum Start {
     /** Null or zero; the JDK fills it when it is needed. */
     EMPTY,
-    /** What it holds for the JVM; a copy if that is a table. */
+    /** The JVM's value; a copy of it if it is a hash table. */
     INHERITED,
-    /** What the class initialiser gives it, which runs again for the process. */
+    /** The value set by the class initialiser, which runs again for the process. */
     INITIALISED,
     /** What the method {@code initDefault} of its class returns. */
     DEFAULT
@@ -27,7 +27,7 @@ public record JdkStatic(String type, Start start, List<String> fields) {
   private static final String SSL = "sun/security/ssl/";
   private static final String RMI = "sun/rmi/transport/";
 
-  /** The table. */
+  /** All fields that are kept per process. */
   public static final List<JdkStatic> ALL =
       List.of(
           // What the JVM reads from its properties as it starts.
@@ -125,7 +125,7 @@ public record JdkStatic(String type, Start start, List<String> fields) {
     return new JdkStatic(type, Start.INITIALISED, List.of(fields));
   }
 
-  /** Returns whether a field of its class is meant; never one that the compiler has added. */
+  /** Returns whether this entry covers a field of its class. Synthetic fields are never covered. */
   public boolean has(String field) {
     return fields.isEmpty() ? field.indexOf('$') < 0 : fields.contains(field);
   }

@@ -19,7 +19,7 @@ public final class JvmOptions {
       Pattern.compile("(?:-Xmx|-XX:MaxHeapSize=)(\\d{1,12})(?i)([kmgt]?)");
   private static final Pattern PROCESSORS = Pattern.compile("-XX:ActiveProcessorCount=(\\d{1,4})");
 
-  /** Others see to these, or the simulator's JVM runs as they say. */
+  /** Options that are handled elsewhere, or that match how the simulator's JVM runs anyway. */
   private static final Pattern IN_EFFECT =
       Pattern.compile(
           "-D.*|-(ea|da|enableassertions|disableassertions)(:.*)?|-dsa|-server|-Xshare:auto"
@@ -82,7 +82,7 @@ public final class JvmOptions {
     }
   }
 
-  /** Returns them as they were given. */
+  /** Returns the options as they were given. */
   public List<String> all() {
     return all;
   }
@@ -91,7 +91,7 @@ public final class JvmOptions {
   public void grant(ClassLoader loader) {
     for (Access access : accesses) {
       Module module = ModuleLayer.boot().findModule(access.module()).orElse(null);
-      // A real JVM only warns of the others.
+      // A real JVM only warns about unknown modules and packages.
       if (module != null && module.getPackages().contains(access.packageName())) {
         MethodHandle add = access.deep() ? Modules.OPEN : Modules.EXPORT;
         JdkInternals.call(add, module, access.packageName(), loader.getUnnamedModule());
@@ -104,17 +104,17 @@ public final class JvmOptions {
     return List.copyOf(agents);
   }
 
-  /** Returns the size of the heap in bytes. The program is told it, but may use more. */
+  /** Returns the size of the heap in bytes. The program sees this size, but may use more. */
   public OptionalLong heap() {
     return heap;
   }
 
-  /** Returns how many processors the program is told of. */
+  /** Returns the number of processors that the program sees. */
   public OptionalInt processors() {
     return processors;
   }
 
-  /** Returns those that have no effect in a simulation. */
+  /** Returns the options that have no effect in a simulation. */
   public List<String> idle() {
     return List.copyOf(idle);
   }

@@ -84,8 +84,8 @@ public final class LastException {
   }
 
   /**
-   * Returns whether the simulator has refused something, has spoilt a class, or has thrown what the
-   * JDK would not.
+   * Returns whether the simulator has refused something, has corrupted a class, or has thrown an
+   * exception that the JDK would not.
    */
   public boolean isOfSimulator() {
     String root = cause == null ? head : cause;

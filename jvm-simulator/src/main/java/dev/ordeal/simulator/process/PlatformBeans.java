@@ -19,8 +19,8 @@ import javax.management.ObjectName;
 import javax.management.ReflectionException;
 
 /**
- * The platform's management beans in the server of a process. Making them anew would take longer
- * than a short trial, so each passes its calls to that of the JVM, which answers for the caller.
+ * The platform MBeans in a process's MBean server. Creating them afresh would take longer than a
+ * short trial, so each delegates to the JVM's bean, which answers for the calling process.
  */
 public final class PlatformBeans {
   private static final List<String> PATTERNS =
@@ -30,7 +30,7 @@ public final class PlatformBeans {
           "java.util.logging:*",
           "com.sun.management:type=HotSpotDiagnostic");
 
-  /** Native code counts these. */
+  /** The garbage collector's attributes that come from native code. */
   private static final List<String> OF_COLLECTOR = List.of("CollectionCount", "CollectionTime");
 
   private static final TreeSet<ObjectName> NAMES = new TreeSet<>();
@@ -58,7 +58,7 @@ public final class PlatformBeans {
     return server;
   }
 
-  /** Takes listeners, but never calls them. */
+  /** Delegates to a bean of the JVM. It accepts listeners, but never calls them. */
   private static final class Bean extends NotificationBroadcasterSupport implements DynamicMBean {
     private final ObjectName name;
 

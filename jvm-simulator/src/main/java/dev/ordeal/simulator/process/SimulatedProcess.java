@@ -152,7 +152,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     return classes;
   }
 
-  /** Makes it a program, before its first step. */
+  /** Sets the class loader and options of its program. Call this before its first step. */
   public void setProgram(ClassLoader loader, JvmOptions given) {
     classes = loader;
     options = given;
@@ -178,7 +178,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     return Path.of(temporary);
   }
 
-  /** Returns how many processors it is told of. */
+  /** Returns the number of processors that it sees. */
   public int processors() {
     return options.processors().orElse(Runtime.getRuntime().availableProcessors());
   }
@@ -421,7 +421,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     }
     locks.clear();
     beans = null;
-    // These lead to all classes of the program.
+    // These would keep all of the program's classes reachable.
     jdk = new JdkState();
     agents = new Agents();
     classes = null;

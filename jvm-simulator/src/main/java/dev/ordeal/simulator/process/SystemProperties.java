@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * The system properties of a process. They notice which of those that were given for the JDK nobody
- * reads for this process, since the JDK has read them once for all.
+ * The system properties of a process. They track which JDK properties given with {@code -D} the
+ * process never reads, which happens when the JDK has read a property once for all processes.
  */
 public final class SystemProperties extends Properties {
   private static final long serialVersionUID = 1;
@@ -37,7 +37,7 @@ public final class SystemProperties extends Properties {
     return super.getProperty(name);
   }
 
-  /** Returns the names of those that nobody has read so far. */
+  /** Returns the names of the given JDK properties that have not been read so far. */
   public List<String> unread() {
     return List.copyOf(unread);
   }

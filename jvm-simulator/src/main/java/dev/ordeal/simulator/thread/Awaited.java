@@ -2,8 +2,8 @@ package dev.ordeal.simulator.thread;
 
 import java.util.Optional;
 
-/** What a thread parks on while it waits for another host. */
+/** The blocker on which a thread parks while it waits for another host. */
 public interface Awaited {
-  /** Returns that host, if there is one. */
+  /** Returns the name of the awaited host, if there is one. */
   Optional<String> awaitedHost();
 }

@@ -25,7 +25,7 @@ public final class CurrentLoop {
     nestForJvm(1);
   }
 
-  /** Ends that; calls may be nested. */
+  /** Undoes {@link #beginForJvm}; calls may be nested. */
   public static void endForJvm() {
     nestForJvm(-1);
   }

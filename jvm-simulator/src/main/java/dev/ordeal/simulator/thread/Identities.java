@@ -1,8 +1,9 @@
 package dev.ordeal.simulator.thread;
 
 /**
- * Draws the identity hash codes of new objects. They start anew at each step, so an object that is
- * made in one run only, such as an entry of a weak cache, does not change all later ones.
+ * Draws the identity hash codes of new objects. The generator is reseeded at each step, so an
+ * object that is created in only one run, such as an entry of a weak cache, does not shift all
+ * later hash codes.
  */
 public final class Identities {
   /** Static, since a draw must cost next to nothing; only the running thread changes it. */

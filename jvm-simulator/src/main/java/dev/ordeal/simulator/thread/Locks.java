@@ -34,7 +34,7 @@ record Locks(SimulatedThread thread, Object wanted, Thread owner, List<Object> m
     return of(thread, true);
   }
 
-  /** Looks only at what a thread holds; it may be doing anything. */
+  /** Looks only at the monitors that a thread holds; the thread need not be waiting for a lock. */
   static Locks heldBy(SimulatedThread thread) {
     return of(thread, false);
   }

@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
-/** Keeps the running thread from making way for others, as a real class initialiser does. */
+/** Keeps the running thread from yielding to others, as in a real class initialiser. */
 public final class Pinning {
   private static final MethodHandle PIN = continuation("pin");
   private static final MethodHandle UNPIN = continuation("unpin");
@@ -20,7 +20,7 @@ public final class Pinning {
     }
   }
 
-  /** Begins that; calls may be nested. */
+  /** Pins the running thread; calls may be nested. */
   public static void pin() {
     try {
       PIN.invokeExact();
@@ -29,7 +29,7 @@ public final class Pinning {
     }
   }
 
-  /** Ends it. */
+  /** Undoes {@link #pin}. */
   public static void unpin() {
     try {
       UNPIN.invokeExact();

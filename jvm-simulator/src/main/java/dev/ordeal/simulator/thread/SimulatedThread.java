@@ -80,7 +80,7 @@ public final class SimulatedThread implements Runnable {
     forJvm += levels;
   }
 
-  /** Returns how often it ran. */
+  /** Returns the number of steps that it has run. */
   public long steps() {
     return steps;
   }

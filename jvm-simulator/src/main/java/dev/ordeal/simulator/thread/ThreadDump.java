@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Writes what threads do as {@code jstack} does, and whom each of them waits for. */
+/** Writes a thread dump in the style of {@code jstack}, adding what each thread waits for. */
 final class ThreadDump {
   private ThreadDump() {}
 

@@ -255,12 +255,12 @@ public final class ThreadLoop {
     problems.accept(problem);
   }
 
-  /** Tells where a program does not see what it would on a real machine; the run goes on. */
+  /** Records a difference from a real machine that a program has run into; the run goes on. */
   public void note(String difference) {
     notes.add(difference);
   }
 
-  /** Returns what was noted, each once. */
+  /** Returns the notes, without duplicates. */
   public List<String> notes() {
     return List.copyOf(notes);
   }

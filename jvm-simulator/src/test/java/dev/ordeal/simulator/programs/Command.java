@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import javax.management.ObjectName;
 import javax.security.auth.Subject;
 
-/** Prints what its command has brought about. It is a Java agent too. */
+/** Prints the effects of its command line. It is also a Java agent. */
 public final class Command {
-  /** The agent changes its word. */
+  /** The class whose string constant the agent replaces. */
   static final class Changed {
     private Changed() {}
 
@@ -36,7 +36,7 @@ public final class Command {
     }
   }
 
-  /** Tells the time, from a loader that is not below the program's. */
+  /** Tells the time, from a class loader that does not descend from the program's. */
   public static final class Apart implements LongSupplier {
     /** Called by reflection. */
     public Apart() {}
@@ -49,7 +49,9 @@ public final class Command {
 
   private Command() {}
 
-  /** Replaces the word by the agent's argument, which is as long. */
+  /**
+   * Replaces the string in {@link Changed} with the agent's argument, which has the same length.
+   */
   public static void premain(String word, Instrumentation instrumentation) {
     instrumentation.addTransformer(
         new ClassFileTransformer() {

@@ -28,7 +28,7 @@ import javax.net.ssl.SSLContext;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 
-/** Changes what the JDK has once for each JVM, and prints what it finds before and afterwards. */
+/** Changes the JDK's JVM-wide state, and prints what it finds before and afterwards. */
 public final class JdkUser {
   private static final int REGISTRY_PORT = 1099;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 public final class WebClients {
   private WebClients() {}
 
-  /** The arguments are the host, and whether the garbage collector comes. */
+  /** The arguments are the host, and whether to run the garbage collector. */
   public static void main(String[] arguments) throws Exception {
     URI uri = URI.create("http://" + arguments[0] + "/");
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(2)).build();

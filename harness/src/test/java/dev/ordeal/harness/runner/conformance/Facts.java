@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 
-/** Prints what a program sees of its JVM and machine, in words that no real machine changes. */
+/**
+ * Prints what a program observes of its JVM and machine, in a form that is the same on every real
+ * machine.
+ */
 public final class Facts {
   static final String MARK = "FACT ";
   static final int PORT = 7000;
@@ -37,7 +40,7 @@ public final class Facts {
     }
   }
 
-  /** The arguments are a folder of its own, and whether to listen on a port at the end. */
+  /** Takes a folder for this program alone, and whether to listen on a port at the end. */
   public static void main(String[] arguments) throws Exception {
     Path folder = Path.of(arguments[0]);
     JdkFacts.print(folder);

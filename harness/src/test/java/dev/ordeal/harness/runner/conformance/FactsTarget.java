@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Nodes that print their {@link Facts}, and are ready then. They serve nobody. */
+/** Nodes that print their {@link Facts} and then report ready. They serve no requests. */
 public final class FactsTarget implements Target {
   /** Returns the arguments of {@code java}. */
   static List<String> arguments(String folder, boolean listens) {

@@ -24,7 +24,10 @@ import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
 
-/** What the command line does, and the state of the JDK: a second node must find it untouched. */
+/**
+ * The effects of the command line, and the JDK's global state, which a second node must find
+ * untouched.
+ */
 final class JdkFacts {
   static final List<String> OPTIONS =
       List.of(
