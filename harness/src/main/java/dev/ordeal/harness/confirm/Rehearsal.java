@@ -68,14 +68,14 @@ record Rehearsal(
 
   /** While a thread stands in a trap, there is no time to ask the nodes. */
   private static boolean needsState(int number, Move move, List<Hold> holds) {
-    if (holds.stream()
-        .anyMatch(
-            hold ->
-                hold.isTrap() && Math.abs(move.atNanos() - hold.atNanos()) <= Hold.AT_ONCE_NANOS)) {
-      return number == 0;
+    if (number == 0) {
+      return true;
     }
-    return number == 0
-        || !(move instanceof Move.Call)
-        || holds.stream().anyMatch(hold -> hold.from() == number);
+    boolean atTrap =
+        holds.stream()
+            .filter(Hold::isTrap)
+            .anyMatch(trap -> Math.abs(move.atNanos() - trap.atNanos()) <= Hold.AT_ONCE_NANOS);
+    return !atTrap
+        && (!(move instanceof Move.Call) || holds.stream().anyMatch(hold -> hold.from() == number));
   }
 }
