@@ -35,15 +35,9 @@ public record TrialScript(
   /** Separates the draw of the core from those of workload and nemesis, which share the seed. */
   private static final long CORE = 0x636f_7265L;
 
-  /** Creates a script without a director. */
-  public TrialScript(
-      Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk, Inspection inspection) {
-    this(workload, schedule, heal, walk, inspection, Optional.empty());
-  }
-
   /** Creates a script that runs to its end. */
   public TrialScript(Workload workload, Schedule schedule, Heal heal, Optional<Walk> walk) {
-    this(workload, schedule, heal, walk, Inspection.NONE);
+    this(workload, schedule, heal, walk, Inspection.NONE, Optional.empty());
   }
 
   /** Creates a script without a walk. */
