@@ -19,12 +19,6 @@ import java.util.regex.Pattern;
 record Cast(List<String> parts, List<String> players) {
   private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
-  static List<String> victims(FaultInjection fault) {
-    return fault.details().get("nodes") instanceof List<?> nodes
-        ? nodes.stream().map(Object::toString).toList()
-        : List.of();
-  }
-
   String player(String part) {
     return players.get(parts.indexOf(part));
   }

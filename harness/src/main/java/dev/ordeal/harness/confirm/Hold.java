@@ -1,6 +1,7 @@
 package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
+import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
@@ -96,7 +97,7 @@ record Hold(
   private static boolean ends(Move move, String node) {
     return move instanceof Move.Begin begin
         && List.of("kill", "power", "wipe").contains(begin.fault().family())
-        && Cast.victims(begin.fault()).contains(node);
+        && Victims.of(begin.fault()).contains(node);
   }
 
   /** Returns a kind that real processes can have too: their names of files and threads differ. */

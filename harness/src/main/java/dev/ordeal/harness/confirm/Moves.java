@@ -1,5 +1,6 @@
 package dev.ordeal.harness.confirm;
 
+import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
@@ -104,6 +105,6 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
     }
     return List.of("kill", "power").contains(fault.family())
         && List.of("kill", "pause").contains(old.family())
-        && Cast.victims(fault).equals(Cast.victims(old));
+        && Victims.of(fault).equals(Victims.of(old));
   }
 }

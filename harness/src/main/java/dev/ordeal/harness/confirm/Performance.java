@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
+import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
@@ -215,7 +216,7 @@ final class Performance implements Director {
   private void endUnhealed(int number) {
     Evidence evidence =
         Evidence.same(
-            Cast.victims(inForce.remove(number)),
+            Victims.of(inForce.remove(number)),
             Evidence.Status.INSTALLED,
             "the next fault follows");
     stage.end(number, () -> CompletableFuture.completedFuture(evidence));
@@ -282,7 +283,7 @@ final class Performance implements Director {
     } else if (!player.equals(leader)) {
       differences.add(cast.part(leader) + " came to lead in place of " + part);
       if (inForce.values().stream()
-          .flatMap(fault -> Cast.victims(fault).stream())
+          .flatMap(fault -> Victims.of(fault).stream())
           .noneMatch(List.of(player, leader)::contains)) {
         cast = cast.swapped(player, leader);
       }

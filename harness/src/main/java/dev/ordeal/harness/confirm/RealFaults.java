@@ -1,5 +1,6 @@
 package dev.ordeal.harness.confirm;
 
+import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -81,7 +82,7 @@ final class RealFaults {
 
   /** Peers must not see connections close, so the process is stopped until the power returns. */
   private static FaultInjection silentPower(FaultInjection fault) {
-    Set<String> nodes = new LinkedHashSet<>(Cast.victims(fault));
+    Set<String> nodes = new LinkedHashSet<>(Victims.of(fault));
     return new InPlaceOf(
         fault,
         cluster ->
@@ -102,7 +103,7 @@ final class RealFaults {
   }
 
   private static FaultInjection slowFsyncs(FaultInjection fault, HeldThreads threads) {
-    List<String> nodes = Cast.victims(fault);
+    List<String> nodes = Victims.of(fault);
     long millis = fault.details().get(MILLIS) instanceof Number n ? n.longValue() : USUAL_MILLIS;
     return new InPlaceOf(
         fault,

@@ -2,6 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
@@ -42,9 +43,9 @@ class CastTests {
 
         FaultInjection real = cast.fault(simulated, Faults.BUILT_IN);
 
-        assertThat(Cast.victims(real))
+        assertThat(Victims.of(real))
             .containsExactlyInAnyOrderElementsOf(
-                Cast.victims(simulated).stream().map(cast::player).toList());
+                Victims.of(simulated).stream().map(cast::player).toList());
         assertThat(new Cast(players, NODES).fault(real, Faults.BUILT_IN).what())
             .isEqualTo(simulated.what());
       }

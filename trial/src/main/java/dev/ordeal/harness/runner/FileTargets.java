@@ -24,9 +24,7 @@ final class FileTargets {
           "a target file needs real nodes: use --compose, --on docker or --on local");
     }
     boolean docker =
-        plan.environment() instanceof DockerEnvironment
-            && !plan.environment().settings().containsKey(DockerEnvironment.COMPOSE)
-            && !plan.environment().settings().containsKey(DockerEnvironment.PROJECT);
+        plan.environment() instanceof DockerEnvironment && !TrialLifecycle.usesCompose(plan);
     if (!docker && !(plan.environment() instanceof LocalEnvironment)) {
       return Optional.empty();
     }

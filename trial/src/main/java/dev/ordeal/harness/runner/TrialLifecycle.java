@@ -266,7 +266,7 @@ public final class TrialLifecycle {
     return WorkloadClients.refusal(plan.target(), script.workload());
   }
 
-  private static boolean usesCompose(TrialPlan plan) {
+  static boolean usesCompose(TrialPlan plan) {
     Set<String> settings = plan.environment().settings().keySet();
     return settings.contains(DockerEnvironment.COMPOSE)
         || settings.contains(DockerEnvironment.PROJECT);

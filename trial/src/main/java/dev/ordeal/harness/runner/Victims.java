@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Chooses the victims of a fault so that it does something amid the faults in force. */
-final class Victims {
+public final class Victims {
   /** The families that leave their victims without a process until they are healed. */
   private static final Set<String> ENDING = Set.of("kill", "shutdown", "power", "wipe");
 
@@ -50,7 +50,7 @@ final class Victims {
   }
 
   /** Returns the nodes that an injection hits. */
-  static List<String> of(FaultInjection injection) {
+  public static List<String> of(FaultInjection injection) {
     return injection.details().get("nodes") instanceof List<?> nodes
         ? nodes.stream().map(Object::toString).toList()
         : List.of();
