@@ -39,8 +39,8 @@ public final class FailureMessage {
   }
 
   /**
-   * Returns the same, and the remarks, the seed, how to run the trial again and where it left
-   * everything.
+   * Returns the message for a trial's verdict, followed by its remarks, its seed, how to run it
+   * again and where its files are.
    */
   public static String of(TrialResult result) {
     return of(result.verdict())

@@ -232,8 +232,8 @@ public final class Trial implements Cloneable {
   }
 
   /**
-   * The same among these faults. To aim one at a role, as in {@code kill:shop}, choose the target
-   * first.
+   * Chooses the nemesis from its text, looking faults up in {@code known}. To aim a fault at a
+   * role, as in {@code kill:shop}, choose the target first.
    */
   public Trial nemesis(String text, Faults known) {
     return nemesis(NemesisText.parse(text, known, RoleTarget.aims(target)));

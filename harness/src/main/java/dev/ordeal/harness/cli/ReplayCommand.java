@@ -238,7 +238,10 @@ final class ReplayCommand implements Callable<Integer> {
     return on != null && !(elsewhere() instanceof SimEnvironment);
   }
 
-  /** Returns the exit code; empty if the trial is only to be repeated. */
+  /**
+   * Confirms a simulated failure or sweeps its versions, and returns the exit code; empty if the
+   * trial is only to be repeated.
+   */
   private OptionalInt followUp(PrintWriter out)
       throws IOException, ScenarioException, TrialException {
     if (versions != null) {

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Says which real node plays the part of which simulated one.
+ * Maps each simulated node (a part) to the real node that stands in for it (its player).
  *
  * @param parts the simulated nodes, in order
  * @param players the real node for each of them
@@ -27,7 +27,10 @@ record Cast(List<String> parts, List<String> players) {
     return parts.get(players.indexOf(player));
   }
 
-  /** Gives a part to a node. The others keep their order, by which many elections break ties. */
+  /**
+   * Assigns a part to a real node. The other nodes keep their order, because many elections use it
+   * to break ties.
+   */
   Cast with(String part, String player) {
     List<String> others = new ArrayList<>(players);
     others.remove(player);
@@ -35,14 +38,14 @@ record Cast(List<String> parts, List<String> players) {
     return new Cast(parts, others);
   }
 
-  /** Lets two real nodes swap their parts. */
+  /** Swaps the parts of two real nodes. */
   Cast swapped(String one, String other) {
     List<String> changed = new ArrayList<>(players);
     Collections.swap(changed, players.indexOf(one), players.indexOf(other));
     return new Cast(parts, changed);
   }
 
-  /** Returns the client thread that is to the real node what this one is to the simulated. */
+  /** Maps a client thread of a simulated node to the matching thread of its real node. */
   int thread(int simulated) {
     int node = simulated % parts.size();
     return simulated - node + parts.indexOf(players.get(node));

@@ -44,9 +44,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Tries whether real processes show the failure of a simulated scenario. */
+/** Tries to reproduce the failure of a simulated scenario on real processes. */
 public final class Confirming {
-  /** A try, and its trial. */
+  /** The outcome of one try, and the result of its trial. */
   public record Tried(Confirmation.Try outcome, TrialResult result) {}
 
   private final Scenario scenario;
@@ -131,7 +131,10 @@ public final class Confirming {
     return kinds;
   }
 
-  /** Unless a simulated disk is like ext4, no power failure undoes a rename there. */
+  /**
+   * Returns whether real nodes must commit renames and deletions at once. A simulated power failure
+   * undoes a rename only on a disk that models ext4.
+   */
   private boolean commitsNames() {
     return canWatch()
         && !"ext4".equals(scenario.plan().environment().settings().get("disk"))
@@ -147,7 +150,7 @@ public final class Confirming {
             .toList();
     List<Fault> used = names.stream().flatMap(name -> faults.parse(name).stream()).toList();
     TrialPlan plan = scenario.plan();
-    // Any node may get the part of the one with the most clients.
+    // Round up: any real node may stand in for the node with the most clients.
     int clients = (plan.clients() + plan.nodes() - 1) / plan.nodes() * plan.nodes();
     return plan.change()
         .name("confirm")

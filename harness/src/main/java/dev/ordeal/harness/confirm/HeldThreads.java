@@ -11,7 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Lets threads of real nodes stand at events: in the fsyncs of slow disks, and at holds. */
+/** Blocks threads of real nodes at events: in the fsyncs of slow disks, and at holds. */
 final class HeldThreads implements NodeEvents.Listener {
   /** A hold whose events are being counted. */
   static final class Armed {
@@ -30,7 +30,7 @@ final class HeldThreads implements NodeEvents.Listener {
       return hold;
     }
 
-    /** Returns the {@link System#nanoTime} at which a thread came to it. */
+    /** Returns the {@link System#nanoTime} at which a thread reached the hold. */
     OptionalLong reachedAt() {
       return reachedAt;
     }

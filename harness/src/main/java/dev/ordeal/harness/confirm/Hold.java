@@ -12,14 +12,15 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * An event at which a real thread is to stand until faults have landed, since the simulated one
- * stood there: in a trap, or in a slow fsync. Moves are named by their numbers.
+ * An event at which a real thread is blocked until certain faults have been injected, because the
+ * simulated thread was there when they hit: in a trap, or in a slow fsync. Moves are identified by
+ * their numbers.
  *
- * @param count which of these events it is, from the move {@code from} on
- * @param atNanos when the simulated thread came to it
+ * @param count which occurrence of the event it is, counted from the move {@code from}
+ * @param atNanos when the simulated thread reached the event
  * @param first the first fault that needs the thread there
  * @param last the last such fault
- * @param restNanos how long it stands after that
+ * @param restNanos how long the thread stays blocked after the last fault
  */
 record Hold(
     boolean isTrap,
@@ -34,17 +35,17 @@ record Hold(
   /** Faults that follow each other within this time land together. */
   static final long AT_ONCE_NANOS = 1_000_000;
 
-  /** An fsync that takes less is not slow. */
+  /** The shortest fsync that counts as slow. */
   private static final long SLOW_NANOS = 50_000_000;
 
-  /** Linux keeps so many characters of a thread's name. */
+  /** Linux truncates thread names to this length. */
   private static final int THREAD_NAME_MAX = 15;
 
   /**
    * Finds the holds of a simulated trial.
    *
    * @param events in the trial's time
-   * @param steps those of its scenario
+   * @param steps the steps of the trial's scenario
    */
   static List<Hold> all(List<Move> moves, List<TimedEvent> events, List<WalkStep> steps) {
     List<Hold> holds = new ArrayList<>();
@@ -100,7 +101,7 @@ record Hold(
         && Victims.of(begin.fault()).contains(node);
   }
 
-  /** Returns a kind that real processes can have too: their names of files and threads differ. */
+  /** Returns an event kind that also matches real processes, whose file and thread names differ. */
   private static EventKind kind(ProgramEvent event, List<WalkStep> steps) {
     Optional<EventKind> ofTrap =
         steps.stream()
@@ -119,7 +120,7 @@ record Hold(
    * Counts from the last fault if the event is the first of its kind since then. Otherwise it
    * counts from the last move, since real nodes have more or fewer events than simulated ones.
    *
-   * @param events until the event
+   * @param events all events up to and including the one to hold at
    */
   private static Hold of(
       List<Move> moves, List<TimedEvent> events, EventKind kind, List<Integer> faults, long end) {

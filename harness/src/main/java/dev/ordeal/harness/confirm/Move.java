@@ -18,7 +18,7 @@ sealed interface Move {
    */
   record Call(long atNanos, long index, int thread, Operation operation, Optional<Event> success)
       implements Move {
-    /** Returns whether sending it twice does no more than sending it once. */
+    /** Returns whether the operation is idempotent. */
     boolean isRepeatable() {
       return isRead() || operation.f().equals("write");
     }
@@ -31,7 +31,7 @@ sealed interface Move {
   /**
    * A fault begins.
    *
-   * @param replaces the number of a fault that ends without a moment between the two
+   * @param replaces the number of a fault that this one replaces with no gap in between
    */
   record Begin(
       long atNanos, long index, int number, FaultInjection fault, Optional<Integer> replaces)

@@ -16,14 +16,14 @@ import java.util.Optional;
 /**
  * The moves of a simulated history.
  *
- * @param made in order, without most of the operations that only tried whether a node serves
- * @param unanswered those that were left out since the last success
+ * @param made the moves in order, without most of the operations that only probed a node
+ * @param unanswered the operations that were left out since the last success
  */
 record Moves(List<Move> made, List<Move.Call> unanswered) {
-  /** So many operations in a row without success are kept for each node. */
+  /** The most consecutive unsuccessful operations that are kept for each node. */
   private static final int IN_VAIN_MAX = 2;
 
-  /** Reads the moves that began until a time. */
+  /** Reads the moves that began at or before {@code untilNanos}. */
   static Moves of(History history, long untilNanos, int clients, Faults faults) {
     Map<Long, Event> completions = completions(history);
     List<Move> made = new ArrayList<>();
@@ -76,7 +76,7 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
       Event event, Faults faults, Map<Integer, FaultInjection> begun, List<Move> made) {
     if (!(event.operation().value() instanceof Map<?, ?> json)
         || !(json.get("strike") instanceof Number strike)) {
-      return; // It names the nodes that never recover, which real nodes cannot do.
+      return; // This event lists the nodes that never recover; real nodes cannot replay it.
     }
     if (event.operation().f().startsWith("stop-")) {
       made.add(new Move.End(event.time(), event.index(), strike.intValue()));
@@ -98,7 +98,10 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
     made.add(new Move.Begin(event.time(), event.index(), strike.intValue(), fault, replaced));
   }
 
-  /** To heal the old fault first would let real nodes talk, or run, for a moment. */
+  /**
+   * Returns whether a fault replaces the old one directly. Healing the old one first would let real
+   * nodes communicate, or run, for a moment.
+   */
   private static boolean takesThePlace(FaultInjection fault, FaultInjection old) {
     if (List.of("partition", "delay").contains(fault.family())) {
       return old.family().equals(fault.family());

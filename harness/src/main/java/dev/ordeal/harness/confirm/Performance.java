@@ -21,21 +21,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Makes the moves of a rehearsal on real nodes, once. Before each, it waits for what the simulation
- * had reached by then: answers, events, nodes that serve, a leader. Meanwhile the simulation's
- * clock stands still, so no pause is shorter than it was there.
+ * Replays the moves of a rehearsal on real nodes, once. Before each move, it waits for what the
+ * simulation had reached by then: answers, events, serving nodes, a leader. The replay's clock
+ * stops during that wait, so no pause is shorter than it was in the simulation.
  */
 final class Performance implements Director {
   /** How long real nodes get to do what simulated ones did. */
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** Why a try is never valid. */
+  /** The reason why a try never gets the verdict valid. */
   static final String NO_ACQUITTAL = "A try that misses a simulated failure clears nothing.";
 
   /** How long a thread that came early to its trap waits for the moves before it. */
   private static final long EARLY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** An operation that nobody waits for gets this time to reach its node. */
+  /** The time allowed for an operation to reach its node if its answer is not awaited. */
   private static final long ARRIVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private static final long POLL_MILLIS = 2;
@@ -148,7 +148,7 @@ final class Performance implements Director {
     await(() -> System.nanoTime() >= origin + move.atNanos() || isTrapAt(number + 1));
   }
 
-  /** Returns whether a thread stands in a trap whose fault is this move. */
+  /** Returns whether a thread is blocked in a trap whose fault is this move. */
   private boolean isTrapAt(int number) {
     return armed().stream()
         .anyMatch(
@@ -171,13 +171,16 @@ final class Performance implements Director {
       return;
     }
     pending.remove(made);
-    // A fault has begun long before that is observed, but a process takes its time to start.
+    // A fault takes effect long before it is observed, but a process needs time to start.
     if (await(made.doneAt()::isDone) && !(made.move() instanceof Move.Begin)) {
       catchUp(simulated, made.doneAt().join());
     }
   }
 
-  /** Notes that the real time has come to a time of the simulation only now. */
+  /**
+   * Delays the replay's clock if the real nodes reached {@code simulatedNanos} late, at {@code
+   * realNanos}.
+   */
   private void catchUp(long simulatedNanos, long realNanos) {
     origin = Math.max(origin, realNanos - simulatedNanos);
   }
@@ -243,7 +246,8 @@ final class Performance implements Director {
   }
 
   /**
-   * What the cluster has lost since the last state is left to the clock: it may be late to know.
+   * Waits for the serving nodes and leaders that the cluster has gained since the last state.
+   * Losses are left to the clock, because the cluster may notice them late.
    */
   private void awaitState(SimulatedState state, boolean isFirst) throws InterruptedException {
     Map<String, String> led = new HashMap<>(state.leaders());
@@ -275,7 +279,7 @@ final class Performance implements Director {
     }
   }
 
-  /** Gives the part of the leader to the node that leads. */
+  /** Assigns the simulated leader's part to the real leader. */
   private void lead(String part, String leader, boolean isFirst) {
     String player = cast.player(part);
     if (isFirst) {
@@ -294,7 +298,10 @@ final class Performance implements Director {
     return await(condition, POLL_MILLIS);
   }
 
-  /** Gives up after a while, or if a thread that stands in a trap may be what is waited for. */
+  /**
+   * Polls a condition. Gives up after a timeout, or if a thread that is blocked in a trap may be
+   * keeping the condition false.
+   */
   private boolean await(BooleanSupplier condition, long pauseMillis) throws InterruptedException {
     long began = System.nanoTime();
     while (!condition.getAsBoolean()) {

@@ -11,18 +11,29 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends operations to real nodes. One that succeeded in the simulation is tried until it does. */
+/**
+ * Sends operations to real nodes. One that succeeded in the simulation is retried until it
+ * succeeds.
+ */
 final class RealClients {
   private static final Executor SOON =
       CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
 
-  /** A refusal such as that of a cas may be right, so it is not tried for long. */
+  /**
+   * How long a refused operation is retried. It is short, because a refusal may be correct, as for
+   * a cas.
+   */
   private static final long REFUSALS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Each simulated thread has so many real ones, which take turns when one gets no answer. */
+  /**
+   * The number of real threads per simulated thread. The next takes over when one gets no answer.
+   */
   static final int THREADS_EACH = 3;
 
-  /** A write that times out may happen at any later time, and so can explain a wrong answer. */
+  /**
+   * The minimum client timeout. A write that times out may take effect at any later time, and so
+   * could explain away a wrong answer.
+   */
   static final Duration TIMEOUT = Duration.ofSeconds(8);
 
   /** Above the values that workloads write. */
@@ -84,7 +95,8 @@ final class RealClients {
   }
 
   /**
-   * A write with an unknown outcome would explain a stale read of its value, so it gets another.
+   * Returns the operation to retry. A write with an unknown outcome would explain away a stale read
+   * of its value, so the retry writes a different value.
    */
   private Operation next(Operation tried, EventType outcome) {
     return outcome == EventType.INFO && tried.f().equals("write") && tried.value() instanceof Number

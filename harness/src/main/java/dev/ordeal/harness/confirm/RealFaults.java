@@ -15,11 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Makes the faults of real nodes as like those of simulated ones as they can be. */
+/** Makes faults on real nodes match the simulated faults as closely as possible. */
 final class RealFaults {
   private static final String MILLIS = "millis";
 
-  /** The middle of what the simulation draws for an fsync of a slow disk. */
+  /** The middle of the range from which the simulation draws the fsync time of a slow disk. */
   private static final long USUAL_MILLIS = 400;
 
   /** A fault that is recorded as another one. */

@@ -21,7 +21,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
   /**
    * Returns what was seen, in a sentence; empty if the nodes have recovered.
    *
-   * @param unanswered what the simulated nodes were asked in vain
+   * @param unanswered the operations that the simulated nodes did not serve
    */
   Optional<String> watch(Violation simulated, List<Move.Call> unanswered)
       throws InterruptedException {
@@ -76,7 +76,10 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
         .count();
   }
 
-  /** Asks as the simulation did; where that has nothing more to ask, whether a node is ready. */
+  /**
+   * Returns whether the nodes keep running without serving. Sends the simulation's unanswered
+   * operations and, when those run out, checks readiness.
+   */
   private boolean staySilent(List<String> nodes, List<Move.Call> unanswered)
       throws InterruptedException {
     long exits = start(nodes);

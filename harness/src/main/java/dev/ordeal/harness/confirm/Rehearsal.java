@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What real nodes need to know to take the course of a simulated failure.
+ * The information needed to replay a simulated failure on real nodes.
  *
  * @param standstill how the cluster has stopped for good after the moves, if that is the failure
- * @param states by the number of a move, the cluster just before it
+ * @param states the state of the cluster just before a move, by move number
  */
 record Rehearsal(
     Failure failure,
@@ -32,7 +32,7 @@ record Rehearsal(
   /** Each state costs a run of the simulation. */
   private static final int STATES_MAX = 40;
 
-  /** Runs a scenario, often; empty if it does not fail. */
+  /** Simulates a scenario several times to collect this information; empty if it does not fail. */
   static Optional<Rehearsal> of(Scenario scenario, Faults faults, TrialSimulator simulator)
       throws TrialException {
     SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
@@ -66,7 +66,10 @@ record Rehearsal(
     return Optional.of(new Rehearsal(failure.get(), standstill, moves, holds, states));
   }
 
-  /** While a thread stands in a trap, there is no time to ask the nodes. */
+  /**
+   * Returns whether the replay needs the cluster's state before a move. Moves at a trap get none,
+   * because there is no time to query the nodes while a thread is blocked.
+   */
   private static boolean needsState(int number, Move move, List<Hold> holds) {
     if (number == 0) {
       return true;

@@ -19,7 +19,7 @@ public final class VersionRange {
   /**
    * Returns the versions; those of a range are its releases on Maven Central, from the oldest.
    *
-   * @throws IllegalArgumentException with one line, if the target cannot have them
+   * @throws IllegalArgumentException with one line, if the target does not accept them
    * @throws IllegalStateException with one line, if Maven Central cannot be asked
    */
   public static List<String> of(String text, Target target) {

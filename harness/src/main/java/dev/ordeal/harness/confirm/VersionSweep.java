@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 
 /**
  * Simulates a failing scenario with other versions of its system. Timing shifts between versions,
- * so one passes only if it does with several seeds.
+ * so a version passes only if it passes with several seeds.
  */
 public final class VersionSweep {
   /** The setting of a target that chooses its version. */
@@ -29,7 +29,7 @@ public final class VersionSweep {
   private final Failure failure;
   private final TrialSimulator simulator;
 
-  /** Those with which the scenario's own version fails come first. */
+  /** The seeds to try. Those with which the scenario's own version fails come first. */
   private final List<Long> seeds = new ArrayList<>();
 
   private int failing;
@@ -41,7 +41,8 @@ public final class VersionSweep {
   }
 
   /**
-   * Finds out with which of so many seeds a scenario fails; empty if it passes with its own.
+   * Tries a scenario with the given number of seeds to find those that fail; empty if it passes
+   * with its own seed.
    *
    * @throws TrialException if it cannot be simulated
    */
@@ -97,7 +98,8 @@ public final class VersionSweep {
   /**
    * Tries one version.
    *
-   * @param follows whether the version before it fails; if not, new classes must repeat a failure
+   * @param follows whether the previous version fails; if not, a failure must repeat with freshly
+   *     loaded classes
    */
   private Versions.Tried attempt(String version, boolean follows) throws TrialException {
     String share = "fails with %d of %d seeds".formatted(failing, seeds.size());

@@ -1,7 +1,7 @@
 /**
  * Follows up a simulated failure: on real processes ({@link dev.ordeal.harness.confirm.Confirming})
  * and in other versions ({@link dev.ordeal.harness.confirm.VersionSweep}). A {@code Rehearsal}
- * finds out what the simulation did and waited for, and a {@code Performance} does the same to real
+ * finds out what the simulation did and waited for, and a {@code Performance} replays that on real
  * nodes.
  *
  * <p>This package is internal.

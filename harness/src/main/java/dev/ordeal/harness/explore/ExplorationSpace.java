@@ -185,7 +185,7 @@ public record ExplorationSpace(
     return usable.stream().anyMatch(WalkText.WAYS::contains) ? usable : List.of();
   }
 
-  /** Walks of Java programs also have the errors of disks, which random schedules leave out. */
+  /** Walks of Java programs also inject disk errors, which random schedules leave out. */
   private boolean isImplied(String fault) {
     return List.of(ALL, WalkText.WALK).contains(nemesis.strip())
         && isOfJavaPrograms()

@@ -120,13 +120,13 @@ public final class Explorer {
     return until(progress -> hasBothKinds());
   }
 
-  /** Lets it stop, too, if a condition holds between two trials. */
+  /** Also stops the exploration if a condition holds between two trials. */
   public Explorer until(Predicate<ExplorationProgress> condition) {
     isEnough = condition;
     return this;
   }
 
-  /** Lets only these failures be findings. */
+  /** Reports only failures that match {@code wanted} as findings. */
   public Explorer onlyFor(Predicate<Failure> wanted) {
     isWanted = wanted;
     return this;
@@ -174,8 +174,8 @@ public final class Explorer {
   }
 
   /**
-   * Returns whether to give up the trials under way: one of a Java program can take a minute. An
-   * exploration that has finished no trial would say nothing, so it waits for one.
+   * Returns whether to abort the running trials, since a trial of a Java program can take a minute.
+   * At least one trial must finish first, or the exploration would have no result.
    */
   private synchronized boolean cutsOff() {
     boolean isLate = System.nanoTime() - startNanos > bounds.time().toNanos();

@@ -131,7 +131,7 @@ public final class FailureStore {
     }
   }
 
-  /** Stores a finding, with a simulator that may be warm. */
+  /** Stores a finding, using a simulator whose workers may already be running. */
   public Kept keep(Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException, IOException {
     TrialPlan plan = plan(finding.path());

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * The faults that some steps leave behind. A trap counts as sprung.
  *
- * @param faults a step for each, on one node
+ * @param faults one step for each fault and node
  */
 record FaultsInForce(List<WalkStep> faults) {
   static FaultsInForce after(List<WalkStep> steps) {
@@ -42,7 +42,7 @@ record FaultsInForce(List<WalkStep> faults) {
     return faults.stream().anyMatch(WalkStep.Slow.class::isInstance);
   }
 
-  /** Returns steps after which the same nodes are out, and the same parts slow, as in the other. */
+  /** Returns the steps that lead to {@code other}: the same nodes out, and the same parts slow. */
   List<WalkStep> stepsTo(FaultsInForce other) {
     List<WalkStep> steps = new ArrayList<>();
     boolean speedsUp =

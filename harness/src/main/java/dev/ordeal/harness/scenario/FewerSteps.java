@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class FewerSteps {
   private FewerSteps() {}
 
-  /** Replaces some steps in a row by the few that leave the same faults in force. */
+  /** Replaces a range of steps with the few steps that leave the same faults in force. */
   static List<WalkStep> skipping(List<WalkStep> steps, int from, int to) {
     List<WalkStep> fewer = new ArrayList<>(steps.subList(0, from));
     fewer.addAll(

@@ -77,8 +77,8 @@ public final class StepShrinking {
   }
 
   /**
-   * Halves its way to the shortest beginning that fails. A beginning takes the very same course,
-   * and the reads after its last step find damage that the walk came upon much later.
+   * Finds the shortest failing prefix by binary search. A prefix runs exactly as before, and the
+   * final reads after it find damage that the full walk noticed much later.
    */
   private void endSooner() {
     for (int passes = 0; passes + 1 < best.length(); ) {
@@ -87,7 +87,9 @@ public final class StepShrinking {
     }
   }
 
-  /** Skips ever shorter ranges of steps. What follows a range finds the same faults in force. */
+  /**
+   * Skips ever shorter ranges of steps. The steps after a range run with the same faults in force.
+   */
   private void skipRanges() {
     for (int size = best.length() / 3; size > 1; size = Math.min(size * 2 / 3, best.length() / 3)) {
       for (int to = best.length(); to > 1; to = Math.min(to - size, best.length())) {

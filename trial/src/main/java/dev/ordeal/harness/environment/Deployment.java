@@ -127,7 +127,7 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
-  /** Returns in words where the nodes have not seen what they would on real machines. */
+  /** Describes where the nodes' environment differed from real machines. */
   default List<String> notes() {
     return List.of();
   }

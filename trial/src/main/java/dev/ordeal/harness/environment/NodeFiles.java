@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** A deployment whose nodes have their files on this machine. */
 public interface NodeFiles {
-  /** Returns for each node where a file or folder of its own directory is. */
+  /** Returns, for each node, a function that resolves a name in the node's directory to a path. */
   Map<String, Function<String, Path>> nodeFiles();
 
   /** Copies each node's configuration, and its data if wanted, to {@code nodes/<node>/}. */
@@ -42,7 +42,10 @@ public interface NodeFiles {
     }
   }
 
-  /** Many systems begin each file of their log with tens of megabytes of zeros. */
+  /**
+   * Makes a sparse copy, because many systems preallocate each log file with tens of megabytes of
+   * zeros.
+   */
   private static void copyWithHoles(Path from, Path to) throws IOException {
     byte[] block = new byte[1 << 16];
     byte[] zeros = new byte[block.length];

@@ -12,7 +12,7 @@ public interface SimulatedPrograms {
    */
   void watch(Predicate<ProgramEvent> listener);
 
-  /** Stops all threads of the clients until a time of the loop. */
+  /** Stops all threads of the clients until {@code untilNanos}, in the loop's time. */
   void pauseClients(long untilNanos);
 
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */

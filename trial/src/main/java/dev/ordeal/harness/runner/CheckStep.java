@@ -15,35 +15,38 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * An operation of a {@link ClientCheck}, and what the model says to it.
+ * An operation of a {@link ClientCheck}, and the answer that the model expects.
  *
  * @param result the right result
  */
 record CheckStep(Operation operation, Expectation expectation, Object result) {
-  /** Has what breaks a URL, a query or JSON unless it is escaped. */
+  /** A value with characters that break a URL, a query or JSON unless they are escaped. */
   private static final Object AWKWARD = Map.of("a b", List.of("'\"\\&=+%/?#", 1));
 
   /** What counts as right, and what a stale node may answer until it has caught up. */
   enum Expectation {
     SUCCESS,
     MISMATCH,
-    /** The result; at once, since the key is new. */
+    /** The result is expected at once, since the key is new. */
     INITIAL,
-    /** The result, sooner or later. */
+    /** The result is expected eventually. */
     RESULT
   }
 
-  /** How an answer compares. */
+  /** How an answer compares with the expected one. */
   enum Judgement {
     RIGHT,
-    /** A system that is weak on purpose may answer so for a while. */
+    /** A system with deliberately weak consistency may give this answer for a while. */
     STALE,
-    /** No weakness explains it. */
+    /** Weak consistency cannot explain the answer. */
     WRONG,
     UNANSWERED
   }
 
-  /** Returns the steps for a workload, on keys that begin so; none if it has no simple model. */
+  /**
+   * Returns the steps for a workload, on keys with the prefix {@code key}; none if it has no simple
+   * model.
+   */
   static List<CheckStep> of(Target target, Workload workload, String key) {
     boolean emulated = !WorkloadClients.isDirect(target, workload);
     String kind = emulated ? "register" : workload.name();

@@ -25,7 +25,7 @@ final class ClientCheck {
   private static final long OPERATION_NANOS = 15_000_000_000L;
   private static final long NOTICE_NANOS = 5_000_000_000L;
 
-  /** A wrong answer that comes again is no accident. */
+  /** The number of wrong answers that fails the check; repeated ones are not an accident. */
   private static final int WRONG_MAX = 3;
 
   private static final CheckStep SETUP =
@@ -47,7 +47,7 @@ final class ClientCheck {
   private boolean setUp;
   private String setupProblem = "";
 
-  /** The problem of the attempt that got furthest, which tells most. */
+  /** The problem of the attempt that got furthest, which is the most informative. */
   private String problem = "";
 
   private int furthest;
@@ -56,7 +56,7 @@ final class ClientCheck {
    * A series of steps through one node.
    *
    * @param own the target's client
-   * @param client executes the steps through it
+   * @param client executes the steps through {@code own}
    */
   private record Attempt(String node, Client own, Client client, List<CheckStep> steps) {}
 
@@ -90,7 +90,7 @@ final class ClientCheck {
     attempt.ifPresent(last -> last.client().close());
     List<String> nodes = deployment.cluster().nodes();
     String node = nodes.get(attempts % nodes.size());
-    // Far from the processes of the trial.
+    // The process number is far from those that the trial uses.
     Client own = deployment.client(Integer.MAX_VALUE - attempts, node);
     Client client =
         WorkloadClients.isDirect(target, workload)
@@ -148,7 +148,7 @@ final class ClientCheck {
     }
     String words = "on " + running.node() + ", " + step.words(completion) + exchange(running);
     if (step.equals(SETUP) && running.steps().size() > 1) {
-      // An earlier trial or attempt may have done it; the other steps show that.
+      // An earlier trial or attempt may have done the setup; the other steps will tell.
       setupProblem = setupProblem.isEmpty() ? ". Before that, " + words : setupProblem;
       take(running, 1);
       return;

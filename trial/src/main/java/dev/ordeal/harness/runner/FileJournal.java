@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Notes what simulated programs do to their files, as one more log of each node. */
+/** Records the file operations of simulated programs, as an extra log for each node. */
 final class FileJournal {
   private static final Map<ProgramEvent.Kind, String> VERBS =
       Map.of(

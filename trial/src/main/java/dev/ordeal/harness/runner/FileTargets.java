@@ -13,7 +13,10 @@ import java.util.Optional;
 final class FileTargets {
   private FileTargets() {}
 
-  /** Returns why the plan cannot run, if its target is a file and that is so. */
+  /**
+   * Returns why a plan with a target file cannot run; empty if it can, or has another kind of
+   * target.
+   */
   static Optional<String> refusal(TrialPlan plan) {
     Target target = plan.target();
     if (!TargetFile.describes(target)) {

@@ -6,22 +6,24 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Asks a trial to show more of its nodes than usual. Until it stops, it takes the same course as
- * without. It holds only text and numbers, since it goes to another JVM.
+ * Asks a trial to show more of its nodes than usual. Until it stops, the trial runs exactly as it
+ * would without inspection. This record holds only text and numbers, since it is sent to another
+ * JVM.
  *
- * @param untilNanos when it stops, with all faults in force; the nodes' data files are kept then
+ * @param untilNanos when the trial stops, with all faults in force; the nodes' data files are kept
+ *     then
  * @param folder where a trial without a run directory leaves a folder for each node; may be empty
  */
 public record Inspection(long untilNanos, String folder) {
-  /** That of an ordinary trial. */
+  /** No inspection, as in an ordinary trial. */
   public static final Inspection NONE = new Inspection(Long.MAX_VALUE, "");
 
-  /** Returns one that stops a trial so long after its clients began. */
+  /** Returns a copy that stops the trial {@code nanos} after its clients began. */
   public Inspection until(long nanos) {
     return new Inspection(nanos, folder);
   }
 
-  /** Returns one that keeps the logs and files of the nodes there. */
+  /** Returns a copy that keeps the nodes' logs and files in the folder {@code nodes}. */
   public Inspection into(Path nodes) {
     return new Inspection(untilNanos, nodes.toAbsolutePath().toString());
   }

@@ -19,14 +19,18 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param serving the nodes that are ready
  * @param leaders by group
- * @param events all fsyncs so far, and all events of an action and node at which a trap has sprung
+ * @param events all fsyncs so far, and all events with the same kind and node as one that sprang a
+ *     trap
  */
 public record SimulatedState(
     List<String> serving, Map<String, String> leaders, List<TimedEvent> events) {
   /** An event of a program, in the simulation's time, and whether a fault has landed at it. */
   public record TimedEvent(long atNanos, ProgramEvent event, boolean sprung) {}
 
-  /** Runs a trial in the calling thread until a time of the simulation, and looks. */
+  /**
+   * Runs a trial in the calling thread until the simulated time {@code atNanos}, and returns the
+   * state then.
+   */
   static SimulatedState of(TrialPlan plan, TrialScript script, long atNanos) throws TrialException {
     try (Deployment deployment =
         plan.environment().launch(plan.target(), plan.cluster("rehearsal"))) {

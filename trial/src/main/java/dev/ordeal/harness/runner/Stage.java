@@ -39,8 +39,8 @@ public final class Stage {
    * Starts a director.
    *
    * @param goOn runs in the scheduler's thread if the director says that the trial goes on
-   * @param end runs there if not
-   * @return what stops it
+   * @param end runs in that thread otherwise
+   * @return an action that stops the director
    */
   Runnable begin(Director director, Runnable goOn, Runnable end) {
     Thread thread =

@@ -26,7 +26,7 @@ final class Supervisor {
     return nodes.stream().filter(deployment.exited()::contains).toList();
   }
 
-  /** Returns the failure of a node that has exited again after its last chance. */
+  /** Returns the failure of a node that has exited again after its last allowed restart. */
   Optional<Violation> hopeless(List<String> exited) {
     return exited.stream()
         .filter(node -> restarts.getOrDefault(node, 0) >= Standstill.RESTARTS)

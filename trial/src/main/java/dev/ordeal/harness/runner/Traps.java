@@ -71,7 +71,7 @@ final class Traps implements Predicate<ProgramEvent> {
     return List.copyOf(kinds);
   }
 
-  /** Returns how many such events a node has had. */
+  /** Returns how many events of the given kind a node has had. */
   long count(String node, ProgramEvent.Kind kind) {
     return counts(kind)[nodes.indexOf(node)];
   }

@@ -96,7 +96,10 @@ public final class TrialSimulator implements AutoCloseable {
     return withWorker(worker -> search(worker, asText)).judged(plan, trial.script());
   }
 
-  /** Runs such a trial until a time of the simulation, and returns the state of its nodes. */
+  /**
+   * Runs a scripted trial until the simulated time {@code atNanos}, and returns the state of its
+   * nodes.
+   */
   public SimulatedState look(
       Scripted trial, Class<? extends Reader> reader, Supplier<String> text, long atNanos)
       throws TrialException {

@@ -81,7 +81,7 @@ final class TrialVerdicts {
   private static Verdict proven(
       Verdict seen, SucceededOperations succeeded, FaultEffects faults, Workload workload) {
     Optional<String> missing = succeeded.missing(workload.evidence()).or(faults::missing);
-    // A checker of groups of keys does not know what most operations failed with.
+    // A checker that sees only groups of keys cannot name the most common error.
     boolean vague = missing.isPresent() && missing.get().startsWith(seen.reason());
     return vague || (seen.status() == Verdict.Status.VALID && missing.isPresent())
         ? new Verdict.Unknown(missing.get())

@@ -39,12 +39,12 @@ public final class Victims {
     return first;
   }
 
-  /** Returns whether it leaves its victims without a process. */
+  /** Returns whether an injection leaves its victims without a process. */
   static boolean ends(FaultInjection injection) {
     return ENDING.contains(injection.family());
   }
 
-  /** Returns whether it does nothing to a node without a process. */
+  /** Returns whether an injection has no effect on a node without a process. */
   static boolean onlyEnds(FaultInjection injection) {
     return Set.of("kill", "shutdown").contains(injection.family());
   }

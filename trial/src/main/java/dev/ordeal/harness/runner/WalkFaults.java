@@ -151,7 +151,7 @@ public final class WalkFaults {
     all.run();
   }
 
-  /** Ends the cut of nodes, and leaves their processes as they are. */
+  /** Reconnects nodes that were cut off, and leaves their processes as they are. */
   public void rejoin(List<String> nodes, Runnable then) {
     recut(cut.removeAll(nodes), then);
   }

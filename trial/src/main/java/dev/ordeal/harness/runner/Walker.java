@@ -229,7 +229,7 @@ final class Walker implements Walk.Position {
     }
   }
 
-  /** Waits in a row count as one. */
+  /** Records a step. In a random walk, consecutive waits are merged into one. */
   private void note(Taken next) {
     int last = taken.size() - 1;
     if (next.step() instanceof WalkStep.Wait wait

@@ -7,7 +7,7 @@ import dev.ordeal.workload.Generator;
 import dev.ordeal.workload.Step;
 import java.util.List;
 
-/** The operations of registers for a store without cas: each cas becomes a write. */
+/** Generates register operations for a store without cas: each cas becomes a write. */
 record WithoutCas(Generator registers) implements Generator {
 
   @Override

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A round that takes the leader out while answers are on their way to it. As soon as the others
- * have written, it gets a request and then those old answers, before it has had time to give up its
- * office. Each phase depends on what the one before it has shown; all nodes are in at first.
+ * A round that takes the leader out while answers to it are in flight. As soon as the others have
+ * written, the old leader gets a request and then those old answers, before it has had time to step
+ * down. Each phase depends on the outcome of the previous one; all nodes are in at first.
  */
 final class Deposition {
   private static final long MILLI = 1_000_000;
@@ -42,7 +42,7 @@ final class Deposition {
     return phase.get();
   }
 
-  /** Nobody is asked who leads: it is the one that sends most for a write. */
+  /** Finds the leader without asking: it is the node that sends the most messages for a write. */
   private List<WalkStep> watch() {
     Map<String, Long> before = new HashMap<>();
     nodes.forEach(node -> before.put(node, sends(node)));
@@ -57,7 +57,7 @@ final class Deposition {
     return position.events(List.of(node), Kind.SEND);
   }
 
-  /** Lets the fault land between two messages of a request. */
+  /** Injects the fault between two messages of a request. */
   private List<WalkStep> interrupt(List<String> leader) {
     boolean cuts = draw.has(Way.CUT) && !(draw.has(Way.PAUSE) && draw.oneIn(3));
     WalkStep.Out fault = new WalkStep.Out(cuts ? Way.CUT : Way.PAUSE, leader);
@@ -92,8 +92,9 @@ final class Deposition {
   }
 
   /**
-   * Waits until the idle others have a further event of a kind, as they do in an election. A write
-   * that came earlier would be passed on to the old leader, and wait there for too long.
+   * Waits until the other nodes, which are idle, have a new event of the kind {@code sign}, as they
+   * do in an election. An earlier write would be forwarded to the old leader, and wait there for
+   * too long.
    */
   private List<WalkStep> await(
       List<String> leader, List<String> others, Kind sign, long seen, long untilNanos) {

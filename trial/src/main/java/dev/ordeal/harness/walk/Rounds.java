@@ -13,7 +13,9 @@ import java.util.Optional;
 final class Rounds implements Walk.Steps {
   private static final long MILLI = 1_000_000;
 
-  /** A cluster that has stopped so often would spend the rest of the walk on waiting. */
+  /**
+   * The number of stalls that ends a walk, which would otherwise spend its remaining time waiting.
+   */
   private static final int STALLS_MAX = 3;
 
   private final RandomWalk walk;
@@ -91,7 +93,7 @@ final class Rounds implements Walk.Steps {
     }
     int lot = draw.below(12);
     if (position.stalled()) {
-      // As an operator would. What a standstill has left behind shows only once it is over.
+      // Restart all nodes, as an operator would. Damage from a stall shows only after it.
       regroup(nodes, List.of());
     } else if (position.sprung() || lot >= depositions + staircases) {
       shift();
@@ -159,7 +161,7 @@ final class Rounds implements Walk.Steps {
     if (draw.oneIn(2)) {
       round.add(new WalkStep.Write(draw.shuffled(in)));
     }
-    // Those that have stayed were asked in the last round, and all are asked in the end.
+    // Nodes that stayed in were read in the last round, and all nodes are read at the end.
     List<String> asked =
         in.stream().filter(node -> !position.in().contains(node) || draw.oneIn(2)).toList();
     round.add(new WalkStep.Read(asked.isEmpty() || afresh ? in : asked));
@@ -180,7 +182,7 @@ final class Rounds implements Walk.Steps {
     }
   }
 
-  /** Takes nodes out one by one with a write after each, so that no two of them know the same. */
+  /** Takes nodes out one by one with a write after each, so that no two have the same data. */
   private void staircase() {
     gather();
     List<String> gone = new ArrayList<>();
@@ -195,7 +197,10 @@ final class Rounds implements Walk.Steps {
     regroup(without(nodes, gone), gone);
   }
 
-  /** Takes the rest out, and brings a majority back one by one, from the one that knows least. */
+  /**
+   * Takes the rest out, and brings a majority back one by one, starting with the node that is
+   * furthest behind.
+   */
   private void regroup(List<String> last, List<String> gone) {
     round.add(new WalkStep.Out(draw.restartIfAny(), last));
     List<String> order = new ArrayList<>(gone);

@@ -41,13 +41,13 @@ final class StepDraw {
     return any(ways.stream().filter(way -> !way.isOfDisk()).toList());
   }
 
-  /** Returns a way that ends the process, or else any other. */
+  /** Returns a way that ends the process, or any other way if the walk has none. */
   Way restartIfAny() {
     List<Way> ending = Stream.of(Way.KILL, Way.POWER).filter(this::has).toList();
     return ending.isEmpty() ? way() : any(ending);
   }
 
-  /** Returns a wait of 50 ms, or of up to so many doublings less one. */
+  /** Returns a wait of 50 ms, doubled between 0 and {@code lengths - 1} times. */
   WalkStep aWhile(int lengths) {
     return new WalkStep.Wait((50 * MILLI) << below(lengths));
   }
@@ -77,7 +77,10 @@ final class StepDraw {
     return steps;
   }
 
-  /** Soon takes nodes with a full disk out altogether: many programs retry without a pause. */
+  /**
+   * Takes nodes with a full disk out completely after a short wait, because many programs retry in
+   * a busy loop.
+   */
   List<WalkStep> afterFilling(List<String> nodes) {
     return List.of(aWhile(3), new WalkStep.Out(restartIfAny(), nodes));
   }

@@ -70,7 +70,10 @@ public final class StepText {
     return (step instanceof WalkStep.Write ? "write " : "read ") + nodes;
   }
 
-  /** Returns the words for a node's event of a kind, by its number. */
+  /**
+   * Returns the text for a node's event of the given kind, where {@code count} says which
+   * occurrence.
+   */
   public static String event(String node, EventKind kind, int count) {
     String when = kind.after() ? "after" : "before";
     return "%s %s %s \"%s\" #%s"

@@ -24,7 +24,10 @@ public interface Walk {
     /** Returns whether the cluster has stopped for good within the last step. */
     boolean stalled();
 
-    /** Returns how many such events these nodes have had; none unless they are Java programs. */
+    /**
+     * Returns how many events of the given kind these nodes have had; 0 unless they are Java
+     * programs.
+     */
     long events(List<String> nodes, ProgramEvent.Kind kind);
 
     /** Removes all traps. */

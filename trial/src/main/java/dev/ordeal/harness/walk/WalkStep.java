@@ -38,7 +38,10 @@ public sealed interface WalkStep {
       this.fault = fault;
     }
 
-    /** Returns whether the process goes on until it uses its disk, and then as it sees fit. */
+    /**
+     * Returns whether this is a disk fault: the process keeps running until it uses its disk, and
+     * then handles the error in its own way.
+     */
     public boolean isOfDisk() {
       return this == FULL || this == EIO;
     }
@@ -150,7 +153,9 @@ public sealed interface WalkStep {
     }
   }
 
-  /** Stops all clients of a simulated Java program for so long, as a garbage collection can. */
+  /**
+   * Stops all clients of a simulated Java program for {@code nanos}, as a garbage collection can.
+   */
   record PauseClients(long nanos) implements WalkStep {
     @Override
     public List<String> nodes() {

@@ -26,10 +26,10 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* The function of libc that one of ours stands for. */
+/* The libc function that one of ours replaces. */
 #define REAL(name) ({ static __typeof__(&name) real; real ? real : (real = dlsym(RTLD_NEXT, #name)); })
 
-/* Makes a call, between two events if it is one. What fails has no second event. */
+/* Makes a call and, if it is an event, reports it before and after. A failed call has no "after" event. */
 #define AROUND(is_event, kind, subject, call)                                    \
   ({                                                                             \
     int told = wanted(kind) && (is_event);                                       \
@@ -76,7 +76,7 @@ static const char *name_of_open(int file) {
   return name_of(path);
 }
 
-/* Linux keeps 15 characters of it. */
+/* Linux truncates thread names to 15 characters. */
 static const char *name_of_thread(void) {
   static __thread char name[16];
   prctl(PR_GET_NAME, name);

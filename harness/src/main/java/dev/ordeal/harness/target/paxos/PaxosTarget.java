@@ -61,9 +61,9 @@ public final class PaxosTarget implements Target {
 
   private static final String CONFIG = "node.json";
 
-  /** The path of the jar in the build context of the Dockerfile. */
   private static final String IMAGE = "ordeal/paxos:latest";
 
+  /** The path of the jar in the build context of the Dockerfile. */
   private static final String CONTEXT_JAR = "target/" + NodeJar.NAME;
 
   private static final int HEAP_MEGABYTES = 192;

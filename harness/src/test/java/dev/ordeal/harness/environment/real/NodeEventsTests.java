@@ -26,7 +26,7 @@ class NodeEventsTests implements NodeEvents.Listener {
 
   @TempDir private Path folder;
 
-  /** Has an event of each kind. */
+  /** Causes an event of each kind. */
   static final class Program {
     private Program() {}
 

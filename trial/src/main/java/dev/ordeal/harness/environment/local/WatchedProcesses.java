@@ -7,7 +7,10 @@ import dev.ordeal.harness.environment.real.NodeEvents;
 public final class WatchedProcesses {
   private WatchedProcesses() {}
 
-  /** Returns it. A restart there does not wait for the node to serve: a fault may be due first. */
+  /**
+   * Returns the environment. Its restarts do not wait for the node to serve, because a fault may be
+   * due first.
+   */
   public static Environment of(NodeEvents events) {
     return new LocalEnvironment(events);
   }

@@ -32,7 +32,7 @@ public final class LinkFaults {
     this(world, network, (Collection<String>) nodes);
   }
 
-  /** The same for nodes to which more may be added. */
+  /** Creates link faults for a collection of nodes that may grow later. */
   LinkFaults(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
     this.network = network;
     this.nodes = nodes;

@@ -73,7 +73,7 @@ public final class LinkProbe {
     this(world, network, (Collection<String>) nodes);
   }
 
-  /** The same for nodes to which more may be added. */
+  /** Creates a probe for a collection of nodes that may grow later. */
   LinkProbe(MachineWorld world, MachineNetwork network, Collection<String> nodes) {
     this.world = world;
     this.network = network;

@@ -26,17 +26,17 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 
 /**
- * Watches real processes for the events that simulated programs have. The library {@code events.c}
- * reports each one, and its thread stands still until the listener has returned.
+ * Watches real processes for the same events that simulated programs report. The library {@code
+ * events.c} reports each event, and blocks its thread until the listener returns.
  */
 public final class NodeEvents implements AutoCloseable {
   private static final Log LOG = Log.of(NodeEvents.class);
   private static final String SOURCE = "events.c";
   private static final String LIBRARY = "events.so";
 
-  /** Is told of events, by many threads at once. */
+  /** Receives events, concurrently from many threads. */
   public interface Listener {
-    /** Returns when the thread that has had the event may go on. */
+    /** Handles an event. The node's thread stays blocked until this method returns. */
     void happened(ProgramEvent event) throws InterruptedException;
 
     /** Returns whether a fault is about to land at an event of this node. */
@@ -131,7 +131,7 @@ public final class NodeEvents implements AutoCloseable {
       String[] words =
           new String(Channels.newInputStream(call).readAllBytes(), UTF_8).split(" ", 3);
       if (words.length < 3) {
-        return; // The process was killed while it spoke.
+        return; // The process was killed while sending the event.
       }
       ProgramEvent.Kind kind = ProgramEvent.Kind.valueOf(words[1]);
       List<String> subjects =
@@ -146,7 +146,7 @@ public final class NodeEvents implements AutoCloseable {
     }
   }
 
-  /** Lets renames and deletions of the nodes that start from now on reach the disk at once. */
+  /** Makes nodes that start after this call commit renames and deletions to disk at once. */
   public void commitNames() {
     commitsNames = true;
   }
@@ -156,7 +156,7 @@ public final class NodeEvents implements AutoCloseable {
     return directory.path();
   }
 
-  /** Adds what makes a process report its events to the variables of its environment. */
+  /** Adds the environment variables that make a process report its events. */
   public void addTo(Map<String, String> variables, String node) {
     String library = directory.path().resolve(LIBRARY).toString();
     variables.merge("LD_PRELOAD", library, (other, own) -> other + ":" + own);
@@ -173,7 +173,7 @@ public final class NodeEvents implements AutoCloseable {
     return listener.holds(node);
   }
 
-  /** Lets all threads go on, and removes the library. */
+  /** Releases all blocked threads, and removes the library. */
   @Override
   public void close() throws EnvironmentException {
     threads.shutdownNow();

@@ -3,10 +3,10 @@
  * dev.ordeal.harness.environment.real.RealCluster}, and {@link
  * dev.ordeal.harness.environment.real.NodeParts} for what an environment provides.
  *
- * <p>A fault that fails on one of its nodes is refused there, and the others have their own
- * evidence. One that names an unknown node changes nothing. A repair of a disk or a join starts a
- * process that has exited by itself, but not one that another fault has ended. Only nodes that run
- * and are not paused are asked for the leader.
+ * <p>A fault that fails on one node is reported as refused for that node; the other nodes get their
+ * own evidence. A fault that names an unknown node changes nothing. A repair of a disk or a join
+ * starts a process that has exited by itself, but not one that another fault has ended. Only nodes
+ * that run and are not paused are asked for the leader.
  *
  * <p>This package is internal.
  */
