@@ -60,7 +60,6 @@ import picocli.CommandLine.Parameters;
       "  ordeal explain lost-write.scenario"
     })
 final class ExplainCommand implements Callable<Integer> {
-  private static final int FIRST_SUSPECTS = 5;
   private static final int LINE_MAX = 200;
 
   @Parameters(index = "0", paramLabel = "RUN|FILE", description = "A failed run, or a scenario.")
@@ -173,7 +172,7 @@ final class ExplainCommand implements Callable<Integer> {
       out.println(each.change() + ": " + each.outcome().words());
     }
     out.println();
-    for (int i = 0; i < Math.min(FIRST_SUSPECTS, suspects.lines().size()); i++) {
+    for (int i = 0; i < suspects.first().size(); i++) {
       LogLine line = suspects.lines().get(i).line();
       String text =
           line.text().length() > LINE_MAX ? line.text().substring(0, LINE_MAX) + "…" : line.text();

@@ -18,6 +18,9 @@ import java.util.Optional;
  */
 public record Suspects(
     String scenario, List<Neighbour> neighbours, int passing, List<SuspectRanking.Suspect> lines) {
+  /** The number of suspects that a report or a command shows at first. */
+  public static final int FIRST = 5;
+
   /** The folder of a run with the run of its shrunk scenario. */
   public static final String SHRUNK = "shrunk";
 
@@ -54,6 +57,11 @@ public record Suspects(
    * @param words what happened, unless it passes; may be empty
    */
   public record Neighbour(String change, Outcome outcome, String words) {}
+
+  /** Returns the most suspect lines, at most {@link #FIRST} of them. */
+  public List<SuspectRanking.Suspect> first() {
+    return lines.subList(0, Math.min(FIRST, lines.size()));
+  }
 
   /** Stores them in the run of the failure, in place of earlier ones. */
   public void write(RunDirectory run) throws IOException {

@@ -37,8 +37,8 @@ record Account(
     Optional<Confirmation> confirmation,
     Optional<Versions> versions,
     List<String> problems) {
-  /** So many suspects are shown at once. */
-  static final int FIRST_SUSPECTS = 5;
+  /** The number of suspects that the page shows unfolded. */
+  static final int FIRST_SUSPECTS = Suspects.FIRST;
 
   private static final String OWN_SCENARIO = "steps.scenario";
   private static final int WARNINGS_MAX = 2_000;

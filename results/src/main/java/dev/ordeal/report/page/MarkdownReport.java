@@ -78,19 +78,17 @@ final class MarkdownReport {
               .formatted(Quantities.count(suspects.passing(), "passing run")));
       StringBuilder lines = new StringBuilder();
       int rank = 0;
-      for (SuspectRanking.Suspect each : suspects.lines()) {
+      for (SuspectRanking.Suspect each : suspects.first()) {
         LogLine line = each.line();
-        if (++rank <= Account.FIRST_SUSPECTS) {
-          lines.append(
-              "%d. %s %s %s %s\n   (%s)\n"
-                  .formatted(
-                      rank,
-                      Quantities.time(line.nanos()),
-                      line.node(),
-                      line.level(),
-                      line.text(),
-                      each.words(suspects.passing())));
-        }
+        lines.append(
+            "%d. %s %s %s %s\n   (%s)\n"
+                .formatted(
+                    ++rank,
+                    Quantities.time(line.nanos()),
+                    line.node(),
+                    line.level(),
+                    line.text(),
+                    each.words(suspects.passing())));
       }
       code(lines.toString());
     }

@@ -109,7 +109,7 @@ final class StoryWriter {
 
   /** Shows those of the first suspects that most passing runs lack. */
   private void suspects(Suspects suspects) {
-    for (int i = 0; i < Math.min(Account.FIRST_SUSPECTS, suspects.lines().size()); i++) {
+    for (int i = 0; i < suspects.first().size(); i++) {
       LogLine line = suspects.lines().get(i).line();
       if (2 * suspects.lines().get(i).onNode() <= suspects.passing()) {
         Moment moment = Moment.after(Math.min(afterStart(line), failure.nanos() - 1));
