@@ -8,6 +8,7 @@ import dev.ordeal.report.log.LogLine;
 import dev.ordeal.report.log.SuspectRanking;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The report of a failure as one Markdown file, to be sent to those who make the system. */
 final class MarkdownReport {
@@ -141,9 +142,10 @@ final class MarkdownReport {
 
   private void command() {
     paragraph("## To repeat it");
-    if (account.scenario().isPresent()) {
+    Optional<String> scenario = account.scenario();
+    if (scenario.isPresent()) {
       paragraph("Save this as `failure.scenario`, and run `ordeal replay failure.scenario`.");
-      code(account.scenario().get());
+      code(scenario.get());
     } else {
       code(account.told().trial().path("command").asText("").replaceFirst("^\\./ordeal", "ordeal"));
     }
