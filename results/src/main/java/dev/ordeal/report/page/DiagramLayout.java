@@ -192,32 +192,26 @@ final class DiagramLayout {
     for (LinearizationPoint point : points) {
       if (!point.after().equals(state)) {
         double to = inside(scale.point(point));
-        add(stretches, from, to, "state", state, "State: " + state);
+        add(stretches, from, to, state);
         from = to;
         state = point.after();
       }
     }
-    add(stretches, from, inside(scale.end(error)), "state", state, "State: " + state);
-    strip("state", stretches);
+    add(stretches, from, inside(scale.end(error)), state);
+    strips.add(new Diagram.Strip("state", "state", rounded(y), stretches));
+    y += Diagram.STRIP_HEIGHT + 4;
   }
 
-  private static void add(
-      List<Diagram.Stretch> stretches,
-      double from,
-      double to,
-      String tone,
-      String label,
-      String details) {
+  private static void add(List<Diagram.Stretch> stretches, double from, double to, String state) {
     if (to > from) {
       stretches.add(
           new Diagram.Stretch(
-              from, rounded(to - from), tone, Diagram.fitting(label, to - from), details));
+              from,
+              rounded(to - from),
+              "state",
+              Diagram.fitting(state, to - from),
+              "State: " + state));
     }
-  }
-
-  private void strip(String name, List<Diagram.Stretch> stretches) {
-    strips.add(new Diagram.Strip(name, name, rounded(y), stretches));
-    y += Diagram.STRIP_HEIGHT + 4;
   }
 
   /** Returns the labels of the axis for which there is room. */
