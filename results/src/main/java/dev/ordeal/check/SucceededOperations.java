@@ -27,10 +27,7 @@ public final class SucceededOperations {
 
   /** Returns a checker's verdict, or unknown if it is valid although no operation succeeded. */
   public static Verdict proven(Verdict seen, History history) {
-    if (seen.status() != Verdict.Status.VALID) {
-      return seen;
-    }
-    if (anyIn(history.calls())) {
+    if (seen.status() != Verdict.Status.VALID || anyIn(history.calls())) {
       return seen;
     }
     SucceededOperations none = new SucceededOperations();

@@ -135,9 +135,7 @@ final class TestCommand implements Callable<Integer> {
   private TrialPlan plan(PrintWriter notes) {
     Registry registry = classPath.registry();
     checkCompose();
-    boolean onDocker =
-        Stream.of("engines", "compose", "project", "services")
-            .anyMatch(option -> TrialArguments.given(spec, option) != null);
+    boolean onDocker = anyGiven("engines", "compose", "project", "services");
     try {
       Trial trial =
           Trial.named("trial")
@@ -156,8 +154,7 @@ final class TestCommand implements Callable<Integer> {
                           TrialArguments.apply(spec, trial, registry), spec)),
                   spec)
               .plan();
-      boolean onSim =
-          Stream.of("twice", "date").anyMatch(option -> TrialArguments.given(spec, option) != null);
+      boolean onSim = anyGiven("twice", "date");
       if (TrialArguments.given(spec, "on") == null && !onDocker && !onSim) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }
@@ -167,6 +164,10 @@ final class TestCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     }
+  }
+
+  private boolean anyGiven(String... options) {
+    return Stream.of(options).anyMatch(option -> TrialArguments.given(spec, option) != null);
   }
 
   private void checkCompose() {

@@ -65,10 +65,9 @@ final class TrialArguments {
     return switch (option.name()) {
       case "on" -> " (default: docker if it is running, else local)";
       case "plant" -> "; `" + Shell.ordeal("list", "bugs") + "` has them";
-      case "node", "compose", "project" -> "";
+      case "node", "compose", "project", "twice" -> "";
       case "services" -> " (default: all)";
       case "engines" -> " (default: the one of this machine)";
-      case "twice" -> "";
       case "date" -> " (default: " + ProgramWorld.DEFAULT.date() + ")";
       case "latency" -> " (default: 0)";
       case "latency-dist" -> " (default: constant)";

@@ -166,7 +166,7 @@ final class StoryWriter {
       change(
           begin.map(Moment::of).orElse(new Moment(fault.beginNanos(), 0)),
           Kind.FAULT,
-          fault.fault().equals("partition") ? List.of() : fault.nodes(),
+          marked(fault),
           FaultWords.begin(fault, details),
           () -> states.begin(fault, details));
       if (fault.healBeginNanos() != FaultWindow.NEVER && !details.containsKey("lost")) {
@@ -191,9 +191,13 @@ final class StoryWriter {
     } else {
       Runnable effect =
           fault.healing().refused() && !fault.healed() ? () -> {} : () -> states.end(fault);
-      List<String> at = fault.fault().equals("partition") ? List.of() : fault.nodes();
-      change(moment, Kind.HEAL, at, FaultWords.end(fault), effect);
+      change(moment, Kind.HEAL, marked(fault), FaultWords.end(fault), effect);
     }
+  }
+
+  /** Returns the nodes whose lanes get a mark when the fault begins or ends. */
+  private static List<String> marked(FaultWindow fault) {
+    return fault.fault().equals("partition") ? List.of() : fault.nodes();
   }
 
   private void leaders(TrialEvents.Leadership sample) {
