@@ -152,9 +152,7 @@ final class JsonRecords implements Records {
     return line;
   }
 
-  /**
-   * Counts the lists and objects of a record, each of which takes many times its length in memory.
-   */
+  /** Counts the lists and objects of a record, because each takes far more memory than its text. */
   private static final class CountingParser extends JsonParserDelegate {
     private int opened;
 

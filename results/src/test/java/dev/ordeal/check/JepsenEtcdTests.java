@@ -95,7 +95,7 @@ class JepsenEtcdTests {
     }
   }
 
-  /** Porcupine calls a log valid in which nothing succeeded. */
+  /** Returns whether no operation succeeded. Porcupine calls such a log valid. */
   private static boolean provesNothing(History log) {
     return log.events().stream().noneMatch(event -> event.type() == EventType.OK);
   }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A history in which nothing succeeded is valid for no checker, however it is called. */
+/** If no operation succeeded, no checker finds the history valid, however it is called. */
 class NothingSucceededTests {
   private static final CasRegister MODEL = new CasRegister();
   private static final Linearizability LINEARIZABILITY = new Linearizability(MODEL);

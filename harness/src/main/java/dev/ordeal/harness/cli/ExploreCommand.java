@@ -291,7 +291,7 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  /** The failure stands without its explanation. */
+  /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
   private void explain(Path run, Scenario shrunk, TrialSimulator simulator) {
     try {
       if (shrunk.length() <= Explainer.LINES_MAX) {

@@ -27,7 +27,7 @@ import java.util.Map;
  * @param json whether to print one JSON object and nothing else
  */
 record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter out, boolean json) {
-  /** Tries real processes so many times, and returns the exit code. */
+  /** Tries the failure on real processes {@code tries} times, and returns the exit code. */
   int confirm(Confirming confirming, String environment, int tries)
       throws TrialException, IOException {
     say("simulated: " + confirming.failure().words().lines().findFirst().orElse(""));
@@ -83,7 +83,7 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
     return tried.result().verdict().status() == Verdict.Status.INVALID;
   }
 
-  /** Shows only what comes before a trial, such as the building of an image. */
+  /** Returns a listener that shows only the preparation of a trial, such as building an image. */
   private TrialListener preparations() {
     ProgressLine line = ProgressLine.on(out);
     return new TrialListener() {
@@ -94,7 +94,7 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
     };
   }
 
-  /** Tries a range of versions with so many seeds, and returns the exit code. */
+  /** Tries each version in a range with up to {@code seeds} seeds, and returns the exit code. */
   int versions(String range, int seeds) throws TrialException, IOException {
     List<String> names;
     try {

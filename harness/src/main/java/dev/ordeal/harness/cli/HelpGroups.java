@@ -9,9 +9,12 @@ import java.util.function.Function;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Lists the commands and options in a help text by what the user is doing. */
+/** Groups the commands and options in a help text by task. */
 final class HelpGroups {
-  /** A heading with its commands or options. One without names takes all that no other has. */
+  /**
+   * A heading with its commands or options. A group without names takes those that no other group
+   * lists.
+   */
   private record Group(String heading, List<String> names) {
     Group(String heading, String... names) {
       this(heading, List.of(names));

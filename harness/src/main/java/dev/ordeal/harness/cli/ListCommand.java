@@ -251,7 +251,9 @@ final class ListCommand implements Callable<Integer> {
         .collect(Collectors.joining(", "));
   }
 
-  /** Says where a fault works; for each variant, if they need different things. */
+  /**
+   * Names the environments that support a fault, by variant if the variants have different needs.
+   */
   private static String where(Fault fault, Registry registry) {
     List<String> variants = List.of();
     if (fault instanceof DiskFault) {

@@ -17,8 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 
 /**
- * The command line's root: {@code ordeal test | explore | replay | nightly | experiment | findings
- * | init | check | report | verify | generate | serve | bench | list | clean | completion}.
+ * The command line's root: {@code ordeal test | explore | replay | explain | nightly | experiment |
+ * findings | init | check | report | verify | generate | serve | bench | list | clean |
+ * completion}.
  */
 @Command(
     name = "ordeal",

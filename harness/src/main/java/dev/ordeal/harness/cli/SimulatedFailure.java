@@ -31,7 +31,7 @@ import java.util.Optional;
  * @param stored its run, if it has one already
  */
 record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
-  /** The scenarios that a run can have; the first is the shorter one. */
+  /** The scenario files that a run can have, the shorter one first. */
   private static final List<String> SCENARIOS = List.of(FailureStore.SCENARIO, ScenarioTrial.STEPS);
 
   /** Returns the trial that a plan draws from its seed. */
@@ -96,7 +96,7 @@ record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
     }
   }
 
-  /** Returns its run, which is made now if it has none. */
+  /** Returns the stored run, first running and storing the scenario if there is none. */
   RunDirectory run(TrialSimulator simulator) throws TrialException {
     return stored.isPresent()
         ? stored.get()

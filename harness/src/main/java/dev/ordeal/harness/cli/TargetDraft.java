@@ -21,14 +21,14 @@ import java.util.stream.Stream;
  *
  * @param nodes the largest group of services with the same image
  * @param others whether there are more services
- * @param ports those that the first node publishes or exposes
+ * @param ports the ports that the first node publishes or exposes
  * @param program the name of the nodes' image without its registry and tag, or of the first node
  * @param builtIn whether a target has that name
  */
 record TargetDraft(
     List<String> nodes, boolean others, List<String> ports, String program, boolean builtIn) {
 
-  /** Takes the services as Compose has resolved them. */
+  /** Creates a draft from the services as Compose has resolved them. */
   static TargetDraft of(Map<String, Value> services, List<Target> targets) {
     Map<String, List<String>> byImage = new LinkedHashMap<>();
     services.forEach(

@@ -59,7 +59,10 @@ record TrialSummary(TrialPlan plan, TrialResult result, Availability availabilit
     return text.toString();
   }
 
-  /** A program may reach the real machine, so only a second run shows that its seed decides. */
+  /**
+   * Says whether the seed repeats the trace. A program may access the real machine, so only a
+   * second run shows that it is deterministic.
+   */
   private String repeats() {
     if (plan.target().simulated().isPresent()) {
       return ": the same for this seed wherever it runs";

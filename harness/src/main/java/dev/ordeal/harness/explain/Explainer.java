@@ -41,11 +41,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Adds to the run of a simulated failure the nodes' files at its moment, and what tells its
- * scenario from the neighbours that pass. Then it writes the reports again.
+ * Explains a simulated failure. It adds two things to the run: the nodes' files at the moment of
+ * the failure, and what distinguishes the scenario from its passing neighbours. Then it rewrites
+ * the reports.
  */
 public final class Explainer {
-  /** A longer scenario is not shrunk far enough for its lines to say much. */
+  /**
+   * The maximum length of a scenario to explain. A longer one is not shrunk far enough for single
+   * lines to mean much.
+   */
   public static final int LINES_MAX = 200;
 
   private static final int SUSPECTS_MAX = 20;
@@ -71,7 +75,7 @@ public final class Explainer {
   /**
    * Explains a run that the scenario was shrunk from, and keeps the scenario's own run inside it.
    *
-   * @param limit after which no further neighbour is tried
+   * @param limit the time after which no further neighbour is tried
    * @throws TrialException if the scenario does not fail, or not in the same way each time
    */
   public Suspects explainShrunk(Duration limit) throws TrialException, IOException {
@@ -91,7 +95,10 @@ public final class Explainer {
     return explain(new RunDirectory(folder, run.trialName(), run.started()), limit);
   }
 
-  /** The same for a failed run of the scenario itself. */
+  /**
+   * Explains a failed run of the scenario itself, with the same limit and errors as {@link
+   * #explainShrunk}.
+   */
   public Suspects explain(Duration limit) throws TrialException, IOException {
     return explain(run, limit);
   }
@@ -100,7 +107,7 @@ public final class Explainer {
     long failedAt = HtmlReport.failedAt(told);
     List<Event> history = JsonlHistory.read(told.history()).events();
     try {
-      // Kept classes are a short cut, which counts only if it leads the same way.
+      // Keeping classes is faster, but is used only if it reproduces the same history.
       for (TrialSimulator way : List.of(simulator.keepingClasses(), simulator)) {
         SimulatedTrial again = inspect(scenario, way, Inspection.NONE);
         Optional<Failure> failure = Failure.of(again);
@@ -130,7 +137,10 @@ public final class Explainer {
     Files.move(scratch, folder);
   }
 
-  /** A walk asks no Java program who leads, so it is run again up to each of its last faults. */
+  /**
+   * Records the leaders. A walk does not ask a Java program who leads, so the scenario is run again
+   * up to each of its last faults.
+   */
   private void askLeaders(
       RunDirectory told, SimulatedTrial trial, long failedAt, TrialSimulator way)
       throws TrialException, IOException {

@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * A scenario with one change.
  *
- * @param change in words, such as {@code without 'kill n1'}
+ * @param change the change in words, such as {@code without 'kill n1'}
  */
 record Variant(String change, Scenario scenario) {
   private static final int SEEDS = 2;
@@ -22,7 +22,7 @@ record Variant(String change, Scenario scenario) {
     List<Variant> all = new ArrayList<>();
     for (int i = 0; i < whole.steps().size(); i++) {
       List<WalkStep> left = without(whole.steps(), i);
-      // Without any step it would be no walk.
+      // A walk needs at least one step.
       List<WalkStep> steps = left.isEmpty() ? List.of(new WalkStep.Wait(0)) : left;
       all.add(
           new Variant(

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 final class RunDifferences {
   private static final int SETTINGS_MAX = 4;
 
-  /** A list has columns for these; and the target's version is among its settings. */
+  /**
+   * Facts to leave out: the list of runs has columns for the first four, and the last repeats the
+   * target's version.
+   */
   private static final Set<String> SHOWN_ANYWAY =
       Set.of("Target", "Environment", "Workload", "Nemesis", "Target: version");
 
@@ -56,7 +59,7 @@ final class RunDifferences {
     }
   }
 
-  /** Returns those of a run with their values, the target's first; may be empty. */
+  /** Returns a run's differing settings with their values, the target's first; may be empty. */
   String of(RunSummary run) {
     return words.getOrDefault(run.id(), "");
   }

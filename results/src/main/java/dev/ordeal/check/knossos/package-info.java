@@ -5,7 +5,7 @@
  * {@link dev.ordeal.check.knossos.KnossosProcess} for the process, and {@code KnossosChild}, the
  * only class that uses Clojure.
  *
- * <p>It needs a process of its own for these reasons:
+ * <p>Knossos needs a process of its own for these reasons:
  *
  * <ul>
  *   <li>Its time limit covers neither its preparation nor its report on an invalid history.
@@ -14,9 +14,9 @@
  *   <li>A model that throws an exception makes it wait forever.
  * </ul>
  *
- * <p>It takes a read of nil for one without a result, and has strict rules for histories. So it
- * gets numbers in place of values, and only invocations and ok completions, with renumbered
- * processes. An exception in it is a failure of Ordeal, never a verdict.
+ * <p>Knossos treats a read of nil as a read without a result, and has strict rules for histories.
+ * So Ordeal gives it numbers in place of values, and only invocations and ok completions, with
+ * renumbered processes. An exception in Knossos is a failure of Ordeal, never a verdict.
  *
  * <p>This package is internal.
  */

@@ -14,10 +14,13 @@ public final class Limits {
   /** The forms within one form of EDN, each of which takes many times its length in memory. */
   public static final int FORMS = 3_000_000;
 
-  /** The lists and objects within one JSON record, for the same reason. */
+  /**
+   * The lists and objects within one JSON record, each of which takes far more memory than its
+   * text.
+   */
   public static final int JSON_COLLECTIONS = 500_000;
 
-  /** Says that {@link #JSON_COLLECTIONS} is exceeded. */
+  /** The error message for a record that exceeds {@link #JSON_COLLECTIONS}. */
   public static final String TOO_MANY_COLLECTIONS =
       "the record has more than " + JSON_COLLECTIONS + " lists and objects";
 

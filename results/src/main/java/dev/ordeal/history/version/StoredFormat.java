@@ -35,11 +35,11 @@ public enum StoredFormat {
   TARGET("target file", 1),
   /** The scores of one run of benchmarks. */
   BENCHMARK_RESULT("benchmark result", 1),
-  /** What real processes did with a simulated failure. */
+  /** The result of trying a simulated failure on real processes. */
   CONFIRMATION("confirmation", 1),
   /** The versions of a system that have a failure. */
   VERSIONS("list of versions", 1),
-  /** What tells a failing scenario from those that pass. */
+  /** The log lines and steps that distinguish a failing scenario from passing ones. */
   SUSPECTS("list of suspects", 1),
   /** The trials that an exploration begins with. */
   SEARCH_CORPUS("search corpus", 1);

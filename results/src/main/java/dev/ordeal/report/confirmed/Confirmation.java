@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What real processes did with a simulated failure: {@code confirmation.json}.
+ * The result of trying a simulated failure on real processes: {@code confirmation.json}.
  *
  * @param environment {@code local} or {@code docker}
- * @param tries in order; none if there are obstacles
+ * @param tries the tries in order; empty if there are obstacles
  * @param obstacles the steps that cannot be done in this environment, each with the reason
  */
 public record Confirmation(String environment, List<Try> tries, List<String> obstacles) {
@@ -23,8 +23,8 @@ public record Confirmation(String environment, List<Try> tries, List<String> obs
    *
    * @param seen whether it showed the failure
    * @param words what it showed, in a sentence
-   * @param differences where it took another course than the simulation
-   * @param run the path from the run of the failure to its run
+   * @param differences where it diverged from the simulation
+   * @param run the directory of its run, relative to that of the failed run
    */
   public record Try(boolean seen, String words, List<String> differences, String run) {}
 
@@ -42,15 +42,15 @@ public record Confirmation(String environment, List<Try> tries, List<String> obs
     return seen() == 0 ? "not seen in " + all : "confirmed in " + seen() + " of " + all;
   }
 
-  /** Stores it in the run of the failure, in place of an earlier one. */
+  /** Writes the confirmation to the failed run, replacing any earlier one. */
   public void write(RunDirectory run) throws IOException {
     FILE.write(run, this);
   }
 
   /**
-   * Reads that of a run; empty if it has none.
+   * Reads the confirmation of a run; empty if the run has none.
    *
-   * @throws IOException if it is damaged, or of a later version
+   * @throws IOException if the file is damaged, or of a later version
    */
   public static Optional<Confirmation> read(Path run) throws IOException {
     return FILE.read(run);

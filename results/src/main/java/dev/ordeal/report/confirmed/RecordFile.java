@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A file of a run that holds one record as JSON, after the version of its format. */
+/** A file of a run that holds one record as JSON, with the format version as its first field. */
 record RecordFile<T>(String name, StoredFormat format, Class<T> type) {
   private static final String FORMAT = "format";
   private static final JsonMapper JSON =

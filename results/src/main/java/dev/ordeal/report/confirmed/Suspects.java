@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What tells a failing scenario from its neighbours, which each lack one of its lines or have
- * another seed: {@code suspects.json}.
+ * What distinguishes a failing scenario from its neighbours: {@code suspects.json}. A neighbour is
+ * the scenario without one of its lines, or with another seed.
  *
- * @param scenario its text
- * @param passing how many neighbours were compared that do not fail
- * @param lines of the nodes' logs, the most suspect first
+ * @param scenario the text of the scenario
+ * @param passing how many of the compared neighbours did not fail
+ * @param lines the suspect lines of the nodes' logs, the most suspect first
  */
 public record Suspects(
     String scenario, List<Neighbour> neighbours, int passing, List<SuspectRanking.Suspect> lines) {
   /** The number of suspects that a report or a command shows at first. */
   public static final int FIRST = 5;
 
-  /** The folder of a run with the run of its shrunk scenario. */
+  /** The subfolder of a run that holds the run of its shrunk scenario. */
   public static final String SHRUNK = "shrunk";
 
-  /** The folder of a run with the files that each node had when the scenario failed. */
+  /** The subfolder of a run that holds the files that each node had when the scenario failed. */
   public static final String AT_FAILURE = "at-failure";
 
   private static final RecordFile<Suspects> FILE =
@@ -44,7 +44,7 @@ public record Suspects(
       this.words = words;
     }
 
-    /** Returns it as a report says it. */
+    /** Returns the outcome as reports word it. */
     public String words() {
       return words;
     }
@@ -53,7 +53,7 @@ public record Suspects(
   /**
    * A scenario with one change.
    *
-   * @param change such as {@code without 'kill n1'}
+   * @param change the change in words, such as {@code without 'kill n1'}
    * @param words what happened, unless it passes; may be empty
    */
   public record Neighbour(String change, Outcome outcome, String words) {}
@@ -63,13 +63,13 @@ public record Suspects(
     return lines.subList(0, Math.min(FIRST, lines.size()));
   }
 
-  /** Stores them in the run of the failure, in place of earlier ones. */
+  /** Writes the suspects to the failed run, replacing any earlier ones. */
   public void write(RunDirectory run) throws IOException {
     FILE.write(run, this);
   }
 
   /**
-   * Reads those of a run; empty if it has none.
+   * Reads the suspects of a run; empty if the run has none.
    *
    * @throws IOException if the file is damaged, or of a later version
    */

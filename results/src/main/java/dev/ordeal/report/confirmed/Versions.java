@@ -11,26 +11,26 @@ import java.util.Optional;
 /**
  * Which versions of a system have a simulated failure: {@code versions.json}.
  *
- * @param tried from the oldest to the newest
+ * @param tried the versions that were tried, from the oldest to the newest
  */
 public record Versions(List<Tried> tried) {
   private static final RecordFile<Versions> FILE =
       new RecordFile<>("versions.json", StoredFormat.VERSIONS, Versions.class);
 
-  /** What a version did with the scenario. */
+  /** The result of running the scenario on one version. */
   public enum Outcome {
     /** A seed showed the failure. */
     FAILS,
     /** No seed showed any failure, and the scenario ran to its end. */
     PASSES,
-    /** It did not run, failed in another way, or never came to a step of the scenario. */
+    /** The version did not run, failed in another way, or never reached a step of the scenario. */
     UNKNOWN
   }
 
   /**
    * One version.
    *
-   * @param seeds how many seeds were run; the first that fails is the last
+   * @param seeds how many seeds were run; no more are run once one fails
    * @param words the failure and its seed, or why it passes or is unknown
    */
   public record Tried(String version, Outcome outcome, int seeds, String words) {}
@@ -58,13 +58,13 @@ public record Versions(List<Tried> tried) {
         + (unknown.isEmpty() ? "" : "; unknown: " + String.join(" ", unknown));
   }
 
-  /** Stores them in the run of the failure, in place of earlier ones. */
+  /** Writes the results to the failed run, replacing any earlier ones. */
   public void write(RunDirectory run) throws IOException {
     FILE.write(run, this);
   }
 
   /**
-   * Reads those of a run; empty if it has none.
+   * Reads a run's results for other versions; empty if the run has none.
    *
    * @throws IOException if the file is damaged, or of a later version
    */

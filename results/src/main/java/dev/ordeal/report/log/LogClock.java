@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * Turns the time of a log line into the trial's time.
  *
  * @param begunAt the wall clock when the trial began
- * @param simulatedNanos the simulated clock then
+ * @param simulatedNanos the simulated clock when the trial began
  */
 public record LogClock(Instant begunAt, long simulatedNanos) {
   private static final long SECOND = 1_000_000_000L;
@@ -48,13 +48,16 @@ public record LogClock(Instant begunAt, long simulatedNanos) {
       return timed(wall, withoutOwnTime(line.substring(wall.end())));
     }
     wall = ANYWHERE.matcher(line).region(0, Math.min(SEARCHED, line.length()));
-    // Without a fraction, it is more likely a part of the message.
+    // A time with neither fraction nor zone is more likely part of the message.
     return wall.find() && (wall.group(3) != null || wall.group(4) != null)
         ? timed(wall, line)
         : Optional.empty();
   }
 
-  /** The clock of a program may be wrong on purpose, and would be a second clock on the page. */
+  /**
+   * Strips the program's own timestamp. Its clock may be wrong on purpose, and the page should show
+   * only one clock.
+   */
   private static String withoutOwnTime(String text) {
     Matcher own = LEADING.matcher(text);
     return own.lookingAt() ? text.substring(own.end()) : text;

@@ -11,7 +11,7 @@ package dev.ordeal.report.log;
  */
 public record LogLine(
     long nanos, String node, Level level, String thread, String text, String more) {
-  /** The level that the program gave a line, or that it is the trial's own. */
+  /** The level that the program gave a line, or the kind of an entry that the trial adds. */
   public enum Level {
     DEBUG,
     INFO,

@@ -17,14 +17,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the files {@code <node>/*.log}. A line without a time has that of the line before it. */
+/**
+ * Reads the files {@code <node>/*.log}. A line without a time gets the time of the line before it.
+ */
 public final class NodeLogs {
   private static final int LENGTH_MAX = 1_000;
   private static final int MORE_MAX = 40;
   private static final String LEVELS = "TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|SEVERE|FATAL|PANIC";
 
   /**
-   * As in {@code [main] INFO}, {@code INFO [main]} and {@code [WARN]}; the level may be missing.
+   * The thread and level that begin a line, as in {@code [main] INFO}, {@code INFO [main]} and
+   * {@code [WARN]}; the level may be missing.
    */
   private static final Pattern HEAD =
       Pattern.compile(

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Ranks the log lines of a failing run by how well they tell failing runs from passing ones, as
- * spectrum-based fault localization ranks statements.
+ * Ranks the log lines of a failing run by how well they distinguish failing runs from passing ones,
+ * as spectrum-based fault localization ranks statements.
  */
 public final class SuspectRanking {
   /** A word with a digit: a number, an address, an identifier. */
@@ -19,16 +19,16 @@ public final class SuspectRanking {
 
   private static final Pattern SEVERAL = Pattern.compile("#(?:[, ]++#)++");
 
-  /** Lines of one node within this time tell of one event. */
+  /** Lines that a node logs within this time count as one burst, about a single event. */
   private static final long BURST_NANOS = 50_000_000L;
 
-  /** How closely another run's line must be like a line to count as the same. */
+  /** How closely two lines of different runs must match to count as the same. */
   private enum Likeness {
     /** The same message with any numbers. */
     MESSAGE(4),
-    /** That on the same node. */
+    /** The same message on the same node. */
     NODE(2),
-    /** With the same numbers, too. */
+    /** The same message on the same node, with the same numbers. */
     NUMBERS(1);
 
     final int weight;
@@ -54,7 +54,7 @@ public final class SuspectRanking {
    * @param exactly with its numbers, on its node
    */
   public record Suspect(LogLine line, int anywhere, int onNode, int exactly) {
-    /** Says how the line differs from those of so many passing runs. */
+    /** Says how rare the line is in the passing runs, of which there are {@code passing}. */
     public String words(int passing) {
       if (anywhere == 0) {
         return "in no passing run";
@@ -75,7 +75,7 @@ public final class SuspectRanking {
   private int failing;
   private int passing;
 
-  /** Begins with the lines of the failing run up to its failure. */
+  /** Creates a ranking of the lines that the failing run logged up to its failure. */
   public SuspectRanking(List<LogLine> lines) {
     this.lines = lines;
     addFailing(lines);
@@ -115,7 +115,7 @@ public final class SuspectRanking {
 
   /**
    * Returns the best lines first, each message once, and none that every passing run has. A line
-   * loses weight with each better one of its burst, so that the first few tell of several events.
+   * loses weight for each better line in its burst, so that the first few cover different events.
    */
   public List<Suspect> best(int most) {
     List<Scored> left = new ArrayList<>();
@@ -153,7 +153,7 @@ public final class SuspectRanking {
     for (Likeness likeness : Likeness.values()) {
       double fails = (double) inFailing.get(likeness.of(line, message)) / failing;
       double misses = 1 - (double) passes(likeness, line, message) / passing;
-      // A failing run with another seed may have other nodes in the same parts: it counts less.
+      // Failing runs count less, since another seed may give the same roles to other nodes.
       score += likeness.weight * Math.sqrt(fails) * misses * misses;
     }
     return line.warns() ? score * 1.1 : score;

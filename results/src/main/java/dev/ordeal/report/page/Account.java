@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * All that is known of how a trial went, for the page and for the report in Markdown.
+ * Everything known about the course of a trial, for the HTML page and the Markdown report.
  *
  * @param trial the trial itself
  * @param told the run whose story is told: that of the shrunk scenario, or else the trial
- * @param story empty unless it failed and its history has times
- * @param log of a valid trial only the warnings and errors
+ * @param story empty unless the trial failed and its history has times
+ * @param log the merged log; for a valid trial, only its warnings and errors
  * @param fromNanos the last good moment, from which the log is shown
- * @param toNanos the failure
+ * @param toNanos the time of the failure
  * @param problems why some files could not be read, in sentences
  */
 record Account(
@@ -47,7 +47,10 @@ record Account(
     Optional<T> read(Path run) throws IOException;
   }
 
-  /** Never fails: a verdict must reach its reader even if its story cannot be told. */
+  /**
+   * Builds the account. It never throws, because the verdict must be shown even if the story cannot
+   * be built.
+   */
   static Account of(ReportData trial) {
     List<String> problems = new ArrayList<>(trial.problems());
     try {
@@ -103,7 +106,7 @@ record Account(
     readLogs(told, log, problems);
     Story story = StoryWriter.of(told, failure, log.lines(), suspects);
     log.add(story, told);
-    // Of a scenario, each step matters.
+    // Every step of a scenario matters, so its log is shown from the start.
     long from = suspects.isPresent() ? 0 : failure.lastGoodNanos();
     return new Account(
         trial,

@@ -60,7 +60,7 @@ record ClientOperation(Event call, Optional<Event> completion) {
     return (node().isEmpty() ? "process " + call.process() : node()) + ": " + outcome();
   }
 
-  /** The same without the node. */
+  /** Returns the text of {@link #words} without the node. */
   String outcome() {
     if (completion.isEmpty()) {
       return label() + " (never completed)";

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param headline the lines of the headline
  * @param diagram the operations
- * @param story the lanes of the nodes below them, as lines of text
+ * @param story the lanes of the nodes as lines of text, drawn below the operations
  * @param width the whole width
  * @param top the height above the diagram
  * @param styles the style sheet

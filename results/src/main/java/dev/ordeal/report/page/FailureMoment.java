@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When a trial failed, and by which operations.
+ * When a trial failed, and which operations prove it.
  *
  * @param nanos when the wrong answer came or an invariant was broken; else the end of the trial
- * @param lastGoodNanos when the first of the operations began that prove it. Without such
- *     operations, when the last successful one before a broken invariant began, or else 0
+ * @param lastGoodNanos the call time of the first operation that proves the failure. If there is
+ *     none, the call time of the last successful operation before an invariant was broken, or else
+ *     0
  * @param wrong the operation with the wrong answer
- * @param roles the first operations that prove it, each with its part
+ * @param roles the first operations that prove the failure, each with its role
  */
 record FailureMoment(
     long nanos,
@@ -21,7 +22,7 @@ record FailureMoment(
     Map<ReportedOperation, String> roles) {
   private static final int OPERATIONS_MAX = 8;
 
-  /** Reads it from the verdict of a trial with a history. */
+  /** Reads the moment from the verdict of a trial with a history. */
   static FailureMoment of(ReportData report) {
     Map<ReportedOperation, String> roles = new LinkedHashMap<>();
     Optional<ReportedOperation> wrong = Optional.ofNullable(report.firstError());
@@ -49,14 +50,17 @@ record FailureMoment(
         roles.putIfAbsent(point.operation(), "old value");
       }
     }
-    // The add of a lost element is not wrong itself: that it is lost shows only in the end.
+    // The add of a lost element is not itself wrong: the loss shows only at the end of the trial.
     boolean isAnswer = roles.get(wrong.get()).equals("wrong") || report.counterexample().isObject();
     return isAnswer
         ? new FailureMoment(end(wrong.get()), lastGood, wrong, roles)
         : new FailureMoment(report.history().endNanos(), lastGood, Optional.empty(), roles);
   }
 
-  /** A trial without operations may go on long after the last event of its history. */
+  /**
+   * Returns when the trial ended. Without operations, it may go on long after the last event of its
+   * history.
+   */
   private static long end(ReportData report) {
     long[] end = {report.history().endNanos()};
     if (report.history().operations().size() == 0) {

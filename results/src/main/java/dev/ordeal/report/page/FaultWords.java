@@ -5,14 +5,14 @@ import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
 import java.util.Map;
 
-/** Says the beginning and the end of a fault as steps of a story. */
+/** Describes the beginning and the end of a fault as steps of a story. */
 final class FaultWords {
   private FaultWords() {}
 
   /**
    * Returns, for example, {@code Kill n1}.
    *
-   * @param details its value in the history
+   * @param details the value of the fault's event in the history
    */
   static String begin(FaultWindow fault, Map<?, ?> details) {
     String what = what(fault);

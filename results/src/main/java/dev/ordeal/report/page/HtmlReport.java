@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * says so in its place. It changes neither the verdict nor the other sections.
  */
 public final class HtmlReport {
-  /** These tell of the failure, which is that of the shrunk scenario if there is one. */
+  /** The sections about the failure. They show the shrunk scenario if there is one. */
   private static final List<Section> OF_FAILURE =
       List.of(
           told("transactions", "Contradiction", JtetransactionsGenerated::render),
@@ -48,7 +48,10 @@ public final class HtmlReport {
           whole("trial", "Configuration", JtetrialGenerated::render),
           whole("files", "Files", JtefilesGenerated::render));
 
-  /** The page of a failure folds these away; most of their rows come after it. */
+  /**
+   * The sections that the page of a failed run collapses, because most of their rows are later than
+   * the failure.
+   */
   static final Set<String> FOLDED = Set.of("availability", "faults", "keys");
 
   private HtmlReport() {}
@@ -115,14 +118,14 @@ public final class HtmlReport {
     return run.report();
   }
 
-  /** Deletes what {@link #write} has written for readers. */
+  /** Deletes the page, the Markdown report and the merged log that {@link #write} wrote. */
   public static void delete(RunDirectory run) throws IOException {
     for (Path file : List.of(run.report(), markdown(run), mergedLog(run))) {
       Files.deleteIfExists(file);
     }
   }
 
-  /** Returns the file of a failed run with the report that can be sent. */
+  /** Returns the path of a failed run's Markdown report, which is meant to be sent to others. */
   public static Path markdown(RunDirectory run) {
     return run.path().resolve("report.md");
   }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The state of a node at one moment of a {@link Story}. */
 record Lane(State state, boolean leads) {
-  /** If several apply, the first counts. */
+  /** The states of a node, in order of precedence if several apply. */
   enum State {
     DOWN(' ', "down"),
     PAUSED('=', "paused"),

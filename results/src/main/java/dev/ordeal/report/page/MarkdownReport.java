@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The report of a failure as one Markdown file, to be sent to those who make the system. */
+/** The report of a failure as one Markdown file, to be sent to the developers of the system. */
 final class MarkdownReport {
   private static final int STEPS_MAX = 80;
   private static final int PICTURE_WORDS = 72;
@@ -178,7 +178,7 @@ final class MarkdownReport {
     return PrivatePaths.removed(data, account.trial().run());
   }
 
-  /** Returns data as one line that Markdown shows as it is. */
+  /** Returns data as one line, escaped so that Markdown shows it literally. */
   private String plain(String data) {
     return sendable(data).replace('\n', ' ').replaceAll("[\\\\`*_<\\[|&]", "\\\\$0");
   }

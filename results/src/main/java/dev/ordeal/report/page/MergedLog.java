@@ -19,19 +19,24 @@ import java.util.function.Consumer;
 import java.util.zip.DeflaterOutputStream;
 
 /**
- * The lines of all nodes, the faults and the operations, on the trial's clock. Of too many lines it
- * keeps those nearest to the failure.
+ * The lines of all nodes, the faults and the operations, on the trial's clock. If there are too
+ * many lines, it keeps those nearest to the failure.
  */
 final class MergedLog implements Consumer<LogLine> {
-  /** Logs have microseconds, so a heal is put that much earlier to precede what it causes. */
+  /**
+   * The resolution of log times. A heal is dated this much earlier, so that it precedes the lines
+   * that it causes.
+   */
   static final long ROUNDING_NANOS = 1_000;
 
   private static final int LINES_MAX = 120_000;
 
-  /** With the rest of a page and as Base64, this stays below 5 MB. */
+  /**
+   * The size limit of the compressed log, so that a page with the log in Base64 stays below 5 MB.
+   */
   private static final int PACKED_MAX = 2_700_000;
 
-  /** A line after the failure is worth so much less than one as long before it. */
+  /** When lines are dropped, a line after the failure counts as this many times farther from it. */
   private static final int AFTERWARDS = 10;
 
   private final long failedAt;
@@ -119,7 +124,7 @@ final class MergedLog implements Consumer<LogLine> {
         .toList();
   }
 
-  /** Returns the lines for the page's script, and first drops as many as it must. */
+  /** Returns the compressed lines for the page's script, after dropping lines until they fit. */
   String packed() {
     byte[] packed = pack();
     while (packed.length > PACKED_MAX) {
@@ -129,7 +134,10 @@ final class MergedLog implements Consumer<LogLine> {
     return Base64.getEncoder().encodeToString(packed);
   }
 
-  /** Writes microseconds since the line before, node, level, thread, text and further lines. */
+  /**
+   * Compresses the lines, each as: microseconds since the previous line, node, level, thread, text
+   * and further lines.
+   */
   private byte[] pack() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     StringBuilder text = new StringBuilder();

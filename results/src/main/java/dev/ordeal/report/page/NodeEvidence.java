@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a node had when its trial failed or was stopped.
+ * The files and waiting threads of a node when its trial failed or was stopped.
  *
  * @param files its configuration, data and threads
  * @param waits who waits for whom, a sentence for each thread; locks come first
@@ -26,7 +26,7 @@ record NodeEvidence(String node, List<FileLinks.Link> files, List<String> waits)
     return Files.isDirectory(run.path().resolve(Suspects.AT_FAILURE));
   }
 
-  /** Returns that of each node which has left more than logs. */
+  /** Returns the evidence of each node that left files other than logs. */
   static List<NodeEvidence> of(RunDirectory run) {
     Path nodes = isOfFailure(run) ? run.path().resolve(Suspects.AT_FAILURE) : run.nodes();
     List<NodeEvidence> all = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /**
  * Follows the nodes through the faults of a trial. Faults may overlap, and a node runs again as
- * soon as one of its kills ends, so processes have a state of their own.
+ * soon as one of its kills ends, so the state of each process is tracked apart from the faults.
  */
 final class NodeStates {
   private static final Set<String> KILLS = Set.of("kill", "shutdown", "power", "wipe", "restarts");
@@ -37,7 +37,7 @@ final class NodeStates {
   /**
    * Begins a fault.
    *
-   * @param details its value in the history
+   * @param details the value of the fault's event in the history
    */
   void begin(FaultWindow fault, Map<?, ?> details) {
     Map<String, State> marked = new HashMap<>();
@@ -98,7 +98,7 @@ final class NodeStates {
     }
   }
 
-  /** Ends a fault whose place another one takes; no process starts for that. */
+  /** Ends a fault that another one replaces, without starting any process. */
   void forget(FaultWindow fault) {
     inForce.remove(fault);
   }
@@ -128,7 +128,10 @@ final class NodeStates {
     return exited.remove(node) && processes.remove(node, State.DOWN);
   }
 
-  /** Takes a sample, which may be older than a kill; returns whether the leaders have changed. */
+  /**
+   * Applies a sample of the leaders, which may predate a kill; returns whether the leaders have
+   * changed.
+   */
   boolean lead(Collection<String> seen) {
     Set<String> before = Set.copyOf(leaders);
     leaders.clear();

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes the folders of this machine out of a text, and leaves the names of files. A path whose
- * first folder does not exist here stays: it is rather the key of a system, such as {@code
- * /locks/a}.
+ * Removes the directories of this machine from a text, and keeps the file names. A path whose first
+ * directory does not exist here is kept, because it is more likely a key of the system under test,
+ * such as {@code /locks/a}.
  */
 final class PrivatePaths {
   private static final String NAME = "[^\\s/:;,'\"`|()\\[\\]{}<>=]++";
@@ -23,7 +23,7 @@ final class PrivatePaths {
 
   static String removed(String text, RunDirectory run) {
     String rest = text;
-    // These may contain blanks, and their last name may be the user's.
+    // These paths may contain spaces, and may end in the name of the user.
     for (String known :
         List.of(
             run.path().toAbsolutePath().toString(),

@@ -163,7 +163,7 @@ record ReportData(
     return null;
   }
 
-  /** The first reading has named an unreadable line already. */
+  /** Stops silently at an unreadable line, which the first reading has already reported. */
   private static void readAgain(Path file, Consumer<Event> events) {
     try (HistoryReader reader = JsonlHistory.open(file)) {
       for (Event event = reader.next(); event != null; event = reader.next()) {
@@ -191,7 +191,9 @@ record ReportData(
     }
   }
 
-  /** Returns whether it is a run of a simulation test, whose operations only note its progress. */
+  /**
+   * Returns whether this is a run of a simulation test, whose operations only record its progress.
+   */
   boolean isTest() {
     return trial.path("workload").path("name").asText("").equals("test");
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param later those after it
  */
 record Story(List<String> nodes, List<Row> earlier, List<Row> rows, List<Row> later) {
-  /** What a row tells. */
+  /** What a row shows. */
   enum Kind {
     FAULT('x'),
     HEAL('+'),
@@ -43,7 +43,7 @@ record Story(List<String> nodes, List<Row> earlier, List<Row> rows, List<Row> la
    * One step.
    *
    * @param at the nodes that it concerns
-   * @param note its part in the failure, in a few words; may be empty
+   * @param note its role in the failure, in a few words; may be empty
    * @param lanes the state of each node after it
    */
   record Row(long nanos, Kind kind, List<String> at, String words, String note, List<Lane> lanes) {}
@@ -52,7 +52,7 @@ record Story(List<String> nodes, List<Row> earlier, List<Row> rows, List<Row> la
     return Stream.of(earlier, rows, later).flatMap(List::stream).toList();
   }
 
-  /** Returns it with only the rows from shortly before the first that has a part in the failure. */
+  /** Returns a shorter story, which begins just before the first row with a role in the failure. */
   Story brief() {
     int first = (int) rows.stream().takeWhile(row -> row.note().isEmpty()).count();
     return new Story(
@@ -75,7 +75,7 @@ record Story(List<String> nodes, List<Row> earlier, List<Row> rows, List<Row> la
   /**
    * Draws the rows that lead to the failure with characters.
    *
-   * @param edit changes the words of a row before they are cut
+   * @param edit changes the words of a row before they are truncated
    */
   List<String> text(int wordsMax, UnaryOperator<String> edit) {
     int width = nodes.stream().mapToInt(String::length).max().orElse(0) + 1;

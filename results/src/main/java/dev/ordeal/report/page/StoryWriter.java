@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /** Puts the faults, leaders, operations and suspects of a trial into the order of a story. */
 final class StoryWriter {
-  /** A longer story begins shortly before its last good moment. */
+  /** A story with more rows than this begins shortly before its last good moment. */
   private static final int SHORT_ROWS = 40;
 
   private static final int ROWS_BEFORE = 6;
@@ -94,7 +94,7 @@ final class StoryWriter {
   /**
    * Returns the story of a trial with a history.
    *
-   * @param log the lines of the nodes, which tell of processes that exit by themselves
+   * @param log the lines of the nodes, which reveal processes that exit by themselves
    */
   static Story of(
       ReportData report, FailureMoment failure, List<LogLine> log, Optional<Suspects> suspects) {
@@ -107,7 +107,7 @@ final class StoryWriter {
     return writer.story();
   }
 
-  /** Shows those of the first suspects that most passing runs lack. */
+  /** Adds a row for each of the first suspects that at least half of the passing runs lack. */
   private void suspects(Suspects suspects) {
     for (int i = 0; i < suspects.first().size(); i++) {
       LogLine line = suspects.lines().get(i).line();
@@ -119,7 +119,10 @@ final class StoryWriter {
     }
   }
 
-  /** The time of a line is rounded down, perhaps to before the start of its process. */
+  /**
+   * Returns the time of a line, moved to the start of its process if rounding down put it before
+   * that start.
+   */
   private long afterStart(LogLine line) {
     return steps.stream()
         .filter(step -> step.kind() == Kind.HEAL && step.at().contains(line.node()))
@@ -180,7 +183,7 @@ final class StoryWriter {
   }
 
   private void end(FaultWindow fault, Moment moment, List<FaultWindow> begunThen) {
-    // A walk records the effect of a new fault also as the end of the one whose place it takes.
+    // A walk records the effect of a new fault also as the end of the fault that it replaces.
     boolean replaced =
         begunThen.stream()
             .anyMatch(
@@ -205,7 +208,7 @@ final class StoryWriter {
     steps.add(new Step(Moment.after(sample.nanos()), Kind.LEADER, List.of(), "", "", effect));
   }
 
-  /** Goes by the lanes, since a sample may name a node that is down by now. */
+  /** Names the leaders from the lanes, since a sample may name a node that has gone down. */
   private String leaderWords(List<Lane> lanes) {
     List<String> leaders =
         nodes.stream().filter(node -> lanes.get(nodes.indexOf(node)).leads()).toList();
@@ -214,7 +217,7 @@ final class StoryWriter {
         : String.join(" ", leaders) + (leaders.size() == 1 ? " is" : " are") + " seen to lead";
   }
 
-  /** Takes what the environment has written to a node's log about its process. */
+  /** Adds a step if the line is the environment's note that a node's process started or exited. */
   private void process(LogLine line) {
     String node = line.node();
     Moment moment = Moment.after(line.nanos());
@@ -266,7 +269,7 @@ final class StoryWriter {
     stretches.values().forEach(this::stretch);
   }
 
-  /** An operation stands where it was sent, but a wrong answer where it came. */
+  /** Adds an operation at the time of its call, or a wrong answer at the time of its return. */
   private void deciding(ReportedOperation operation, String words, String role) {
     boolean wrong = failure.wrong().equals(Optional.of(operation));
     Moment moment =

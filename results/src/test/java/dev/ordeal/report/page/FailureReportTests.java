@@ -19,7 +19,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page, the merged log and the report to send, of a failure that no client saw. */
+/** The page, the merged log and the Markdown report of a failure that no client saw. */
 class FailureReportTests {
   @TempDir private Path directory;
 

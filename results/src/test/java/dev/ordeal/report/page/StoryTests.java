@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Holds the drawing against a cluster that really undergoes random faults. */
+/** Compares the story with the true states of a model cluster under random faults. */
 class StoryTests {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   private static final List<String> FAULTS =
