@@ -54,6 +54,7 @@ record Portable(String type, String method, List<String> values) {
   /** A lambda does not name its body, so this looks for the only one that makes such a workload. */
   private static Portable ofLambda(WorkloadPlan lambda) {
     Class<?> host = lambda.getClass().getNestHost();
+    String name = lambda.name();
     List<Portable> found = new ArrayList<>();
     try {
       List<Object> captured = new ArrayList<>();
@@ -61,11 +62,12 @@ record Portable(String type, String method, List<String> values) {
       for (Field field : Stream.of(fields).sorted(Comparator.comparing(Field::getName)).toList()) {
         captured.add(open(field).get(lambda));
       }
+      List<String> values = json(captured);
       for (Class<?> member : host.getNestMembers()) {
         for (Method body : member.getDeclaredMethods()) {
           if (isBody(body, captured.size())) {
-            Portable candidate = new Portable(member.getName(), body.getName(), json(captured));
-            if (candidate.makes(lambda.name())) {
+            Portable candidate = new Portable(member.getName(), body.getName(), values);
+            if (candidate.makes(name)) {
               found.add(candidate);
             }
           }
@@ -78,7 +80,7 @@ record Portable(String type, String method, List<String> values) {
       throw new IllegalArgumentException(
           ("the simulation runs in another JVM, so the workload '%s' must be the only lambda of that"
                   + " name in %s and capture only numbers and texts; or make it a class or a record")
-              .formatted(lambda.name(), host.getSimpleName()));
+              .formatted(name, host.getSimpleName()));
     }
     return found.get(0);
   }

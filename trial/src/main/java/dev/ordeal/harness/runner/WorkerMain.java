@@ -146,25 +146,26 @@ final class WorkerMain implements TrialListener {
   }
 
   private static Recording record(WorkerChannel.Search search) throws Exception {
-    Keeping.Simulating<Recording, Exception> simulation =
+    return simulate(
+        search.keepsClasses(),
         () -> {
           TrialSimulator.Scripted trial = read(search.trial()).with(search.trial().inspection());
           return Recording.of(trial.plan(), trial.script());
-        };
-    return search.keepsClasses()
-        ? Keeping.run(simulation, WorkerMain::sayWhyNotKept)
-        : simulation.run();
+        });
   }
 
   private static SimulatedState look(WorkerChannel.Look look) throws Exception {
-    Keeping.Simulating<SimulatedState, Exception> simulation =
+    return simulate(
+        look.keepsClasses(),
         () -> {
           TrialSimulator.Scripted trial = read(look.trial());
           return SimulatedState.of(trial.plan(), trial.script(), look.atNanos());
-        };
-    return look.keepsClasses()
-        ? Keeping.run(simulation, WorkerMain::sayWhyNotKept)
-        : simulation.run();
+        });
+  }
+
+  private static <T> T simulate(boolean keepsClasses, Keeping.Simulating<T, Exception> simulation)
+      throws Exception {
+    return keepsClasses ? Keeping.run(simulation, WorkerMain::sayWhyNotKept) : simulation.run();
   }
 
   private static void sayWhyNotKept(String reason) {

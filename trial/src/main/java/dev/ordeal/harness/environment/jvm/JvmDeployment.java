@@ -121,9 +121,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
           NodeLaunch.of(target, new SimulatedView(node, addresses, target.ports(), home));
       directory.makeNode(node, launch.files());
       Host host = hosts.get(node);
-      host.setAssertions(world.assertions(JavaCommand.parse(launch, home)));
+      JavaCommand command = JavaCommand.parse(launch, home);
+      host.setAssertions(world.assertions(command));
       List<Port> ports = RoleTarget.clientPorts(target, node);
-      machines.put(node, new JvmMachine(loop, host, launch, home, ports, clients));
+      machines.put(node, new JvmMachine(loop, host, launch, command, home, ports, clients));
     }
     nodes.forEach(node -> machines.get(node).start());
   }

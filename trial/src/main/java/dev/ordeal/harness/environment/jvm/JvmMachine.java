@@ -55,6 +55,7 @@ final class JvmMachine implements Machine {
       SimulationLoop loop,
       Host host,
       Launch launch,
+      JavaCommand command,
       Path directory,
       List<Port> clientPorts,
       ClientHost clients) {
@@ -64,7 +65,6 @@ final class JvmMachine implements Machine {
     this.directory = directory;
     this.clientPorts = clientPorts;
     this.clients = clients;
-    JavaCommand command = JavaCommand.parse(launch, directory);
     host.setOptions(command.options());
     this.program =
         new Program(

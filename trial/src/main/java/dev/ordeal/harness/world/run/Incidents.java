@@ -150,13 +150,11 @@ final class Incidents {
     if (!canLand(incident)) {
       return;
     }
+    landed.add(new Course.Taken(incident.words(), stage.now()));
     if (incident.harm() == Harm.RESET) {
-      if (reset(nodes)) {
-        landed.add(new Course.Taken(incident.words(), stage.now()));
-      }
+      reset(nodes);
       return;
     }
-    landed.add(new Course.Taken(incident.words(), stage.now()));
     inForce.add(incident);
     switch (incident.harm()) {
       case DELAY ->
@@ -170,13 +168,12 @@ final class Incidents {
     stage.after(incident.nanos(), () -> end(incident));
   }
 
-  /** Resets the connections of some nodes, and returns whether they had any. */
-  boolean reset(List<String> nodes) {
+  /** Resets the connections of these nodes, and records a fault if they had any. */
+  void reset(List<String> nodes) {
     int count = nodes.stream().mapToInt(stage.deployment().testBed()::resetConnections).sum();
     if (count > 0) {
       faults.note(Harm.RESET.word(), nodes, count + " connections were reset");
     }
-    return count > 0;
   }
 
   private static boolean isSlow(Incident incident) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -114,27 +115,25 @@ final class RunningTest {
             .orElse(0);
     crashes.clear();
     awaitsNodes = true;
-    stage.after(
-        FIRST_LOOK_NANOS,
-        () ->
-            stage.awaitReady(
-                nodes,
-                limit,
-                unready -> {
-                  if (!unready.isEmpty()) {
-                    String first = unready.keySet().iterator().next();
-                    fail(
-                        TestFailure.ofNode(
-                            "is not ready after %s (%s)%s"
-                                .formatted(
-                                    TimeText.of(limit), Unready.text(unready), lastWords(first)),
-                            first));
-                  } else {
-                    awaitsNodes = false;
-                    restartCrashed();
-                    then.run();
-                  }
-                }));
+    Consumer<Map<String, String>> afterWaiting =
+        unready -> {
+          if (unready.isEmpty()) {
+            awaitsNodes = false;
+            restartCrashed();
+            then.run();
+          } else {
+            failAsUnready(unready, limit);
+          }
+        };
+    stage.after(FIRST_LOOK_NANOS, () -> stage.awaitReady(nodes, limit, afterWaiting));
+  }
+
+  private void failAsUnready(Map<String, String> unready, long limitNanos) {
+    String first = unready.keySet().iterator().next();
+    String what =
+        "is not ready after %s (%s)%s"
+            .formatted(TimeText.of(limitNanos), Unready.text(unready), lastWords(first));
+    fail(TestFailure.ofNode(what, first));
   }
 
   void allowFaults(List<Harm> harms, List<List<String>> services) {

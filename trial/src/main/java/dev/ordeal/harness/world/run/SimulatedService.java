@@ -108,7 +108,11 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
 
   @Override
   public void resetConnections() {
-    world.<Boolean>ask(answer -> answer.accept(world.test().incidents().reset(names)));
+    world.await(
+        then -> {
+          world.test().incidents().reset(names);
+          then.run();
+        });
   }
 
   @Override
