@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** A ledger and so many tills, as a target with roles. Its clients add to one set and read it. */
+/**
+ * A target with two roles: one ledger and the given number of tills. Its clients add to one set and
+ * read it.
+ */
 public record TillTarget(int tills) implements RoleTarget {
 
   @Override

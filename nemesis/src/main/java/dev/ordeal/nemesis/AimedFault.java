@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A fault of one node that is drawn among some, such as {@code kill:n1} or {@code kill:shop}.
+ * A fault that hits one node of a given list, such as {@code kill:n1} or {@code kill:shop}.
  *
  * <p>This type is API.
  *
  * @param fault the variant {@code one} of its family
- * @param nodes those that it may hit
+ * @param nodes the nodes from which the victim is drawn
  */
 public record AimedFault(Fault fault, List<String> nodes) implements Fault {
 

@@ -78,9 +78,11 @@ public record Faults(List<Fault> known) {
   }
 
   /**
-   * The same, where a variant may also be a node, such as n1, or one of these names for nodes.
+   * Reads a list of faults in which a variant may also be a node, such as n1, or a key of {@code
+   * aims}.
    *
-   * @throws IllegalArgumentException with one line, as above
+   * @throws IllegalArgumentException with one line that names the wrong word and lists the right
+   *     ones
    */
   public List<Fault> parse(String text, Map<String, List<String>> aims) {
     if (text.strip().equals("none")) {

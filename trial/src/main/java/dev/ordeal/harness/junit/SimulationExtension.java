@@ -29,7 +29,7 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
     return parameter.getParameter().getType() == World.class;
   }
 
-  /** No method that takes a world is called in this JVM. */
+  /** Returns null, since methods that take a world run only in the simulation. */
   @Override
   public World resolveParameter(ParameterContext parameter, ExtensionContext test) {
     return null;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <ul>
  *   <li>{@code ordeal.seed}: the first seed (default: random)
- *   <li>{@code ordeal.seeds}, {@code ordeal.budget}: in place of the annotation's values
+ *   <li>{@code ordeal.seeds}, {@code ordeal.budget}: override the annotation
  *   <li>{@code ordeal.faults}: runs only the first seed, with these faults
  *   <li>{@code ordeal.store}: where a failing run is kept (default: {@code target/ordeal})
  * </ul>
@@ -49,7 +49,7 @@ public @interface SimulationTest {
   /** How many seeds to try at most. */
   int seeds() default 100;
 
-  /** The real time after which no further seed begins. Shrinking a failure gets as much again. */
+  /** The real time after which no further seed begins. Shrinking has a budget of the same size. */
   String budget() default "2m";
 
   /** The simulated time after which a run that has not ended fails. */

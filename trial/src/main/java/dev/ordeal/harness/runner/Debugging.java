@@ -6,7 +6,7 @@ import java.util.List;
 /** Lets a debugger attach to the JVM that simulates, which is not the one that an IDE starts. */
 final class Debugging {
 
-  /** The property with the port on which that JVM waits for a debugger. */
+  /** The property with the port on which the JVM that simulates waits for a debugger. */
   private static final String PROPERTY = "ordeal.debug";
 
   private Debugging() {}
@@ -17,9 +17,9 @@ final class Debugging {
   }
 
   /**
-   * Returns the options for that JVM, and says what a person with a debugger must know.
+   * Returns the debug options for the JVM that simulates, and prints how to attach to it.
    *
-   * @throws IllegalStateException if the property is no port
+   * @throws IllegalStateException if the property is not a port number
    */
   static List<String> options() {
     if (!isOn()) {

@@ -51,7 +51,10 @@ record Portable(String type, String method, List<String> values) {
     }
   }
 
-  /** A lambda does not name its body, so this looks for the only one that makes such a workload. */
+  /**
+   * A lambda does not reveal its method, so this looks for the only one whose workload has the same
+   * name.
+   */
   private static Portable ofLambda(WorkloadPlan lambda) {
     Class<?> host = lambda.getClass().getNestHost();
     String name = lambda.name();

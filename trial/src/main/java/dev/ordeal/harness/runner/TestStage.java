@@ -38,7 +38,7 @@ public final class TestStage {
     return recorder.now();
   }
 
-  /** Runs a task after so many nanoseconds. */
+  /** Runs a task after the given delay. */
   public void after(long nanos, Runnable task) {
     deployment.loop().schedule(deployment.loop().now() + nanos, task);
   }
@@ -52,7 +52,8 @@ public final class TestStage {
   /**
    * Waits until these nodes are ready.
    *
-   * @param then told those that are not after so many nanoseconds, with the reasons
+   * @param then gets the nodes that are still not ready after {@code nanos}, with the reasons;
+   *     empty if all are
    */
   public void awaitReady(List<String> nodes, long nanos, Consumer<Map<String, String>> then) {
     readiness.await(nodes, deployment.loop().now() + nanos, () -> then.accept(Map.of()), then);

@@ -1,5 +1,5 @@
 /**
- * What shrinks both scenarios and the faults of simulation tests.
+ * Delta debugging, which shrinks scenarios and the faults of simulation tests.
  *
  * <p>This package is internal.
  */

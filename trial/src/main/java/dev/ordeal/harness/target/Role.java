@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
  *
  * <p>This type is API.
  *
- * @param name the name of its only node; several are called name1, name2 and so on
+ * @param name the name of the role and of its node; if it has several, they are name1, name2 and so
+ *     on
  * @param target says how they are started; it sees a cluster of these nodes only
  */
 public record Role(String name, int nodes, Target target) {

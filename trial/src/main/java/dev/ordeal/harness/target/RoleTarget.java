@@ -24,7 +24,10 @@ public interface RoleTarget extends Target {
   /** Returns the roles. Clients talk to the nodes of the last one, through its target's client. */
   List<Role> roles();
 
-  /** Returns the nodes of each role, and each node alone, by name; empty for other targets. */
+  /**
+   * Maps each name that a fault can aim at, a role or a node, to its nodes; empty for a target
+   * without roles.
+   */
   static Map<String, List<String>> aims(Target target) {
     Map<String, List<String>> aims = new LinkedHashMap<>();
     if (target instanceof RoleTarget system) {
@@ -36,21 +39,21 @@ public interface RoleTarget extends Target {
     return aims;
   }
 
-  /** Returns those of some nodes that clients talk to. */
+  /** Filters these nodes to the ones that clients talk to. */
   static List<String> servingClients(Target target, List<String> nodes) {
     return target instanceof RoleTarget system
         ? nodes.stream().filter(new Roles(system).served().nodeNames()::contains).toList()
         : nodes;
   }
 
-  /** Returns those of a target's ports on which a node serves its clients. */
+  /** Returns the ports on which this node serves clients. */
   static List<Port> clientPorts(Target target, String node) {
     return target instanceof RoleTarget system
         ? new Roles(system).clientPorts(node)
         : target.ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
   }
 
-  /** Returns the nodes of all roles, whatever the number. */
+  /** Returns the nodes of all roles; the argument is ignored. */
   @Override
   default List<String> nodeNames(int nodes) {
     return new Roles(this).nodes();

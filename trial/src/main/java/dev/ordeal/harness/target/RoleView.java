@@ -2,7 +2,7 @@ package dev.ordeal.harness.target;
 
 import java.util.List;
 
-/** Shows a node to the target of its role: as one of that role's nodes, with its names of ports. */
+/** The view that a role's target gets: only that role's nodes, and its own port names. */
 record RoleView(Roles roles, NodeView whole) implements NodeView {
 
   @Override

@@ -96,7 +96,7 @@ record Roles(List<Role> all) {
     return new ClientView(view.node(), view.workload(), addresses);
   }
 
-  /** A target may name its leader as in a cluster of its own, such as n2. */
+  /** Translates a leader's default name, such as n2, to its name in the role. */
   static Map<String, String> leaders(Role role, Map<String, String> seen) {
     List<String> usual = role.target().nodeNames(role.nodes());
     Map<String, String> leaders = new LinkedHashMap<>();

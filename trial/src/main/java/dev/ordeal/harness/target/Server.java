@@ -46,12 +46,12 @@ public final class Server implements Target {
     return new Server(target::launch, target.ports(), "%s");
   }
 
-  /** Returns any Java program. */
+  /** Returns a server that runs this Java program. */
   public static Server program(JavaProgram program) {
     return of(view -> Launch.of(program.command(view)));
   }
 
-  /** Returns any Java program, such as one from Maven Central. */
+  /** Returns a server that runs a main class, for example one from Maven Central. */
   public static Server program(ClassPath classPath, String mainClass, String... arguments) {
     return program(JavaProgram.of(classPath, mainClass).arguments(arguments));
   }
@@ -62,7 +62,10 @@ public final class Server implements Target {
         JavaProgram.of(projectClassPath(), main.getName()).options("-ea").arguments(arguments));
   }
 
-  /** Returns the class path of the tests without the jar that would configure their logging. */
+  /**
+   * Returns the class path of the tests without Ordeal's trial jar, which would reconfigure the
+   * program's logging.
+   */
   public static ClassPath projectClassPath() {
     Path own = ClassPath.of().withClassesOf(Server.class).files().get(0);
     return ClassPath.of(

@@ -11,10 +11,10 @@ import java.util.List;
  */
 public interface Service {
 
-  /** Returns its name; that of a single node is its host name. */
+  /** Returns the role's name, or the host name if it is a single node. */
   String name();
 
-  /** Returns each of its nodes alone. */
+  /** Returns a service for each of its nodes. */
   List<Service> nodes();
 
   /** Returns one of its nodes, counted from 1. */
@@ -23,13 +23,13 @@ public interface Service {
   /** Returns where clients reach it, also after a restart: {@code kafka1:9092,kafka2:9092}. */
   String address();
 
-  /** Returns the URL of its first node, such as {@code http://shop1:8080} or that for JDBC. */
+  /** Returns the URL of its first node, such as {@code http://shop1:8080} or a JDBC URL. */
   String url();
 
   /** Ends the processes as {@code kill -9} does; their files stay. */
   void kill();
 
-  /** Turns the machines off, so that their files lose what was not forced to the disk. */
+  /** Cuts the power of the machines, which loses all writes that were not fsynced. */
   void powerOff();
 
   /** Kills the processes that still run, starts all again and returns when they are ready. */
@@ -47,10 +47,10 @@ public interface Service {
   /** Ends a {@link #cut}. */
   void rejoin();
 
-  /** Resets all connections, so that what is on its way is lost. */
+  /** Resets all connections, which loses the data in flight. */
   void resetConnections();
 
-  /** Sets the time of day ahead, or back if the duration is negative. A heal leaves it so. */
+  /** Sets the time of day ahead, or back if the duration is negative. A heal does not undo this. */
   void moveClock(Duration by);
 
   /**

@@ -13,7 +13,7 @@ import java.time.Duration;
 public interface World {
 
   /**
-   * Code that fails by throwing anything.
+   * A check that fails by throwing an exception or an assertion error.
    *
    * <p>This type is API.
    */
@@ -34,7 +34,7 @@ public interface World {
     return start(name, 1, program);
   }
 
-  /** Starts so many nodes: name1, name2 and so on. */
+  /** Starts the given number of nodes, named name1, name2 and so on. */
   default Service start(String name, int nodes, Target program) {
     return start(new Role(name, nodes, program));
   }
@@ -48,22 +48,22 @@ public interface World {
   }
 
   /**
-   * The same with chosen faults.
+   * Lets the search hit these nodes with only the named faults.
    *
    * @param faults some of kill, power, pause, cut, reset, delay and slow-disk, with commas between
    */
   void faults(String faults, Service... victims);
 
   /**
-   * Begins no more faults, lets those of the search take their full time, ends those that the test
-   * has made itself, and returns when all nodes are ready.
+   * Stops injecting faults, and returns when all nodes are ready. The search's active faults run
+   * their full length; those that the test made by hand end after that.
    */
   void heal();
 
   /** Holds back what some nodes send to others; connections stay open. */
   void hold(Service from, Service to);
 
-  /** Delivers what was held back, and all that follows. */
+  /** Delivers the held messages, and ends the hold. */
   void release(Service from, Service to);
 
   /** Repeats a check until it passes, for at most two simulated minutes. */
@@ -71,6 +71,6 @@ public interface World {
     eventually(Duration.ofMinutes(2), check);
   }
 
-  /** Repeats a check until it passes, and fails as the last try did if the time is over. */
+  /** Repeats a check until it passes, and throws its last failure when the limit is reached. */
   void eventually(Duration limit, Check check);
 }

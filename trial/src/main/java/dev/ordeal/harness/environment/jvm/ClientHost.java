@@ -79,7 +79,7 @@ final class ClientHost {
     }
   }
 
-  /** Returns whether the client's own classes have failed in such a question. */
+  /** Returns whether the client's own classes failed to link during a readiness probe. */
   boolean isBroken() {
     return broken;
   }

@@ -25,7 +25,9 @@ public final class FreshTarget {
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
 
-  /** These look at the clock and hand out objects of Jackson, so they belong to the client. */
+  /**
+   * These classes read the clock and return Jackson objects, so they are loaded with the client.
+   */
   private static final List<String> OF_CLIENTS =
       List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "harness.target.request.SingleRequest");
 
@@ -65,7 +67,7 @@ public final class FreshTarget {
     }
   }
 
-  /** Returns the classes for a test, whose logging is its own. */
+  /** Returns the class loader for a test's body, which also loads the logging libraries anew. */
   static ProgramClasses classesOfTest() {
     List<Path> classPath = Server.projectClassPath().entries();
     return ProgramClasses.of(

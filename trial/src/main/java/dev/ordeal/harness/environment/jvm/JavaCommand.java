@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param classPath jars and folders
  * @param mainClass the class whose {@code main} is called
- * @param options those of the JVM, each as one word and with absolute paths
+ * @param options the options of the JVM, each as one word and with absolute paths
  * @param arguments what follows the main class
  */
 record JavaCommand(
@@ -29,7 +29,7 @@ record JavaCommand(
   private static final List<String> CLASS_PATH_OPTIONS =
       List.of("-cp", "-classpath", "--class-path");
 
-  /** Their value may be the next word. */
+  /** Options whose value may be the next word. */
   private static final List<String> WITH_VALUE =
       List.of(
           "--add-opens", "--add-exports", "--add-modules", "--add-reads", "--enable-native-access");

@@ -149,7 +149,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return SdkAssertions.read(files);
   }
 
-  /** Returns what a target that {@link StartsItsNodes} starts them with. */
+  /** Returns the test bed; only a target that {@link StartsItsNodes} has one. */
   public TestBed testBed() {
     return testBed.orElseThrow();
   }

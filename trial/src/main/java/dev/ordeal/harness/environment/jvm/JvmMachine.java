@@ -36,7 +36,7 @@ final class JvmMachine implements Machine {
   private final Program program;
   private final List<String> endings = new ArrayList<>();
 
-  /** When its processes began, and ended by themselves; the history has neither. */
+  /** A log of process starts and unprompted exits, which the history does not record. */
   private final StringBuilder lives = new StringBuilder();
 
   private int starts;

@@ -75,7 +75,7 @@ final class JvmNetwork extends FaultyNetwork {
     applyImpairments();
   }
 
-  /** Says so if faults could have no effect. */
+  /** Returns a note if duplicate or reorder was injected but no node has sent UDP. */
   List<String> notes() {
     return wasDisordered
             && hosts.values().stream().noneMatch(host -> host.network().hasSentDatagrams())

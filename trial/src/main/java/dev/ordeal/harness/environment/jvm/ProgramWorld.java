@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
  * @param ext4 whether a power failure leaves what it may on ext4, instead of what was forced
  * @param asserts whether assertions are on in all nodes
  * @param steps the budget, after which a trial is given up
- * @param date the day, in UTC, at whose beginning the simulation begins
+ * @param date the day on which the simulation starts, at midnight UTC
  */
 public record ProgramWorld(
     InterleavingKind interleaving,

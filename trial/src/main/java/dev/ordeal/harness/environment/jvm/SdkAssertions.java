@@ -47,7 +47,7 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
     }
   }
 
-  /** A kill can cut a long line short, and the next process goes on in it. */
+  /** A kill can cut a long line short, and the next process appends to that line. */
   private static JsonNode parsed(String line) {
     try {
       String last = line.substring(Math.max(0, line.lastIndexOf("{\"antithesis_")));
@@ -81,7 +81,7 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
     }
   }
 
-  /** Says of each assertion that must hold at some time whether it did. */
+  /** Returns a line for each assertion that must hold at least once, saying whether it did. */
   public static List<String> inWords(SortedMap<String, Boolean> reached) {
     return reached.entrySet().stream()
         .map(each -> (each.getValue() ? "reached: " : "never reached: ") + each.getKey())

@@ -15,7 +15,7 @@ final class OtherJvm {
 
   private OtherJvm() {}
 
-  /** The same as {@link MavenResolver#resolve}. */
+  /** Runs {@link MavenResolver#resolve} in a child JVM. */
   static List<Path> resolve(List<String> coordinates, List<String> exclusions) {
     try {
       Path answer = Files.createTempFile("ordeal-class-path", ".txt");
@@ -48,7 +48,10 @@ final class OtherJvm {
     }
   }
 
-  /** Writes to a file the jars of some artifacts without others, or why that failed. */
+  /**
+   * Takes a file, coordinates and exclusions, and writes the resolved jars or the error to the
+   * file.
+   */
   public static void main(String[] arguments) throws IOException {
     Path answer = Path.of(arguments[0]);
     try {

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A fault of a test with its beginning and its length, so that each can be left out alone.
+ * A fault of a test. It carries its own start and length, so shrinking can drop any one alone.
  *
  * @param nanos how long it lasts; a reset takes no time
  */

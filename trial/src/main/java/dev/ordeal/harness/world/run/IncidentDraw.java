@@ -14,7 +14,7 @@ final class IncidentDraw {
   private static final int INCIDENTS_MAX = 4;
   private static final long MILLI = 1_000_000;
 
-  /** From less than any time-out to more than the usual leases and sessions. */
+  /** Fault lengths, from shorter than any time-out to longer than common leases and sessions. */
   private static final List<Long> LENGTHS_MILLIS = List.of(200L, 2_000L, 2_000L, 12_000L, 65_000L);
 
   private final SplittableRandom random;
@@ -25,7 +25,7 @@ final class IncidentDraw {
    * Prepares to draw.
    *
    * @param calm the last moment of each kind in a run without faults
-   * @param troubled the same for kinds that only occur after a fault
+   * @param troubled the last moment of each kind that occurs only after a fault
    */
   IncidentDraw(long seed, List<Moment> calm, List<Moment> troubled) {
     this.random = new SplittableRandom(seed).split();
@@ -46,7 +46,9 @@ final class IncidentDraw {
     return incidents;
   }
 
-  /** Half of all faults land at a send, since a write to another system is one, and its answer. */
+  /**
+   * Half of all faults land at a send, because writes to other systems and their answers are sends.
+   */
   private Moment moment(List<Moment> last, List<String> service) {
     List<Moment.AtEvent> events = only(Moment.AtEvent.class, last);
     List<Moment.AtEvent> sends = events.stream().filter(IncidentDraw::isSend).toList();
@@ -65,7 +67,7 @@ final class IncidentDraw {
     return new Moment.AtEvent(kind.node(), kind.kind(), 1 + random.nextInt(kind.count()));
   }
 
-  /** At a send, the moment matters most for the faults that lose the answer or the next write. */
+  /** Prefers a kill or a reset at a send, since these lose the answer or the next write. */
   private Harm harm(List<Harm> harms, Moment moment) {
     List<Harm> losing =
         harms.stream().filter(each -> each == Harm.RESET || each == Harm.KILL).toList();

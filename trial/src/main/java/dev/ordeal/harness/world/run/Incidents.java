@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lets the faults of a run land at their moments, ends them, and counts the moments it had. */
+/** Injects a run's faults at their moments, ends them, and counts the run's events. */
 final class Incidents {
   private static final long DELAY_NANOS = 1_500_000_000L;
   private static final long FSYNC_NANOS = 500_000_000L;
@@ -57,7 +57,7 @@ final class Incidents {
     this.faults = stage.faults();
   }
 
-  /** Allows faults, and adds these to those that have not landed yet. */
+  /** Starts a phase with faults, and adds these to the pending ones. */
   void open(List<Incident> more) {
     earlierNanos = elapsed();
     more.forEach(this::await);
@@ -88,8 +88,8 @@ final class Incidents {
   }
 
   /**
-   * Allows no more faults, and goes on when those in force have taken their time. Those that were
-   * drawn are dropped, since the test may allow other faults or victims next.
+   * Ends the phase, and continues when the active faults have run their length. Pending drawn
+   * faults are dropped, since the test may allow other faults or victims next.
    */
   void close(Runnable then) {
     waiting.removeIf(each -> !given.contains(each.incident));
@@ -120,7 +120,7 @@ final class Incidents {
           && each.counts(event)
           && ++each.seen == at.count()) {
         waiting.remove(each);
-        // One that cannot land leaves the run as it is, since a repetition will not have it.
+        // A dropped fault must not end the thread's step, because a replay omits it.
         if (canLand(each.incident)) {
           stage.deployment().loop().execute(() -> land(each.incident));
           any = true;
@@ -130,7 +130,7 @@ final class Incidents {
     return any;
   }
 
-  /** A node has one fault at a time, so that each ends when it says. */
+  /** A node gets one fault at a time, so that each fault lasts its stated length. */
   private boolean canLand(Incident incident) {
     List<String> nodes = incident.nodes();
     boolean busy =

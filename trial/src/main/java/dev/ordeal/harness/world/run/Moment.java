@@ -12,7 +12,7 @@ sealed interface Moment {
   /** Returns it as in a scenario: {@code at 1.5s}, or {@code after shop send "main*" #3}. */
   String words();
 
-  /** After so much time. */
+  /** A time since the test first allowed faults. */
   record AtTime(long nanos) implements Moment {
     @Override
     public String words() {
@@ -20,7 +20,7 @@ sealed interface Moment {
     }
   }
 
-  /** When a node has had so many such events. */
+  /** A node's nth event of a kind, where n is {@code count}. */
   record AtEvent(String node, EventKind kind, int count) implements Moment {
     @Override
     public String words() {
@@ -29,7 +29,7 @@ sealed interface Moment {
   }
 
   /**
-   * Reads its words.
+   * Parses the text that {@link #words} returns.
    *
    * @throws IllegalArgumentException with one line that says what would be right
    */

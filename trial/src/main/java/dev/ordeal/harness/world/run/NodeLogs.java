@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The lines that nodes have printed and that the test has not passed yet. */
+/** The log lines of each node that {@code awaitLog} has not consumed yet. */
 final class NodeLogs {
   private final Map<String, Deque<String>> unread = new LinkedHashMap<>();
   private final Map<String, Wait> waits = new LinkedHashMap<>();

@@ -24,7 +24,7 @@ final class RunningTest {
   /** A program without a port is ready at once, so it gets this long to fail at its start. */
   private static final long FIRST_LOOK_NANOS = 100_000_000L;
 
-  /** So often in a row a node may crash while the test waits for it and no fault is in force. */
+  /** How often in a row a node may crash while the test waits for it and no fault is active. */
   private static final int CRASHES_MAX = 3;
 
   private final TestTrial trial;

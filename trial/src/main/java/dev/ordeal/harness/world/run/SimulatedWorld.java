@@ -35,7 +35,7 @@ record SimulatedWorld(RunningTest test) implements World {
     }
   }
 
-  /** The same for a task that says when it is done. */
+  /** Runs a task on the scheduler's thread, and waits until it calls back. */
   void await(Consumer<Runnable> task) {
     this.<Boolean>ask(answer -> task.accept(() -> answer.accept(true)));
   }

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the runs of a test that have passed had: their moments, faults and assertions. */
+/** Sums up a test's passing runs: their moments, faults and assertions. */
 final class Tally {
   private final List<String> calm = new ArrayList<>();
   private final List<String> troubled = new ArrayList<>();

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * @param properties the system properties that the build has given it
  */
 public record TestMethod(String type, String method, SortedMap<String, String> properties) {
-  /** Those of the JDK and of test runners, which must not differ when a failure is repeated. */
+  /**
+   * Properties of the JDK and of test runners. They are withheld, so that a replay sees the same
+   * ones.
+   */
   private static final Pattern OF_TOOLS =
       Pattern.compile(
           "(test|basedir|localRepository)|(ordeal|java|jdk|sun|os|user|file|path|line|native|stdout"
@@ -53,7 +56,8 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
 
   /**
    * Returns the options that turn {@code assert} on for the test's organisation, such as {@code
-   * org.example}, and leave it off in client libraries. Kotlin asks a class of its own.
+   * org.example}, and leave it off in client libraries. Kotlin's {@code assert} checks the status
+   * of a class in {@code kotlin}.
    */
   List<String> assertions() {
     List<String> names = List.of(type.split("\\.", -1));
@@ -61,7 +65,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
     return List.of("-ea:" + own + "...", "-ea:kotlin...");
   }
 
-  /** Returns the options that give a build these properties again, but for what may be secret. */
+  /** Returns these properties as {@code -D} options, except those whose names suggest a secret. */
   String options() {
     return properties.entrySet().stream()
         .filter(each -> !SECRET.matcher(each.getKey()).find())
@@ -103,7 +107,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
     }
   }
 
-  /** Returns an instance of a class after those of the classes that it is nested in. */
+  /** Returns instances of the enclosing classes, outermost first, and then one of the class. */
   private static List<Object> instances(Class<?> type) throws ReflectiveOperationException {
     boolean inner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
     List<Object> instances = inner ? instances(type.getEnclosingClass()) : new ArrayList<>();
@@ -135,7 +139,10 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
         .anyMatch(each -> each.getName().equals(annotation));
   }
 
-  /** Returns inherited methods first, and those of one class by name: their order is not fixed. */
+  /**
+   * Returns inherited methods first, and sorts those of one class because reflection has no fixed
+   * order.
+   */
   private static List<Method> methods(Class<?> type) {
     List<Method> all = new ArrayList<>();
     Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs a test with one seed after the other, until one fails or the budget is used. The first run
- * has no faults; it shows which moments there are to put them at.
+ * has no faults; it collects the moments at which later runs inject them.
  */
 public final class TestSearch {
 
@@ -33,7 +33,8 @@ public final class TestSearch {
    *
    * @param named has the name and the store for a failing run
    * @param seeds how many to try at most
-   * @param budget the real time after which no further seed begins; shrinking gets as much again
+   * @param budget the real time after which no further seed begins; shrinking has a budget of the
+   *     same size
    * @param timeLimit the simulated time that one run may take
    * @param command runs the test with a first seed
    */
@@ -193,7 +194,9 @@ public final class TestSearch {
     return TestOutcome.texts(history, TestOutcome.START);
   }
 
-  /** Returns what is equal for two runs that fail in the same way; empty if it did not fail. */
+  /**
+   * Returns the kind of failure, by which shrinking compares runs; empty if the run did not fail.
+   */
   private static Optional<String> kind(SimulatedTrial run) {
     return TestOutcome.texts(run.history(), TestOutcome.END).stream()
         .findFirst()

@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * @param faults the lines of the faults that it is given
  * @param calm the moments to draw more faults from, in words; none for a run that draws nothing
  * @param troubled more such moments, which only runs with faults have had
- * @param nodes those that an equal run has started, for the report
+ * @param nodes the nodes that an earlier run with the same seed started; the report needs their
+ *     names
  */
 record TestTrial(
     TestMethod test,
@@ -71,8 +72,8 @@ record TestTrial(
   }
 
   /**
-   * Returns its trial. The asserts of a dependency say nothing about the application, so they are
-   * off.
+   * Returns the trial for this run. The asserts of a dependency say nothing about the application,
+   * so they are off.
    *
    * @param named has the name, the store and the command
    */
