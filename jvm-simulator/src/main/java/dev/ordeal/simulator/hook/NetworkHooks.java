@@ -98,68 +98,68 @@ public final class NetworkHooks {
   }
 
   /**
-   * Asks the JDK.
+   * Delegates to the hook that replaced it.
    *
-   * @deprecated call the JDK, which is simulated
+   * @deprecated use {@link InterfaceHooks#isUp}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public static boolean isUp(NetworkInterface network) throws SocketException {
-    return network.isUp();
+    return InterfaceHooks.isUp(network);
   }
 
   /**
-   * Asks the JDK.
+   * Delegates to the hook that replaced it.
    *
-   * @deprecated call the JDK, which is simulated
+   * @deprecated use {@link InterfaceHooks#isLoopback}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public static boolean isLoopback(NetworkInterface network) throws SocketException {
-    return network.isLoopback();
+    return InterfaceHooks.isLoopback(network);
   }
 
   /**
-   * Asks the JDK.
+   * Delegates to the hook that replaced it.
    *
-   * @deprecated call the JDK, which is simulated
+   * @deprecated use {@link InterfaceHooks#isPointToPoint}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public static boolean isPointToPoint(NetworkInterface network) throws SocketException {
-    return network.isPointToPoint();
+    return InterfaceHooks.isPointToPoint(network);
   }
 
   /**
-   * Asks the JDK.
+   * Delegates to the hook that replaced it.
    *
-   * @deprecated call the JDK, which is simulated
+   * @deprecated use {@link InterfaceHooks#supportsMulticast}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public static boolean supportsMulticast(NetworkInterface network) throws SocketException {
-    return network.supportsMulticast();
+    return InterfaceHooks.supportsMulticast(network);
   }
 
   /**
-   * Asks the JDK.
+   * Delegates to the hook that replaced it.
    *
-   * @deprecated call the JDK, which is simulated
+   * @deprecated use {@link InterfaceHooks#getMTU}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public static int getMTU(NetworkInterface network) throws SocketException {
-    return network.getMTU();
+    return InterfaceHooks.getMTU(network);
   }
 
   /**
-   * Asks the JDK.
+   * Delegates to the hook that replaced it.
    *
-   * @deprecated call the JDK, which is simulated
+   * @deprecated use {@link InterfaceHooks#getHardwareAddress}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public static byte[] getHardwareAddress(NetworkInterface network) throws SocketException {
-    return network.getHardwareAddress();
+    return InterfaceHooks.getHardwareAddress(network);
   }
 }
