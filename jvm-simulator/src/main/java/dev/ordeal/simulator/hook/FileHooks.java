@@ -172,12 +172,12 @@ public final class FileHooks {
     return lock;
   }
 
-  // ---- public in a release, but no longer called
+  // ---- kept because a release had them public; the simulator does not call them
 
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void openOutput(FileOutputStream stream, String path) {}
@@ -185,7 +185,7 @@ public final class FileHooks {
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void openPath(FileSystemProvider provider, Path path, Set<?> options) {}
@@ -193,7 +193,7 @@ public final class FileHooks {
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void openRandom(RandomAccessFile file, String path, int mode) {}

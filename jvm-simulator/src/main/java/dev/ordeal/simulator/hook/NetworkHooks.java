@@ -62,7 +62,7 @@ public final class NetworkHooks {
         : process.network().reaches(address, timeoutMillis);
   }
 
-  // ---- public in a release, but no longer called
+  // ---- kept because a release had them public; the simulator does not call them
 
   /**
    * Asks the JDK.

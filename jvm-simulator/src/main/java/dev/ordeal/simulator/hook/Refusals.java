@@ -55,12 +55,12 @@ public final class Refusals {
     }
   }
 
-  // ---- public in a release, but no longer called
+  // ---- kept because a release had them public; the simulator does not call them
 
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void openAsynchronousSocket() {}
@@ -68,7 +68,7 @@ public final class Refusals {
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void openDatagramSocket() {}
@@ -76,7 +76,7 @@ public final class Refusals {
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void openPipe() {}
@@ -84,7 +84,7 @@ public final class Refusals {
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void startProcess(ProcessBuilder builder) {}
@@ -92,7 +92,7 @@ public final class Refusals {
   /**
    * Does nothing.
    *
-   * @deprecated the simulator no longer refuses this
+   * @deprecated the simulator does not call this hook
    */
   @Deprecated
   public static void watchFolders() {}

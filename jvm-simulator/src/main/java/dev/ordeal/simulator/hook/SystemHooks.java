@@ -246,7 +246,7 @@ public final class SystemHooks {
     return sleepFor(queue, 0);
   }
 
-  // ---- public in a release, but no longer called
+  // ---- kept because a release had them public; the simulator does not call them
 
   /**
    * Asks the JDK.
