@@ -56,8 +56,8 @@
     <ordeal.nightly>false</ordeal.nightly>
     <ordeal.skipped>${maven.multiModuleProjectDirectory}/target/skipped/${maven.build.timestamp}.txt</ordeal.skipped>
 
-    <!-- Quick tests end before the optimizing compiler has paid. -->
-    <argLine>-XX:TieredStopAtLevel=1</argLine>
+    <!-- Quick tests end before the optimizing compiler has paid, and the serial collector costs least. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
 
     <!-- Libraries -->
     <archunit.version>1.5.0</archunit.version>
@@ -614,7 +614,7 @@
       <id>slow</id>
       <properties>
         <ordeal.slow>true</ordeal.slow>
-        <argLine/>
+        <argLine>-XX:+UseSerialGC</argLine>
       </properties>
     </profile>
     <profile>
