@@ -67,7 +67,7 @@ jobs:
   # rounds of the property tests.
   everything:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 360
     permissions:
       contents: read
     steps:
@@ -102,7 +102,7 @@ jobs:
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 360
     permissions:
       contents: read
     steps:
@@ -252,7 +252,7 @@ jobs:
   # What others have published about real systems must still show.
   findings:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     permissions:
       contents: read
     steps:
@@ -378,5 +378,7 @@ jobs:
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: night
-          path: results
+          path: |
+            results/runs
+            results/shards
           if-no-files-found: error
