@@ -12,6 +12,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.Availability;
+import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -40,7 +41,7 @@ class SimulatedMembersTests {
 
   @Test
   void data_moves_away_from_a_node_that_leaves_and_back_when_it_joins() throws Exception {
-    for (long seed = 1; seed <= 2; seed++) {
+    for (long seed = 1; seed <= Rounds.of(1, 2); seed++) {
       TrialResult result = run(new PaxosTarget(), "leave", Heal.ALL, seed);
 
       assertThat(result.verdict().status())
@@ -101,7 +102,7 @@ class SimulatedMembersTests {
 
   @Test
   void clients_get_right_answers_while_nodes_leave_amid_other_faults() throws Exception {
-    for (long seed = 1; seed <= 4; seed++) {
+    for (long seed = 1; seed <= Rounds.of(1, 4); seed++) {
       TrialResult result = run(new PaxosTarget(), "leave,kill,partition,pause", Heal.ALL, seed);
 
       assertThat(result.verdict().status())

@@ -74,7 +74,7 @@ class EveryModelProofTests {
       throws IOException {
     Model<?> model = Models.named(name);
     int invalid = 0;
-    int rounds = Rounds.of(32, 120);
+    int rounds = Rounds.of(16, 120);
     for (int seed = 0; seed < rounds; seed++) {
       HistoryPlan plan = plan(name, seed);
       History history = EveryModelTests.history(plan);

@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class EveryModelTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(60));
-  private static final int SMALL = Rounds.of(800, 6_000);
+  private static final int SMALL = Rounds.of(200, 6_000);
 
   private static final int LARGER = Rounds.of(60, 400);
-  private static final int PLANS = Rounds.of(50, 300);
+  private static final int PLANS = Rounds.of(20, 300);
 
   /**
    * Enough time, but so little memory that the search gives up on hard histories. This does not

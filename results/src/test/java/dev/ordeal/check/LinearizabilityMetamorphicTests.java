@@ -7,6 +7,7 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.testing.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Changes histories in ways that must not change the verdict, or can only make it better. */
 @Tag("slow")
 class LinearizabilityMetamorphicTests {
-  private static final int ROUNDS = 300;
+  private static final int ROUNDS = Rounds.of(100, 300);
   private static final int VALUES = 4;
 
   private static Verdict.Status judge(History history) {

@@ -62,6 +62,7 @@ class LinearizabilityScaleTests {
 
   @Test
   @Timeout(120)
+  @Tag("nightly")
   void judges_a_thousand_keys() {
     for (double indeterminate : new double[] {0, 0.01, 0.05}) {
       History history = manyKeys(1_000, indeterminate);

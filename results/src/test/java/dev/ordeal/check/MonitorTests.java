@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MonitorTests {
   private static final Budget BUDGET = new Budget(Duration.ofSeconds(60));
-  private static final int ROUNDS = Rounds.of(2_000, 12_000);
-  private static final int LONGER = Rounds.of(150, 1_000);
+  private static final int ROUNDS = Rounds.of(1_000, 12_000);
+  private static final int LONGER = Rounds.of(60, 1_000);
 
   private static Verdict judge(String model, History history, Engine engine) {
     return EveryModelTests.judge(model, history, engine);
@@ -98,7 +98,8 @@ class MonitorTests {
   void decide_long_histories_that_no_search_would(String model, int operations) {
     for (double indeterminate : new double[] {0, 0.02}) {
       HistoryPlan plan =
-          new HistoryPlan(model, operations, 20, 1, HistoryPlan.DISTINCT, indeterminate, 7);
+          new HistoryPlan(
+              model, operations / Rounds.of(4, 1), 20, 1, HistoryPlan.DISTINCT, indeterminate, 7);
       History history = GeneratedHistory.of(plan);
       long begun = System.nanoTime();
 

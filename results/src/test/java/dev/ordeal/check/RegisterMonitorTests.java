@@ -7,6 +7,7 @@ import dev.ordeal.check.calls.KeyCalls;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.History;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -45,7 +46,7 @@ class RegisterMonitorTests {
 
   @Test
   void agrees_with_trying_everything() {
-    int rounds = 40_000;
+    int rounds = Rounds.of(8_000, 40_000);
     int valid = 0;
     for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
@@ -66,7 +67,8 @@ class RegisterMonitorTests {
   @Test
   void finds_the_counterexample_that_the_search_finds() {
     int seen = 0;
-    for (int seed = 0; seed < 10_000; seed++) {
+    int rounds = Rounds.of(2_500, 10_000);
+    for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
       History history = random(random, 4 + random.nextInt(20));
       Verdict verdict = judge(history, Engine.MONITOR);
@@ -93,13 +95,13 @@ class RegisterMonitorTests {
             .isEqualTo(other.words().contains("Had it taken effect earlier"));
       }
     }
-    assertThat(seen).isGreaterThan(400);
+    assertThat(seen).isGreaterThan(rounds / 25);
   }
 
   @Test
   void agrees_with_the_search_on_longer_histories() {
     int valid = 0;
-    int rounds = 2_000;
+    int rounds = Rounds.of(500, 2_000);
     for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
 

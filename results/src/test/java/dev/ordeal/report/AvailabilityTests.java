@@ -6,6 +6,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Operation;
+import dev.ordeal.testing.Rounds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,8 @@ class AvailabilityTests {
   void agrees_with_its_definition_on_random_histories() {
     int strikesSeen = 0;
     int overlapsSeen = 0;
-    for (long seed = 0; seed < 60; seed++) {
+    int rounds = Rounds.of(30, 60);
+    for (long seed = 0; seed < rounds; seed++) {
       History history = RandomRun.history(seed, 60 + (int) (seed * 7));
       SlowAvailability slow = new SlowAvailability(history);
       Availability availability = Availability.of(history);
@@ -45,8 +47,8 @@ class AvailabilityTests {
         overlapsSeen += i > 0 && strikes.get(i).begin() <= strikes.get(i - 1).end() ? 1 : 0;
       }
     }
-    assertThat(strikesSeen).isGreaterThan(100);
-    assertThat(overlapsSeen).isGreaterThan(30);
+    assertThat(strikesSeen).isGreaterThan(5 * rounds / 3);
+    assertThat(overlapsSeen).isGreaterThan(rounds / 2);
   }
 
   private static void agrees(

@@ -14,8 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Shows published findings again: the trial that fails and the one that passes. The nightly
@@ -41,11 +39,11 @@ class PublishedFindingsTests {
     show("zookeeper", "jgroups-raft");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"redis-split-brain", "postgres-write-skew"})
-  void some_fail_and_pass_in_containers(String finding) throws Exception {
+  /** These run at the same time too, since they mostly wait. */
+  @Test
+  void some_fail_and_pass_in_containers() throws Exception {
     require(() -> Environments.docker().check(new EtcdTarget()));
-    show(finding);
+    show("redis-split-brain", "postgres-write-skew");
   }
 
   private void show(String... systems) throws Exception {
@@ -68,6 +66,7 @@ class PublishedFindingsTests {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
             "-cp",
             System.getProperty("java.class.path"),
             "dev.ordeal.harness.cli.Ordeal",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,7 +51,7 @@ class NightPlanTests {
   @Test
   void the_shards_of_any_night_share_all_its_trials_and_no_two_have_one_in_common() {
     SplittableRandom random = new SplittableRandom(3);
-    for (int i = 0; i < 60; i++) {
+    for (int i = 0; i < Rounds.of(12, 60); i++) {
       String yaml = anyMatrix(random);
       int count = random.nextInt(1, 12);
       List<Regression> regressions = someOf(plan(yaml, 99, Shard.WHOLE, List.of()), random);

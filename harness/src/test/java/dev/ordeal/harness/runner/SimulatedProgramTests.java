@@ -16,6 +16,7 @@ import dev.ordeal.harness.runner.http.LeakingTarget;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,8 +46,9 @@ class SimulatedProgramTests {
 
   @Test
   void another_jvm_runs_the_trial_and_its_result_comes_back() throws Exception {
-    TrialResult first = Trial.run(plan("kill"), TrialListener.NONE);
-    TrialResult second = Trial.run(plan("kill"), TrialListener.NONE);
+    TrialPlan plan = plan("kill").change().timeLimit(Duration.ofSeconds(Rounds.of(5, 10))).plan();
+    TrialResult first = Trial.run(plan, TrialListener.NONE);
+    TrialResult second = Trial.run(plan, TrialListener.NONE);
 
     assertThat(first.verdict().status()).isEqualTo(Verdict.Status.VALID);
     assertThat(first.history().events()).hasSizeGreaterThan(50);

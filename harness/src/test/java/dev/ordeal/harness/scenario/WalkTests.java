@@ -56,7 +56,7 @@ class WalkTests {
   @ParameterizedTest
   @MethodSource("workloads")
   void a_correct_store_passes_with_every_workload(String workload) throws Exception {
-    for (long seed = 1; seed <= Rounds.of(2, 50); seed++) {
+    for (long seed = 1; seed <= Rounds.of(1, 50); seed++) {
       SimulatedTrial run =
           SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
 

@@ -17,6 +17,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.generate.GeneratedHistory;
 import dev.ordeal.history.generate.HistoryPlan;
 import dev.ordeal.model.CasRegister;
+import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -61,7 +62,7 @@ class FailedCasMonitorTests {
 
   @Test
   void agrees_with_trying_everything() {
-    int rounds = 60_000;
+    int rounds = Rounds.of(12_000, 60_000);
     int valid = 0;
     int undecided = 0;
     for (int seed = 0; seed < rounds; seed++) {
@@ -88,7 +89,8 @@ class FailedCasMonitorTests {
   void finds_the_counterexample_that_the_search_finds() {
     int invalid = 0;
     int more = 0;
-    for (int seed = 0; seed < 12_000; seed++) {
+    int rounds = Rounds.of(6_000, 12_000);
+    for (int seed = 0; seed < rounds; seed++) {
       Random random = new Random(seed);
       History history = random(random, 6, 2 + random.nextInt(12));
       Verdict verdict = judge(history, Engine.MONITOR);
@@ -115,7 +117,7 @@ class FailedCasMonitorTests {
         more += known && !claimed.equals(possible) ? 1 : 0;
       }
     }
-    assertThat(invalid).isGreaterThan(2_000);
+    assertThat(invalid).isGreaterThan(rounds / 6);
     assertThat(more).isLessThan(invalid / 1_000);
   }
 
@@ -169,7 +171,7 @@ class FailedCasMonitorTests {
 
   @Test
   void decides_long_histories_with_many_failed_cas() {
-    for (int clients : new int[] {5, 20, 100}) {
+    for (int clients : List.of(20, 5, 100).subList(0, Rounds.of(1, 3))) {
       for (double indeterminate : new double[] {0, 0.05}) {
         HistoryPlan plan =
             new HistoryPlan("cas-register", 100_000, clients, 1, 0, indeterminate, clients);

@@ -17,6 +17,7 @@ import dev.ordeal.history.ReadOptions;
 import dev.ordeal.history.generate.GeneratedHistory;
 import dev.ordeal.history.generate.HistoryPlan;
 import dev.ordeal.history.generate.PlantedAnomaly;
+import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -219,7 +220,8 @@ class TransactionFixtureTests {
   @Tag("slow")
   @Test
   void anomalies_are_found_among_very_many_transactions() {
-    int transactions = Integer.getInteger("ordeal.transactions.planted", 100_000);
+    int transactions =
+        Integer.getInteger("ordeal.transactions.planted", Rounds.of(20_000, 100_000));
     History valid =
         GeneratedHistory.of(new HistoryPlan("list-append", transactions, 10, 50, 20, 0, 0.01, 7));
     for (String name : List.of("G0", "G2-item", "G-single-realtime")) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 class EtcdTargetTests {
 
   @OrdealTrial
+  @Tag("nightly")
   void stays_linearizable_when_its_leader_is_killed_and_cut_off(Trial trial) throws Exception {
     requireDocker();
 

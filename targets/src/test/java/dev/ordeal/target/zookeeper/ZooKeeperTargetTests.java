@@ -26,6 +26,7 @@ class ZooKeeperTargetTests {
 
   @Tag("slow")
   @OrdealTrial
+  @Tag("nightly")
   void stays_linearizable_when_leaders_are_killed_and_cut_off(Trial trial) throws Exception {
     TrialResult result =
         trial

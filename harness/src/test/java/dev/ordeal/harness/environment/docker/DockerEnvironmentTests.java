@@ -266,6 +266,7 @@ class DockerEnvironmentTests {
   }
 
   @Test
+  @Tag("nightly")
   void a_loss_that_cannot_be_observed_is_refused_for_that_reason() {
     Impairment loss = loss(Impairment.Way.BOTH, "n1");
     engine.pauseContainerCmd(NAME + "-n2-net").exec();
@@ -313,6 +314,7 @@ class DockerEnvironmentTests {
   }
 
   @Test
+  @Tag("nightly")
   void packets_are_late_and_lost_at_the_same_time() {
     Impairment delay = delay(Impairment.Way.BOTH, "n2");
     Impairment loss = loss(Impairment.Way.BOTH, "n2");
@@ -331,6 +333,7 @@ class DockerEnvironmentTests {
   }
 
   @Test
+  @Tag("nightly")
   void late_packets_are_not_reported_as_cut_if_the_rules_could_not_be_applied() {
     Impairment delay =
         new Impairment(

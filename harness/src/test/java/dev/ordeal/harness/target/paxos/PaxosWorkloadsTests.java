@@ -8,6 +8,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.report.Availability;
+import dev.ordeal.testing.Rounds;
 import dev.ordeal.workload.AppendTxnWorkload;
 import dev.ordeal.workload.BankTxnWorkload;
 import dev.ordeal.workload.BankWorkload;
@@ -76,7 +77,7 @@ class PaxosWorkloadsTests {
   private List<TrialResult> run(WorkloadPlan workload) throws Exception {
     assertThat(new PaxosTarget().functions()).containsAll(workload.draw(1).functions());
     List<TrialResult> results = new ArrayList<>();
-    for (long seed = 1; seed <= 2; seed++) {
+    for (long seed = 1; seed <= Rounds.of(1, 2); seed++) {
       results.add(
           Trial.run(
               Trial.named("objects")
