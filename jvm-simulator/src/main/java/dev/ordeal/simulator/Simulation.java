@@ -2,6 +2,7 @@ package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.kept.LateHashes;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.net.Internet;
 import dev.ordeal.simulator.process.HostDisk;
@@ -221,6 +222,7 @@ public final class Simulation implements AutoCloseable {
     hosts.forEach(Host::kill);
     loop.close();
     CurrentLoop.set(null);
+    LateHashes.forget();
     hosts.forEach(Host::closeLog);
   }
 }

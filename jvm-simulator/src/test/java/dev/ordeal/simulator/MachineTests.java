@@ -37,6 +37,31 @@ class MachineTests {
   }
 
   @Test
+  void the_collector_and_earlier_simulations_leave_no_mark() throws Exception {
+    List<String> lines =
+        Script.run(
+            "start n1 Machine identities",
+            "wait 100",
+            "again",
+            "host n1",
+            "wait 1",
+            "start n1 Machine identities",
+            "wait 100",
+            "again",
+            "start n1 Machine identities",
+            "wait 100",
+            "start n1 Machine references",
+            "wait 100");
+
+    List<String> printed = lines.stream().filter(line -> line.startsWith("n1: ")).toList();
+    List<String> first = printed.subList(0, 6);
+    assertThat(first).doesNotHaveDuplicates().doesNotContain("n1: 1").endsWith("n1: true");
+    assertThat(printed.subList(6, 11)).doesNotContainAnyElementsOf(first);
+    assertThat(printed.subList(12, 18)).isEqualTo(first);
+    assertThat(printed).endsWith("n1: false [entry]", "n1: null");
+  }
+
+  @Test
   void a_later_certificate_is_valid_unless_the_date_is_set() throws Exception {
     Path keys = directory.resolve("keys.p12");
     List<String> keytool =

@@ -121,7 +121,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           at(CONCURRENT + "ForkJoinPool", "*", "common", PASS_RESULT, "ThreadHooks.commonPool"),
           at(CONCURRENT + "ForkJoinTask", "*", "common", PASS_RESULT, "ThreadHooks.commonPool"),
           at(
-              CONCURRENT + "CompletableFuture",
+              CONCURRENT + "CompletableFuture*",
               "*",
               "ASYNC_POOL",
               PASS_RESULT,
@@ -553,6 +553,20 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_RESULT,
               "ClassHooks.defined"),
 
+          // So do the keys of identity tables.
+          at(
+              "java/util/IdentityHashMap",
+              "hash",
+              "identityHashCode",
+              REPLACE,
+              "ClassHooks.identityHashCode"),
+          at(
+              "java/io/ObjectOutputStream$HandleTable",
+              "hash",
+              "identityHashCode",
+              REPLACE,
+              "ClassHooks.identityHashCode"),
+
           // The JVM lists methods in the order of their addresses.
           at(
               "java/lang/Class",
@@ -614,6 +628,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "KeptHooks.lastingHash"),
 
           // The garbage collector comes at any time, so programs never hear from it.
+          first("java/lang/ref/WeakReference", "<init>", PASS_RETURN, "SystemHooks.referred"),
+          first("java/lang/ref/SoftReference", "<init>", PASS_RETURN, "SystemHooks.referred"),
           first(
               QUEUE, "remove(J)Ljava/lang/ref/Reference;", RETURN_IF_TRUE, "SystemHooks.sleepFor"),
           first(

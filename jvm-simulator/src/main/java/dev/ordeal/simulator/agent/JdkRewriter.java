@@ -342,6 +342,7 @@ final class JdkRewriter {
         names.add(edit.type().replace('/', '.'));
       }
     }
+    names.add("java.util.concurrent.CompletableFuture");
     names.add("jdk.internal.net.http.HttpClientImpl");
     names.add("jdk.internal.random.L32X64MixRandom");
     names.add("java.util.ImmutableCollections$SetN");

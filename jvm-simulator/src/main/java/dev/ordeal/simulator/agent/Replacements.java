@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.agent;
 
 import dev.ordeal.simulator.hook.AssertHooks;
+import dev.ordeal.simulator.hook.ClassHooks;
 import dev.ordeal.simulator.hook.FileHooks;
 import dev.ordeal.simulator.hook.InterfaceHooks;
 import dev.ordeal.simulator.hook.MachineHooks;
@@ -26,6 +27,7 @@ final class Replacements {
   private static final List<Class<?>> HOOKS =
       List.of(
           AssertHooks.class,
+          ClassHooks.class,
           TimeHooks.class,
           RandomHooks.class,
           ThreadHooks.class,

@@ -4,6 +4,7 @@ import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.kept.ClassHeaders;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
+import dev.ordeal.simulator.kept.LateHashes;
 import dev.ordeal.simulator.thread.Identities;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -40,6 +41,15 @@ public final class ClassHooks {
   /** Gives an object that a program has just created a hash code from the seed. */
   public static void identify(Object fresh) {
     ClassHeaders.identify(fresh, Identities.next());
+  }
+
+  /** {@link System#identityHashCode}, which is from the seed for the JDK's data too. */
+  @Replaces(type = "java/lang/System")
+  public static int identityHashCode(Object object) {
+    if (prepared && object != null && ClassHeaders.lacksHash(object) && Running.loop() != null) {
+      LateHashes.identify(object);
+    }
+    return System.identityHashCode(object);
   }
 
   /** Sorts what the JVM lists in the order of addresses, which differs between runs. */

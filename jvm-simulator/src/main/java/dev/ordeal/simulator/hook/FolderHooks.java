@@ -79,6 +79,7 @@ public final class FolderHooks {
   static void changedAround(Path file) throws IOException {
     if (Running.process() != null) {
       FileTimeHooks.changed(file.toAbsolutePath().getParent());
+      Running.process().folderWatchers().forEach(watcher -> watcher.accept(file));
     }
   }
 }

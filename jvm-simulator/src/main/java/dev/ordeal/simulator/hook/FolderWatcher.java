@@ -26,8 +26,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
-/** Watches folders by polling, since the kernel's notifications would arrive in real time. */
+/**
+ * Watches folders without the kernel, whose notifications would arrive in real time. Hooks tell it
+ * of new and removed names, and it polls for all other changes.
+ */
 final class FolderWatcher implements WatchService {
   private static final long LOOK_MILLIS = 100;
 
@@ -42,6 +46,7 @@ final class FolderWatcher implements WatchService {
   /** The keys that have events; an empty entry tells waiting threads that the service is closed. */
   private final BlockingQueue<Optional<WatchKey>> signalled = new LinkedBlockingQueue<>();
 
+  private final Consumer<Path> onName = this::named;
   private Thread looker;
   private boolean closed;
 
@@ -54,6 +59,7 @@ final class FolderWatcher implements WatchService {
     }
     keys.get(real).kinds = List.of(kinds);
     if (looker == null) {
+      Running.process().folderWatchers().add(onName);
       looker = new Thread(this::look, "FileSystemWatchService");
       looker.setDaemon(true);
       looker.start();
@@ -61,11 +67,30 @@ final class FolderWatcher implements WatchService {
     return keys.get(real);
   }
 
+  private void named(Path file) {
+    try {
+      Key key = keys.get(file.toAbsolutePath().getParent().toRealPath());
+      if (key != null) {
+        key.named(file);
+      }
+    } catch (IOException gone) {
+      // The next look finds that.
+    }
+  }
+
   private void look() {
     while (!closed) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
       List.copyOf(keys.values()).forEach(Key::look);
     }
+  }
+
+  private static Version version(Path file) throws IOException {
+    BasicFileAttributes seen =
+        Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+    return seen.isDirectory()
+        ? new Version(FileTime.fromMillis(0), 0)
+        : new Version(seen.lastModifiedTime(), seen.size());
   }
 
   private final class Key implements WatchKey {
@@ -84,16 +109,22 @@ final class FolderWatcher implements WatchService {
       Map<Path, Version> found = new TreeMap<>();
       try (DirectoryStream<Path> all = Files.newDirectoryStream(folder)) {
         for (Path file : all) {
-          BasicFileAttributes seen =
-              Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-          found.put(
-              file.getFileName(),
-              seen.isDirectory()
-                  ? new Version(FileTime.fromMillis(0), 0)
-                  : new Version(seen.lastModifiedTime(), seen.size()));
+          found.put(file.getFileName(), version(file));
         }
       }
       return found;
+    }
+
+    void named(Path file) throws IOException {
+      Path name = file.getFileName();
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        files.put(name, version(file));
+        add(ENTRY_CREATE, name);
+      } else {
+        files.remove(name);
+        add(ENTRY_DELETE, name);
+      }
+      signal();
     }
 
     void look() {
@@ -116,6 +147,10 @@ final class FolderWatcher implements WatchService {
               add(ENTRY_MODIFY, name);
             }
           });
+      signal();
+    }
+
+    private void signal() {
       if (!isSignalled && (!events.isEmpty() || !isValid())) {
         isSignalled = true;
         signalled.add(Optional.of(this));
@@ -143,6 +178,9 @@ final class FolderWatcher implements WatchService {
     @Override
     public boolean reset() {
       isSignalled = false;
+      if (isValid()) {
+        signal();
+      }
       return isValid();
     }
 
@@ -191,6 +229,7 @@ final class FolderWatcher implements WatchService {
   @Override
   public void close() {
     closed = true;
+    Running.process().folderWatchers().remove(onName);
     keys.clear();
     signalled.add(Optional.empty());
   }

@@ -40,8 +40,11 @@ public final class LibraryHooks {
             .map(Part::name)
             .toList();
     if (!reached.isEmpty()) {
-      // Libraries are unpacked under names with a random number.
-      String name = file.getFileName().toString().replaceAll("\\d{8,}", "*");
+      // Libraries are unpacked under names with a random number or UUID.
+      String name =
+          file.getFileName()
+              .toString()
+              .replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4,12}){4}|\\d{8,}", "*");
       Running.loop()
           .note("the native library " + name + " can reach the real " + String.join(", ", reached));
     }

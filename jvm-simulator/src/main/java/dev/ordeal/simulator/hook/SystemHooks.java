@@ -226,6 +226,17 @@ public final class SystemHooks {
     return Running.process().options().heap().orElse(MEMORY);
   }
 
+  /**
+   * Keeps what a new weak or soft reference refers to until the process ends. The key of a thread's
+   * local variable is left alone: nobody can miss it, and locks make many such references.
+   */
+  public static void referred(Reference<?> reference, Object referent) {
+    SimulatedProcess process = referent instanceof ThreadLocal ? null : Running.process();
+    if (process != null) {
+      process.keepAlive(referent);
+    }
+  }
+
   /** Finds no reference, as if the garbage collector had not run yet. */
   @Replaces(type = "java/lang/ref/ReferenceQueue")
   public static Reference<?> poll(ReferenceQueue<?> queue) {

@@ -13,6 +13,9 @@ public final class ClassHeaders {
   /** The header of an object that has no hash code and is not locked. */
   private static final long NEW = 1;
 
+  /** The bit that is set if the header is only the address of a monitor. */
+  private static final long MONITOR = 2;
+
   private static final MethodHandle GET =
       Memory.unsafe("getLong", long.class, Object.class, long.class);
   private static final MethodHandle PUT =
@@ -63,6 +66,19 @@ public final class ClassHeaders {
       } catch (Throwable e) {
         throw Memory.failed(e);
       }
+    }
+  }
+
+  /** Returns whether an object has no identity hash code yet. */
+  public static boolean lacksHash(Object object) {
+    return areKnown() && header(object) >>> SHIFT == 0;
+  }
+
+  /** Replaces the hash code, with 0 for none, unless a monitor holds the header. */
+  static void changeHash(Object object, int hash) {
+    long header = header(object);
+    if ((header & MONITOR) == 0) {
+      replace(object, header, (header & ((1L << SHIFT) - 1)) | ((long) hash << SHIFT));
     }
   }
 

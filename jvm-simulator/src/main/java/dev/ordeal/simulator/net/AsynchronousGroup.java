@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.net;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.Channel;
 import java.nio.channels.CompletionHandler;
@@ -79,8 +80,22 @@ final class AsynchronousGroup extends AsynchronousChannelGroup {
   }
 
   /** Begins an operation that blocks; cancelling it with an interrupt closes its channel. */
-  <V> Future<V> begin(Callable<V> operation) {
-    FutureTask<V> task = new FutureTask<>(operation);
+  <V> Future<V> begin(Callable<V> operation, Channel channel) {
+    FutureTask<V> task =
+        new FutureTask<>(operation) {
+          @Override
+          public boolean cancel(boolean interrupts) {
+            boolean isCancelled = super.cancel(false);
+            if (isCancelled && interrupts) {
+              try {
+                channel.close();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            }
+            return isCancelled;
+          }
+        };
     inThread(task);
     return task;
   }

@@ -51,7 +51,7 @@ final class AsynchronousServer extends AsynchronousServerSocketChannel {
 
   @Override
   public Future<AsynchronousSocketChannel> accept() {
-    return group.begin(accepting());
+    return group.begin(accepting(), this);
   }
 
   @Override

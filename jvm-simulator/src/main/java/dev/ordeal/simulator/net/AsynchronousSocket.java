@@ -65,25 +65,35 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
     if ((pending & operation) != 0) {
       throw reads ? new ReadPendingException() : new WritePendingException();
     }
-    boolean isEmpty = Buffers.remaining(buffers, offset, length) == 0;
     long deadline = timeoutNanos > 0 ? CurrentLoop.get().later(timeoutNanos) : 0;
-    boolean wasOpen = isOpen();
+    Callable<Long> attempt =
+        () -> {
+          channel.configureBlocking(false);
+          return reads
+              ? channel.read(buffers, offset, length)
+              : channel.write(buffers, offset, length);
+        };
+    // As in the JDK, what needs no wait is done before the caller can close the channel.
+    try {
+      long count = attempt.call();
+      if (count != 0 || Buffers.remaining(buffers, offset, length) == 0) {
+        return () -> count;
+      }
+    } catch (Exception e) {
+      return () -> {
+        throw e;
+      };
+    }
     pending |= operation;
     return () -> {
       try {
-        channel.configureBlocking(false);
-        while (true) {
-          long count =
-              reads
-                  ? channel.read(buffers, offset, length)
-                  : channel.write(buffers, offset, length);
-          if (count != 0 || isEmpty) {
-            return count;
-          }
+        long count;
+        while ((count = attempt.call()) == 0) {
           await(deadline);
         }
+        return count;
       } catch (ClosedChannelException e) {
-        throw wasOpen ? new AsynchronousCloseException() : e;
+        throw new AsynchronousCloseException();
       } finally {
         pending &= ~operation;
       }
@@ -93,9 +103,6 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
   private void await(long deadline) throws IOException {
     if (!channel.waiters().await(deadline)) {
       throw new InterruptedByTimeoutException();
-    }
-    if (Thread.currentThread().isInterrupted()) {
-      close();
     }
   }
 
@@ -112,12 +119,12 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
 
   @Override
   public Future<Void> connect(SocketAddress remote) {
-    return group.begin(connecting(remote));
+    return group.begin(connecting(remote), this);
   }
 
   @Override
   public Future<Integer> read(ByteBuffer buffer) {
-    return group.begin(moving(SelectionKey.OP_READ, buffer, 0));
+    return group.begin(moving(SelectionKey.OP_READ, buffer, 0), this);
   }
 
   @Override
@@ -147,7 +154,7 @@ final class AsynchronousSocket extends AsynchronousSocketChannel {
 
   @Override
   public Future<Integer> write(ByteBuffer buffer) {
-    return group.begin(moving(SelectionKey.OP_WRITE, buffer, 0));
+    return group.begin(moving(SelectionKey.OP_WRITE, buffer, 0), this);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketAddress;
+import java.net.SocketException;
 import java.net.SocketOption;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
@@ -70,6 +71,14 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
     return checked;
   }
 
+  private static InetSocketAddress addressee(SocketAddress address) throws SocketException {
+    InetSocketAddress checked = checked(address);
+    if (checked.getPort() == 0) {
+      throw new SocketException("Can't send to port 0");
+    }
+    return checked;
+  }
+
   @Override
   public DatagramChannel bind(SocketAddress local) throws IOException {
     checkOpen();
@@ -86,7 +95,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
     if (isConnected()) {
       throw new AlreadyConnectedException();
     }
-    port.connect(checked(remote));
+    port.connect(addressee(remote));
     return this;
   }
 
@@ -156,7 +165,7 @@ final class SimulatedDatagramChannel extends DatagramChannel implements Selectab
       throw new AlreadyConnectedException();
     }
     int length = from.remaining();
-    port.send(from, checked(to));
+    port.send(from, addressee(to));
     return length;
   }
 

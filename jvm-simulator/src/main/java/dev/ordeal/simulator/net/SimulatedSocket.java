@@ -9,20 +9,30 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketImpl;
+import java.net.SocketOption;
 import java.net.SocketOptions;
 import java.net.SocketTimeoutException;
-import java.util.Map;
-import java.util.TreeMap;
+import java.net.StandardSocketOptions;
+import java.util.Set;
 
 /** A socket of {@code java.net} in the simulated network. */
 public final class SimulatedSocket extends SocketImpl {
-  private static final int BUFFER = 65_536;
-
-  private final Map<Integer, Object> options = new TreeMap<>();
+  private final SocketOptionValues options;
+  private int timeoutMillis;
+  private boolean urgentInline;
   private Endpoint endpoint;
   private Listener listener;
   private InetAddress bound;
   private boolean closed;
+
+  /** Creates a socket that is neither bound nor connected. */
+  public SimulatedSocket() {
+    this(new SocketOptionValues());
+  }
+
+  SimulatedSocket(SocketOptionValues options) {
+    this.options = options;
+  }
 
   @Override
   protected void create(boolean stream) {
@@ -76,7 +86,7 @@ public final class SimulatedSocket extends SocketImpl {
 
   @Override
   protected void accept(SocketImpl accepted) throws IOException {
-    int timeout = timeoutMillis();
+    int timeout = timeoutMillis;
     long deadline = timeout > 0 ? CurrentLoop.get().now() + timeout * 1_000_000L : 0;
     while (!listener.hasNext()) {
       if (listener.isClosed()) {
@@ -89,10 +99,6 @@ public final class SimulatedSocket extends SocketImpl {
     SimulatedSocket socket = (SimulatedSocket) accepted;
     socket.endpoint = listener.next();
     socket.showAddresses();
-  }
-
-  private int timeoutMillis() {
-    return (Integer) options.getOrDefault(SocketOptions.SO_TIMEOUT, 0);
   }
 
   private Endpoint connected() throws SocketException {
@@ -116,7 +122,7 @@ public final class SimulatedSocket extends SocketImpl {
 
       @Override
       public int read(byte[] into, int from, int length) throws IOException {
-        return connected().read(into, from, length, true, timeoutMillis());
+        return connected().read(into, from, length, true, timeoutMillis);
       }
 
       @Override
@@ -160,7 +166,7 @@ public final class SimulatedSocket extends SocketImpl {
   protected void close() {
     closed = true;
     if (endpoint != null) {
-      endpoint.close(Integer.valueOf(0).equals(options.get(SocketOptions.SO_LINGER)));
+      endpoint.close(options.resetsAtClose());
     }
     if (listener != null) {
       listener.close();
@@ -183,25 +189,60 @@ public final class SimulatedSocket extends SocketImpl {
   }
 
   @Override
+  protected <T> void setOption(SocketOption<T> name, T value) {
+    options.set(name, value);
+  }
+
+  @Override
   public void setOption(int option, Object value) {
-    options.put(option, value);
+    if (option == SocketOptions.SO_TIMEOUT) {
+      timeoutMillis = (Integer) value;
+    } else if (option == SocketOptions.SO_OOBINLINE) {
+      urgentInline = (Boolean) value;
+    } else {
+      // Lingering is turned off by false.
+      set(
+          named(option),
+          option == SocketOptions.SO_LINGER && value instanceof Boolean ? -1 : value);
+    }
+  }
+
+  private <T> void set(SocketOption<T> name, Object value) {
+    options.set(name, name.type().cast(value));
+  }
+
+  @Override
+  protected <T> T getOption(SocketOption<T> name) {
+    return options.get(name);
   }
 
   @Override
   public Object getOption(int option) {
-    if (option == SocketOptions.SO_BINDADDR) {
-      return endpoint == null || endpoint.local() == null ? bound : endpoint.local().getAddress();
-    }
-    Object value = options.get(option);
-    return value != null ? value : defaultOf(option);
+    return switch (option) {
+      case SocketOptions.SO_BINDADDR ->
+          endpoint == null || endpoint.local() == null ? bound : endpoint.local().getAddress();
+      case SocketOptions.SO_TIMEOUT -> timeoutMillis;
+      case SocketOptions.SO_OOBINLINE -> urgentInline;
+      default -> options.get(named(option));
+    };
   }
 
-  private static Object defaultOf(int option) {
+  @Override
+  protected Set<SocketOption<?>> supportedOptions() {
+    return SocketOptionValues.SUPPORTED;
+  }
+
+  private static SocketOption<?> named(int option) {
     return switch (option) {
-      case SocketOptions.SO_TIMEOUT -> 0;
-      case SocketOptions.SO_RCVBUF, SocketOptions.SO_SNDBUF -> BUFFER;
-      case SocketOptions.SO_LINGER, SocketOptions.IP_TOS -> -1;
-      default -> false;
+      case SocketOptions.SO_RCVBUF -> StandardSocketOptions.SO_RCVBUF;
+      case SocketOptions.SO_SNDBUF -> StandardSocketOptions.SO_SNDBUF;
+      case SocketOptions.SO_REUSEADDR -> StandardSocketOptions.SO_REUSEADDR;
+      case SocketOptions.SO_REUSEPORT -> StandardSocketOptions.SO_REUSEPORT;
+      case SocketOptions.SO_KEEPALIVE -> StandardSocketOptions.SO_KEEPALIVE;
+      case SocketOptions.SO_LINGER -> StandardSocketOptions.SO_LINGER;
+      case SocketOptions.TCP_NODELAY -> StandardSocketOptions.TCP_NODELAY;
+      case SocketOptions.IP_TOS -> StandardSocketOptions.IP_TOS;
+      default -> throw new UnsupportedOperationException("socket option " + option);
     };
   }
 }

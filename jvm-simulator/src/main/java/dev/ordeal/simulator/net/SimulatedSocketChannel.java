@@ -159,7 +159,9 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   @Override
   public int read(ByteBuffer into) throws IOException {
     checkConnected();
-    byte[] data = new byte[Math.min(into.remaining(), Math.max(endpoint.available(), 1))];
+    int expected =
+        endpoint.available() > 0 ? endpoint.available() : isBlocking() ? MOST_AT_ONCE : 1;
+    byte[] data = new byte[Math.min(into.remaining(), expected)];
     int read =
         isBlocking()
             ? blocking(() -> endpoint.read(data, 0, data.length, true, 0))
@@ -268,7 +270,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   public Socket socket() {
     if (socket == null) {
       try {
-        socket = new SocketOfChannel(this);
+        socket = new SocketOfChannel(this, options);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -278,7 +280,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
   @Override
   protected void implCloseSelectableChannel() {
-    endpoint.close(false);
+    endpoint.close(options.resetsAtClose());
   }
 
   @Override

@@ -16,8 +16,8 @@ final class SocketOfChannel extends Socket {
   private final Endpoint endpoint;
   private int timeoutMillis;
 
-  SocketOfChannel(SimulatedSocketChannel channel) throws IOException {
-    super(new SimulatedSocket());
+  SocketOfChannel(SimulatedSocketChannel channel, SocketOptionValues options) throws IOException {
+    super(new SimulatedSocket(options));
     this.channel = channel;
     this.endpoint = channel.endpoint();
   }

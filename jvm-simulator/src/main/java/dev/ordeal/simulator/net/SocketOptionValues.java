@@ -6,8 +6,9 @@ import java.net.StandardSocketOptions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import jdk.net.ExtendedSocketOptions;
 
-/** The options of a channel: remembered, though only those of UDP have an effect. */
+/** A socket's options: remembered, though only SO_LINGER and those of UDP have an effect. */
 final class SocketOptionValues {
   static final Set<SocketOption<?>> SUPPORTED =
       Set.of(
@@ -18,6 +19,10 @@ final class SocketOptionValues {
           StandardSocketOptions.SO_KEEPALIVE,
           StandardSocketOptions.SO_LINGER,
           StandardSocketOptions.TCP_NODELAY,
+          ExtendedSocketOptions.TCP_KEEPIDLE,
+          ExtendedSocketOptions.TCP_KEEPINTERVAL,
+          ExtendedSocketOptions.TCP_KEEPCOUNT,
+          ExtendedSocketOptions.TCP_QUICKACK,
           StandardSocketOptions.IP_TOS);
 
   static final Set<SocketOption<?>> OF_DATAGRAMS =
@@ -45,7 +50,6 @@ final class SocketOptionValues {
     options.supported = OF_DATAGRAMS;
     options.set(StandardSocketOptions.SO_RCVBUF, DATAGRAM_BUFFER);
     options.set(StandardSocketOptions.SO_SNDBUF, DATAGRAM_BUFFER);
-    options.set(StandardSocketOptions.IP_TOS, 0);
     options.set(StandardSocketOptions.IP_MULTICAST_TTL, 1);
     options.set(StandardSocketOptions.IP_MULTICAST_LOOP, true);
     return options;
@@ -69,9 +73,19 @@ final class SocketOptionValues {
     if (option.type() == Boolean.class) {
       return false;
     }
-    boolean unset =
-        option == StandardSocketOptions.SO_LINGER || option == StandardSocketOptions.IP_TOS;
-    return unset ? Integer.valueOf(-1) : BUFFER;
+    return switch (option.name()) {
+      case "SO_LINGER" -> -1;
+      case "IP_TOS" -> 0;
+      case "TCP_KEEPIDLE" -> 7200;
+      case "TCP_KEEPINTERVAL" -> 75;
+      case "TCP_KEEPCOUNT" -> 9;
+      default -> BUFFER;
+    };
+  }
+
+  /** Returns whether closing the socket resets its connection. */
+  boolean resetsAtClose() {
+    return get(StandardSocketOptions.SO_LINGER) == 0;
   }
 
   private void check(SocketOption<?> option) {

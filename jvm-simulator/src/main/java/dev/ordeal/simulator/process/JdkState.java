@@ -3,6 +3,7 @@ package dev.ordeal.simulator.process;
 import dev.ordeal.simulator.thread.Pinning;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Hashtable;
 import java.util.List;
@@ -76,6 +77,9 @@ public final class JdkState {
       return null;
     }
     if (ofJvm instanceof Hashtable<?, ?> table) {
+      return table.clone();
+    }
+    if (ofJvm instanceof HashMap<?, ?> table) {
       return table.clone();
     }
     // A thread that is killed keeps its monitors, so no two processes may have the same lock.

@@ -79,6 +79,7 @@ public record JdkStatic(String type, Start start, List<String> fields) {
           // Logging.
           initialised("java/util/logging/LogManager", "manager"),
           initialised("java/util/logging/Logger", "global", "treeLock"),
+          inherited("java/util/logging/Level$KnownLevel", "nameToLevels", "intToLevels"),
           initialised("java/util/logging/LogRecord", "globalSequenceNumber"),
           initialised("java/util/logging/FileHandler", "locks"),
           initialised("java/util/logging/Logging", "logManager"),

@@ -20,7 +20,7 @@ public final class LastException {
   private static final Pattern OF_SIMULATOR =
       Pattern.compile("not possible in the simulation|^java.lang.(Verify|ClassFormat)Error");
   private static final Pattern OWN_FRAME =
-      Pattern.compile("dev\\.ordeal\\.simulator\\.(?!programs)");
+      Pattern.compile("dev\\.ordeal\\.simulator\\.((agent|hook|kept|net|process|thread)\\.|[A-Z])");
   private static final Pattern OF_BUG =
       Pattern.compile(
           "java.lang.(NullPointer|ClassCast|UnsupportedOperation|\\w*IndexOutOf|Internal)");

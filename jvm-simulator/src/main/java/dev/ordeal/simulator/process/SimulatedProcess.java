@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import javax.management.MBeanServer;
 
@@ -49,6 +50,8 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private final Map<String, Integer> counts = new HashMap<>();
   private final Map<String, Path> libraries = new HashMap<>();
   private final LastException lastException = new LastException();
+  private final List<Consumer<Path>> folderWatchers = new ArrayList<>();
+  private List<Object> keptAlive = new ArrayList<>();
   private JdkState jdk = new JdkState();
   private Properties properties;
   private ClassLoader classes;
@@ -301,6 +304,16 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     failedAssert = failed;
   }
 
+  /** Returns who is told of each name that it adds to a folder or removes from one. */
+  public List<Consumer<Path>> folderWatchers() {
+    return folderWatchers;
+  }
+
+  /** Hides an object from the garbage collector until the process ends. */
+  public void keepAlive(Object object) {
+    keptAlive.add(object);
+  }
+
   /** Remembers a file lock, which ends with the process. */
   public void locked(FileLock lock) {
     locks.add(lock);
@@ -420,8 +433,10 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
       }
     }
     locks.clear();
+    folderWatchers.clear();
     beans = null;
     // These would keep all of the program's classes reachable.
+    keptAlive = new ArrayList<>();
     jdk = new JdkState();
     agents = new Agents();
     classes = null;

@@ -193,6 +193,7 @@ public final class ThreadLoop {
     SimulatedThread thread = add(virtual, platform, owner, daemon);
     if (platform != null) {
       virtual.setContextClassLoader(platform.getContextClassLoader());
+      VirtualThreads.inherit(platform, virtual);
       register(platform, thread);
     }
     owner.threadStarted(daemon);

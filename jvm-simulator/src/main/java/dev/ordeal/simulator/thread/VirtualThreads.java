@@ -29,6 +29,7 @@ final class VirtualThreads {
   private static final MethodHandle ON_WAITING_LIST;
   private static final VarHandle CLEAR_WAITING_LIST;
   private static final VarHandle NEXT;
+  private static final VarHandle INHERITED;
   private static final Object EMPTY_STACK;
   private static final long CONTINUATION_OFFSET;
   private static final long TIMEOUT_OFFSET;
@@ -77,6 +78,12 @@ final class VirtualThreads {
           CLEAR_WAITING_LIST
               .toMethodHandle(VarHandle.AccessMode.GET_VOLATILE)
               .asType(MethodType.methodType(boolean.class, Thread.class));
+      INHERITED =
+          MethodHandles.privateLookupIn(Thread.class, MethodHandles.lookup())
+              .findVarHandle(
+                  Thread.class,
+                  "inheritableThreadLocals",
+                  Class.forName("java.lang.ThreadLocal$ThreadLocalMap"));
       NEXT = in.findVarHandle(TYPE, "next", TYPE);
       Class<?> continuation = Class.forName("jdk.internal.vm.Continuation");
       EMPTY_STACK =
@@ -126,6 +133,11 @@ final class VirtualThreads {
     } catch (Throwable e) {
       throw failed(e);
     }
+  }
+
+  /** Hands over the local variables that a thread inherited when it was created. */
+  static void inherit(Thread from, Thread to) {
+    INHERITED.set(to, (Object) INHERITED.getAndSet(from, (Object) null));
   }
 
   static boolean isVirtual(Thread thread) {

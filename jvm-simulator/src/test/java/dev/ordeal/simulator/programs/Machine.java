@@ -2,7 +2,10 @@ package dev.ordeal.simulator.programs;
 
 import java.io.File;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.net.NetworkInterface;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -10,6 +13,10 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.stream.Stream;
 
 /** Asks about its machine. The first argument says what. */
 public final class Machine {
@@ -31,6 +38,26 @@ public final class Machine {
                 .map(pool -> pool.getUsage().getUsed())
                 .toList());
         System.out.println(new Object().hashCode() + " " + new Thing().hashCode());
+      }
+      case "identities" -> {
+        Object[] data = {
+          new byte[1], ByteBuffer.allocate(1), new ArrayList<String>(), "interned", Long.valueOf(7)
+        };
+        int[] codes = Stream.of(data).mapToInt(System::identityHashCode).toArray();
+        System.gc();
+        for (int i = 0; i < data.length; i++) {
+          System.out.println(codes[i] == System.identityHashCode(data[i]) ? codes[i] : 1);
+        }
+        System.out.println(data[0].hashCode() == codes[0]);
+      }
+      case "references" -> {
+        Reference<Object> weak = new WeakReference<>(new Object());
+        Map<Object, String> cache = new WeakHashMap<>();
+        cache.put(new Object(), "entry");
+        System.gc();
+        System.out.println(weak.refersTo(null) + " " + cache.values());
+        weak.clear();
+        System.out.println(weak.get());
       }
       case "date" -> {
         System.out.println(

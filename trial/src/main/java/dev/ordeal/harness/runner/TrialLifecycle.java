@@ -461,7 +461,7 @@ public final class TrialLifecycle {
       SecondRun second = seen.again().run(operations.stream().map(Call::operation).toList());
       if (second.difference().isPresent()) {
         trace = Optional.empty();
-        remarks.add(second.difference().get());
+        remarks.add(0, second.difference().get());
         try (TrialEventLog events = new TrialEventLog(run.events())) {
           events.remark(second.difference().get());
         }

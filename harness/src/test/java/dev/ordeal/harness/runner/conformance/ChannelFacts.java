@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.nio.channels.AsynchronousServerSocketChannel;
@@ -28,6 +29,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 
 /** Sockets and channels, all on the loopback address. */
 @SuppressWarnings("FutureReturnValueIgnored") // Only their exceptions matter.
@@ -39,10 +41,13 @@ final class ChannelFacts {
 
   static void print() {
     fact("TCP addresses", ChannelFacts::connection);
+    fact("TCP options", ChannelFacts::options);
+    fact("blocking read", ChannelFacts::blockingRead);
     fact("UDP sockets", ChannelFacts::datagramSockets);
     fact("UDP channels", ChannelFacts::datagramChannels);
     fact("pipes", ChannelFacts::pipe);
     fact("asynchronous channels", ChannelFacts::asynchronous);
+    fact("hasty closing", ChannelFacts::hastyClosing);
   }
 
   private static ByteBuffer bytes(String text) {
@@ -61,6 +66,46 @@ final class ChannelFacts {
           server.socket().getInetAddress().getHostAddress(),
           accepted.getInetAddress().getHostAddress(),
           accepted.getRemoteSocketAddress().equals(client.getLocalAddress()));
+    }
+  }
+
+  private static List<Object> options() throws IOException {
+    try (ServerSocketChannel server = ServerSocketChannel.open().bind(ANY_PORT);
+        Socket plain = new Socket()) {
+      plain.setOption(StandardSocketOptions.TCP_NODELAY, true);
+      plain.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 30);
+      SocketChannel client = SocketChannel.open(server.getLocalAddress());
+      SocketChannel accepted = server.accept();
+      client.socket().setSoLinger(true, 0);
+      int linger = client.getOption(StandardSocketOptions.SO_LINGER);
+      client.close();
+      return List.of(
+          plain.getTcpNoDelay(),
+          plain.getSoLinger(),
+          plain.getOption(ExtendedSocketOptions.TCP_KEEPIDLE),
+          linger,
+          thrown(() -> accepted.read(ByteBuffer.allocate(1))));
+    }
+  }
+
+  private static int blockingRead() throws IOException {
+    try (ServerSocketChannel server = ServerSocketChannel.open().bind(ANY_PORT);
+        SocketChannel client = SocketChannel.open(server.getLocalAddress());
+        SocketChannel accepted = server.accept()) {
+      client.write(bytes("whole"));
+      return accepted.read(ByteBuffer.allocate(10));
+    }
+  }
+
+  private static List<Object> hastyClosing() throws Exception {
+    try (AsynchronousServerSocketChannel server =
+        AsynchronousServerSocketChannel.open().bind(ANY_PORT)) {
+      AsynchronousSocketChannel client = AsynchronousSocketChannel.open();
+      client.connect(server.getLocalAddress()).get();
+      AsynchronousSocketChannel accepted = server.accept().get();
+      client.write(bytes("last"));
+      client.read(ByteBuffer.allocate(1)).cancel(true);
+      return List.of(client.isOpen(), accepted.read(ByteBuffer.allocate(10)).get());
     }
   }
 

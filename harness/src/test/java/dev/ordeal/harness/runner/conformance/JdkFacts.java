@@ -18,7 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import java.util.stream.Stream;
@@ -39,6 +43,8 @@ final class JdkFacts {
           "-Duser.language=tr",
           "-Duser.country=TR",
           "-Dfile.encoding=ISO-8859-1");
+
+  private static final ThreadLocal<String> INHERITED = new InheritableThreadLocal<>();
 
   private JdkFacts() {}
 
@@ -82,6 +88,8 @@ final class JdkFacts {
     Security.removeProvider("SunSASL");
     fact("handlers of logs", () -> Logger.getLogger("").getHandlers().length);
     Logger.getLogger("").addHandler(new StreamHandler());
+    fact("levels of logs", () -> Level.parse("FINE") + thrown(() -> Level.parse("OWN")));
+    fact("own level", () -> new Level("OWN", 1234) {});
     fact("URL handlers", () -> thrown(() -> URL.setURLStreamHandlerFactory(protocol -> null)));
     fact(
         "serial filter",
@@ -115,6 +123,22 @@ final class JdkFacts {
         () ->
             Stream.of(new Throwable().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().endsWith("VirtualThread")));
+    fact(
+        "delayed executor",
+        () ->
+            CompletableFuture.supplyAsync(
+                    () -> "ran", CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS))
+                .get(30, TimeUnit.SECONDS));
+    fact(
+        "inherited variable",
+        () -> {
+          INHERITED.set("at its creation");
+          FutureTask<String> seen = new FutureTask<>(INHERITED::get);
+          Thread child = new Thread(seen);
+          INHERITED.set("at its start");
+          child.start();
+          return seen.get();
+        });
     fact(
         "thread group",
         () -> {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner.conformance;
 import static dev.ordeal.harness.runner.conformance.Facts.fact;
 import static dev.ordeal.harness.runner.conformance.Facts.thrown;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
@@ -26,6 +27,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -36,7 +38,8 @@ final class MachineFacts {
   static void print(Path folder) {
     fact("date", () -> LocalDate.now(ZoneOffset.UTC).isAfter(LocalDate.of(2026, 1, 1)));
     fact("identity hash codes", () -> differ(() -> new Object()) && differ(MachineFacts::new));
-    fact("hash codes of JDK objects", () -> differ(() -> new int[0]) || differ(ArrayDeque::new));
+    fact("identities of data", () -> differ(() -> new int[0]) && differ(ArrayDeque::new));
+    fact("hash codes of JDK objects", () -> new AtomicLong().hashCode() == 1);
     fact("garbage collection", MachineFacts::isCollected);
     fact(
         "machine figures",
@@ -98,6 +101,9 @@ final class MachineFacts {
         List.<Facts.Action>of(
             () -> Files.createFile(file),
             () -> Files.writeString(file, "text", StandardOpenOption.APPEND),
+            () ->
+                Files.move(
+                    Files.writeString(folder.resolveSibling("new"), "TEXT"), file, ATOMIC_MOVE),
             () -> Files.delete(file))) {
       change.run();
       service.take().pollEvents().forEach(event -> seen.add(event.kind() + " " + event.context()));
@@ -112,8 +118,8 @@ final class MachineFacts {
 
   private static boolean seesShortLife(Path folder) throws Exception {
     try (WatchService service = folder.getFileSystem().newWatchService()) {
-      folder.register(service, ENTRY_CREATE);
-      Files.delete(Files.createFile(folder.resolve("file")));
+      folder.register(service, ENTRY_MODIFY);
+      Files.delete(Files.writeString(folder.resolve("file"), "text"));
       return service.poll(30, TimeUnit.SECONDS) != null;
     }
   }
