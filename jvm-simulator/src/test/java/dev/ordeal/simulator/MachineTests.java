@@ -25,7 +25,7 @@ class MachineTests {
             "start n1 Machine figures",
             "wait 100");
 
-    List<String> first = lines.subList(1, 7);
+    List<String> first = lines.subList(1, 8);
     assertThat(first)
         .startsWith(
             "n1: 0.0",
@@ -33,7 +33,7 @@ class MachineTests {
             "n1: [n1/10.0.0.1/24 [/10.0.0.255]]",
             "n1: [localhost/127.0.0.1/8 [null]]");
     assertThat(first.get(5).split(" ", -1)).doesNotHaveDuplicates().doesNotContain("1");
-    assertThat(lines.subList(7, lines.size())).containsSequence(first).contains("n1: 0");
+    assertThat(lines.subList(8, lines.size())).containsSequence(first).contains("n1: 0");
   }
 
   @Test

@@ -300,6 +300,18 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_RESULT,
               "RandomHooks.probe"),
           at(
+              CONCURRENT + "ThreadLocalRandom",
+              "getProbe",
+              "getInt",
+              PASS_RESULT,
+              "RandomHooks.probe"),
+          at(
+              CONCURRENT + "ThreadLocalRandom",
+              "nextSecondarySeed",
+              "getAndAdd",
+              PASS_RESULT,
+              "RandomHooks.seedOfLevels"),
+          at(
               "java/nio/file/TempFileHelper",
               "generatePath",
               "nextLong",

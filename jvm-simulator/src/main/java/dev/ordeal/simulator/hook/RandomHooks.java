@@ -27,6 +27,12 @@ public final class RandomHooks {
     return loop == null ? real : loop.draw(Draw.THREAD);
   }
 
+  /** Returns the seed from which a thread draws the levels of skip lists. */
+  public static long seedOfLevels(long real) {
+    ThreadLoop loop = Running.loopEvenForJvm();
+    return loop == null ? real : loop.draw(Draw.LEVELS);
+  }
+
   /** Returns the number in the name of a temporary file. */
   public static long fileName(long real) {
     return draw(Draw.FILE, real);

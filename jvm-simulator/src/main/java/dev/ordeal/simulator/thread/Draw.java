@@ -16,5 +16,7 @@ public enum Draw {
   /** The name of a temporary file. */
   FILE,
   /** {@link Math#random}. */
-  MATH
+  MATH,
+  /** The seed from which a thread draws the levels of skip lists. */
+  LEVELS
 }

@@ -15,7 +15,11 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Asks about its machine. The first argument says what. */
@@ -23,6 +27,18 @@ public final class Machine {
   private Machine() {}
 
   private static final class Thing {}
+
+  private static int comparisonsOfSkipList() {
+    AtomicInteger count = new AtomicInteger();
+    Set<Integer> set =
+        new ConcurrentSkipListSet<>(
+            (a, b) -> {
+              count.incrementAndGet();
+              return a.compareTo(b);
+            });
+    IntStream.range(0, 1_000).forEach(set::add);
+    return count.get();
+  }
 
   /** Prints the answers. */
   public static void main(String[] arguments) throws Exception {
@@ -38,6 +54,7 @@ public final class Machine {
                 .map(pool -> pool.getUsage().getUsed())
                 .toList());
         System.out.println(new Object().hashCode() + " " + new Thing().hashCode());
+        System.out.println(comparisonsOfSkipList());
       }
       case "identities" -> {
         Object[] data = {
