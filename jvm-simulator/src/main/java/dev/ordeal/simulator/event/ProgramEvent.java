@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.event;
 
+import java.util.Optional;
+
 /**
  * A thread of a simulated program is about to do something, or has just done it.
  *
@@ -9,8 +11,16 @@ package dev.ordeal.simulator.event;
  * @param after whether it is done; what fails has no such event
  * @param kind what the thread does
  * @param subject what it concerns, as each kind says; files are named without their folders
+ * @param peer the host at the other end of the connection that it writes to; else empty
  */
-public record ProgramEvent(String host, boolean after, Kind kind, String subject) {
+public record ProgramEvent(
+    String host, boolean after, Kind kind, String subject, Optional<String> peer) {
+
+  /** Creates an event that concerns no connection. */
+  public ProgramEvent(String host, boolean after, Kind kind, String subject) {
+    this(host, after, kind, subject, Optional.empty());
+  }
+
   /**
    * What a thread does.
    *

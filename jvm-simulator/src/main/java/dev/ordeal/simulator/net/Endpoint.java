@@ -277,11 +277,11 @@ final class Endpoint extends Waiters implements Awaited {
     checkWritable();
     boolean watched = (block || unread < host.window()) && Events.areWatched();
     if (watched) {
-      Events.before(ProgramEvent.Kind.SEND, sender());
+      Events.send(false, sender(), remoteHost.toString());
     }
     int written = block ? writeAlone(data, from, length) : put(data, from, length, false);
     if (watched && written > 0) {
-      Events.after(ProgramEvent.Kind.SEND, sender());
+      Events.send(true, sender(), remoteHost.toString());
     }
     return written;
   }

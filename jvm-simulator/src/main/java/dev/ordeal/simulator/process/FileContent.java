@@ -46,15 +46,19 @@ final class FileContent {
     List<byte[]> updated = new ArrayList<>(count);
     try (InputStream in = new FileInputStream(file.toFile())) {
       long position = 0;
+      byte[] read = new byte[0];
       for (int i = 0; i < count; i++) {
         long from = (long) i * BLOCK;
         int length = (int) Math.min(BLOCK, size - from);
         byte[] block = block(i);
         if (changed.get(i) || block.length != length) {
-          byte[] read = new byte[length];
+          // Mapped files are read whole each time, and most of their blocks are unchanged.
+          read = read.length == length ? read : new byte[length];
           in.skipNBytes(from - position);
-          position = from + in.readNBytes(read, 0, length);
-          block = Arrays.equals(read, block) ? block : read;
+          int got = in.readNBytes(read, 0, length);
+          Arrays.fill(read, got, length, (byte) 0);
+          position = from + got;
+          block = Arrays.equals(read, block) ? block : read.clone();
         }
         updated.add(block);
       }

@@ -3,6 +3,7 @@ package org.example.orders;
 import static dev.ordeal.harness.target.Server.program;
 import static java.net.http.HttpRequest.BodyPublishers.noBody;
 import static java.net.http.HttpResponse.BodyHandlers.discarding;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.junit.SimulationTest;
@@ -10,19 +11,17 @@ import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
 import dev.ordeal.target.h2.H2;
 import dev.ordeal.target.kafka.Kafka;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ShopTest {
   @SimulationTest
-  void each_order_is_charged_once(World world) throws Exception {
+  void each_order_is_charged_once(World world) {
     var kafka = world.start(Kafka.cluster(1));
     var db = world.start("db", H2.server());
     var shop = world.start("shop", program(Shop.class, "--spring.datasource.url=" + db.url(),
@@ -31,31 +30,21 @@ class ShopTest {
     var sql = new JdbcTemplate(new DriverManagerDataSource(db.url()));
 
     world.faults(shop);
-    List<String> accepted = placeOrders(shop, "a", "b", "c", "d", "e", "f");
+    var accepted = Stream.of("a", "b", "c", "d", "e", "f").filter(id -> order(shop, id)).toList();
     world.heal();
 
-    accepted.addAll(placeOrders(shop, "last")); // It is charged after all that is delivered again.
+    assertThat(order(shop, "last")).isTrue(); // It is charged after all that is delivered again.
     world.eventually(() -> assertThat(charges(sql)).contains("last"));
     assertThat(charges(sql)).containsAll(accepted).doesNotHaveDuplicates();
   }
 
-  private static List<String> charges(JdbcTemplate sql) {
-    return sql.queryForList("select order_id from charges order by id", String.class);
+  private static boolean order(Service shop, String id) {
+    var post = HttpRequest.newBuilder(URI.create(shop.url() + "/orders/" + id)).POST(noBody());
+    return HttpClient.newHttpClient().sendAsync(post.timeout(ofSeconds(10)).build(), discarding())
+        .handle((answer, failure) -> failure == null && answer.statusCode() == 200).join();
   }
 
-  private static List<String> placeOrders(Service shop, String... orders) throws InterruptedException {
-    var http = HttpClient.newHttpClient();
-    List<String> accepted = new ArrayList<>();
-    for (String order : orders) {
-      var post = HttpRequest.newBuilder(URI.create(shop.url() + "/orders/" + order)).POST(noBody());
-      try {
-        if (http.send(post.timeout(Duration.ofSeconds(10)).build(), discarding()).statusCode() == 200) {
-          accepted.add(order);
-        }
-      } catch (IOException mayOrMayNotBeCharged) {
-        Thread.sleep(1_000);
-      }
-    }
-    return accepted;
+  private static List<String> charges(JdbcTemplate sql) {
+    return sql.queryForList("select order_id from charges order by id", String.class);
   }
 }

@@ -73,6 +73,7 @@ final class ServerConfig {
         transaction.state.log.min.isr=%2$d
         transaction.state.log.num.partitions=1
         group.initial.rebalance.delay.ms=0
+        log.index.size.max.bytes=65536
         """
         .formatted(Math.min(3, brokers), Math.min(3, brokers) / 2 + 1);
   }

@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
  * @param messages the messages about the operations that prove the violation, in the trial's time
  */
 record SecondRun(Optional<String> difference, List<SentMessage> messages) {
+  static final SecondRun SAME = new SecondRun(Optional.empty(), List.of());
+
   private static final Pattern POOL = Pattern.compile("(?i)(?<=pool-)\\d+");
 
   /** Forgets the events; the trace covers them. */

@@ -111,12 +111,14 @@ public final class TrialLifecycle {
    */
   public TrialResult run() throws TrialException {
     try (TrialSimulator simulator = new TrialSimulator()) {
-      return run(simulator);
+      return run(simulator, Optional.empty());
     }
   }
 
-  /** The same, with the workers of this simulator. */
-  TrialResult run(TrialSimulator simulator) throws TrialException {
+  /**
+   * The same, with the workers of this simulator, and the trace of an earlier run if there was one.
+   */
+  TrialResult run(TrialSimulator simulator, Optional<Trace> earlier) throws TrialException {
     refuseWhatCannotBe();
     removeLeftovers();
     try {
@@ -129,7 +131,7 @@ public final class TrialLifecycle {
           log -> {
             log.begin(plan.command());
             return SimEnvironment.needsOtherJvm(plan.environment(), plan.target())
-                ? simulator.withWorker(worker -> judge(run, runCluster(run, worker)))
+                ? simulator.withWorker(worker -> judge(run, runCluster(run, worker, earlier)))
                 : judge(run, runCluster(run));
           });
     } catch (IOException e) {
@@ -329,7 +331,8 @@ public final class TrialLifecycle {
     SecondRun run(List<Operation> operations) throws TrialException;
   }
 
-  private Seen runCluster(RunDirectory run, SimulatorWorker worker) throws TrialException {
+  private Seen runCluster(RunDirectory run, SimulatorWorker worker, Optional<Trace> earlier)
+      throws TrialException {
     if (text.isEmpty()) {
       throw new TrialException(
           TrialException.Kind.REFUSED,
@@ -338,7 +341,9 @@ public final class TrialLifecycle {
     }
     WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
-    Repetition again = operations -> SecondRun.by(worker);
+    Repetition again =
+        operations ->
+            earlier.equals(Optional.of(ran.trace())) ? SecondRun.SAME : SecondRun.by(worker);
     return new Seen(Optional.of(ran.trace()), again, ran.course(), ran.remarks(), Optional.empty());
   }
 

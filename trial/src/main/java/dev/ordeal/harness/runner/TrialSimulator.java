@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialJson;
@@ -140,6 +141,30 @@ public final class TrialSimulator implements AutoCloseable {
   public TrialResult store(
       Scripted trial, Class<? extends Reader> reader, Supplier<String> text, TrialListener listener)
       throws TrialException {
+    return store(trial, reader, text, listener, Optional.empty());
+  }
+
+  /**
+   * Stores a trial that has run before. If it has the same trace now, it needs no further run to
+   * show that its seed repeats it.
+   */
+  public TrialResult storeAgain(
+      Scripted trial,
+      Class<? extends Reader> reader,
+      Supplier<String> text,
+      TrialListener listener,
+      Trace earlier)
+      throws TrialException {
+    return store(trial, reader, text, listener, Optional.of(earlier));
+  }
+
+  private TrialResult store(
+      Scripted trial,
+      Class<? extends Reader> reader,
+      Supplier<String> text,
+      TrialListener listener,
+      Optional<Trace> earlier)
+      throws TrialException {
     TrialResult result =
         new TrialLifecycle(
                 trial.plan(),
@@ -147,7 +172,7 @@ public final class TrialSimulator implements AutoCloseable {
                 Optional.of(() -> asText(trial.plan(), reader, text.get()).with(inspection)),
                 null,
                 listener)
-            .run(this);
+            .run(this, earlier);
     listener.judged(result);
     return result;
   }

@@ -2,13 +2,15 @@ package dev.ordeal.harness.world.run;
 
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * Draws the faults of one run from the moments that earlier runs had. A rare kind of event gets the
- * same chance as a frequent one.
+ * Draws the faults of one run from the moments that earlier runs had. Every second run takes the
+ * next of the {@link Suspects}. In the others, a rare kind of event gets the same chance as a
+ * frequent one.
  */
 final class IncidentDraw {
   private static final int INCIDENTS_MAX = 4;
@@ -18,16 +20,21 @@ final class IncidentDraw {
   private static final List<Long> LENGTHS_MILLIS = List.of(200L, 2_000L, 2_000L, 12_000L, 65_000L);
 
   private final SplittableRandom random;
+  private final int run;
+  private final Suspects suspects;
   private final List<Moment> calm;
   private final List<Moment> all;
 
   /**
    * Prepares to draw.
    *
+   * @param run how many runs the search has had
    * @param calm the last moment of each kind in a run without faults
    * @param troubled the last moment of each kind that occurs only after a fault
    */
-  IncidentDraw(long seed, List<Moment> calm, List<Moment> troubled) {
+  IncidentDraw(long seed, int run, Sends sends, List<Moment> calm, List<Moment> troubled) {
+    this.run = run;
+    this.suspects = new Suspects(sends, only(Moment.AtEvent.class, calm));
     this.random = new SplittableRandom(seed).split();
     this.calm = calm;
     this.all = Stream.concat(calm.stream(), troubled.stream()).toList();
@@ -36,14 +43,38 @@ final class IncidentDraw {
   /** Draws faults for the nodes of these services. */
   List<Incident> of(List<Harm> harms, List<List<String>> services) {
     List<Incident> incidents = new ArrayList<>();
-    for (int left = 1 + random.nextInt(INCIDENTS_MAX); left > 0; left--) {
+    List<Suspects.Suspect> listed = run % 2 == 1 ? suspects.of(harms, services) : List.of();
+    if (!listed.isEmpty()) {
+      incidents.add(of(listed.get((run / 2) % listed.size())));
+    }
+    // At its first try a suspect is alone, since other faults may keep it from landing.
+    int count = run / 2 < listed.size() ? 1 : 1 + random.nextInt(INCIDENTS_MAX);
+    while (incidents.size() < count) {
       List<String> service = any(services);
       Moment moment = moment(incidents.isEmpty() || random.nextBoolean() ? calm : all, service);
       Harm harm = harm(harms, moment);
-      long nanos = harm == Harm.RESET ? 0 : any(LENGTHS_MILLIS) * MILLI;
-      incidents.add(new Incident(moment, harm, victims(moment, service), nanos));
+      incidents.add(new Incident(moment, harm, victims(moment, service), length(harm)));
     }
     return incidents;
+  }
+
+  private Incident of(Suspects.Suspect suspect) {
+    Moment.AtEvent moment = anyUpTo(any(suspect.sends()));
+    List<String> service = suspect.service();
+    Harm harm = suspect.harm();
+    return new Incident(
+        moment,
+        harm,
+        service.contains(moment.node()) ? List.of(moment.node()) : service,
+        harm == Harm.PAUSE ? Collections.max(LENGTHS_MILLIS) * MILLI : length(harm));
+  }
+
+  private long length(Harm harm) {
+    return harm == Harm.RESET ? 0 : any(LENGTHS_MILLIS) * MILLI;
+  }
+
+  private Moment.AtEvent anyUpTo(Moment.AtEvent last) {
+    return new Moment.AtEvent(last.node(), last.kind(), 1 + random.nextInt(last.count()));
   }
 
   /**
@@ -63,8 +94,7 @@ final class IncidentDraw {
       long length = only(Moment.AtTime.class, calm).stream().mapToLong(Moment.AtTime::nanos).sum();
       return new Moment.AtTime(random.nextLong(length / MILLI + 1) * MILLI);
     }
-    Moment.AtEvent kind = any(choice);
-    return new Moment.AtEvent(kind.node(), kind.kind(), 1 + random.nextInt(kind.count()));
+    return anyUpTo(any(choice));
   }
 
   /** Prefers a kill or a reset at a send, since these lose the answer or the next write. */

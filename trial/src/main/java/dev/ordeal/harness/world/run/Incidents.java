@@ -112,7 +112,7 @@ final class Incidents {
       return false;
     }
     heard.add(event);
-    EventKind.of(event)
+    Sends.kind(event)
         .ifPresent(kind -> counts.merge(new Kind(event.host(), kind), 1, Integer::sum));
     boolean any = false;
     for (Waiting each : List.copyOf(waiting)) {

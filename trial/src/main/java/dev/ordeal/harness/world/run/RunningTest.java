@@ -36,6 +36,8 @@ final class RunningTest {
   private final NodeLogs logs = new NodeLogs();
   private final Map<String, Role> roles = new LinkedHashMap<>();
   private final Map<String, Integer> crashes = new LinkedHashMap<>();
+  private final Sends sends =
+      new Sends(node -> roles.containsKey(node) ? roles.get(node).name() : node);
   private boolean awaitsNodes;
   private boolean over;
 
@@ -45,7 +47,9 @@ final class RunningTest {
     this.done = done;
     this.bed = stage.deployment().testBed();
     this.incidents = new Incidents(stage, trial.faults().stream().map(Incident::read).toList());
-    this.draw = new IncidentDraw(trial.seed(), moments(trial.calm()), moments(trial.troubled()));
+    this.draw =
+        new IncidentDraw(
+            trial.seed(), trial.run(), sends, moments(trial.calm()), moments(trial.troubled()));
   }
 
   private static List<Moment> moments(List<String> words) {
@@ -96,7 +100,7 @@ final class RunningTest {
     if (event.kind() == ProgramEvent.Kind.LOG) {
       logs.add(event.host(), event.subject());
     }
-    return incidents.hear(event);
+    return incidents.hear(sends.routed(event));
   }
 
   void start(Role role, Runnable then) {
@@ -183,6 +187,10 @@ final class RunningTest {
   private void pass() {
     if (!stage.faults().hasHadAny()) {
       restartCrashed();
+    }
+    List<String> notes = stage.deployment().notes();
+    if (!over && !notes.isEmpty()) {
+      stage.record(new Operation(TestOutcome.NOTES, null, null), Completion.ok(notes));
     }
     end(Completion.ok(List.of()));
   }

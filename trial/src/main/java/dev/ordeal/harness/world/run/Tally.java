@@ -7,6 +7,7 @@ import dev.ordeal.history.Event;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,7 @@ final class Tally {
   private final Set<String> kinds = new HashSet<>();
   private final Map<Harm, Integer> faults = new EnumMap<>(Harm.class);
   private final SortedMap<String, Boolean> reached = new TreeMap<>();
-  private final List<String> notes = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private int seeds;
 
   void add(SimulatedTrial run) {
@@ -38,11 +39,12 @@ final class Tally {
       reached.merge(
           event.operation().key(), (Boolean) event.operation().value(), Boolean::logicalOr);
     }
+    TestOutcome.texts(run.history(), TestOutcome.NOTES).forEach(this::note);
     seeds++;
   }
 
   void note(String sentence) {
-    notes.add(sentence);
+    notes.add("Note: " + sentence);
   }
 
   int seeds() {

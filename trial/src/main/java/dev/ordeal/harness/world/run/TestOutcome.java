@@ -19,6 +19,9 @@ final class TestOutcome implements Checker {
   /** Its key is an assertion that must hold at some time, and its value whether it did. */
   static final String SOMETIMES = "sometimes";
 
+  /** Its value has the simulator's notes on a run that passed. */
+  static final String NOTES = "notes";
+
   /** The last operation. If it fails, its value has the kind of failure and then the stack. */
   static final String END = "end";
 

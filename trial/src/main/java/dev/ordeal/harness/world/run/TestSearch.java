@@ -10,9 +10,10 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.shrink.DeltaDebugging;
-import dev.ordeal.history.History;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -123,7 +124,7 @@ public final class TestSearch {
               true,
               "Passed with seed %s and the faults that were given: %s."
                   .formatted(trial.seed(), faults))
-          : failure(store(trial.with(lines, nodes(run.history()))), lines, "");
+          : failure(store(trial, lines, run), lines, "");
     } catch (TrialException e) {
       return notSimulated(e, trial.seed(), command(trial));
     }
@@ -135,25 +136,36 @@ public final class TestSearch {
 
   private TestTrial trial(long seed, List<String> calm, List<String> troubled) {
     return new TestTrial(
-        request.test(), seed, request.timeLimit().toNanos(), List.of(), calm, troubled, List.of());
+        request.test(),
+        seed,
+        tally.seeds(),
+        request.timeLimit().toNanos(),
+        List.of(),
+        calm,
+        troubled,
+        List.of());
   }
 
   private SimulatedTrial run(TestTrial trial, TrialSimulator by) throws TrialException {
     return by.run(trial.scripted(request.named()), TestTrial.Reader.class, trial::text);
   }
 
-  private TrialResult store(TestTrial trial) throws TrialException {
-    Trial named = request.named().origin(command(trial));
-    return simulator.store(trial.scripted(named), TestTrial.Reader.class, trial::text, listener);
+  /** Repeats a failed run that had these faults, with new classes and a report. */
+  private TrialResult store(TestTrial drawn, List<String> faults, SimulatedTrial failed)
+      throws TrialException {
+    TestTrial trial = drawn.with(faults, TestOutcome.texts(failed.history(), TestOutcome.START));
+    TrialSimulator.Scripted scripted = trial.scripted(request.named().origin(command(trial)));
+    return simulator.storeAgain(
+        scripted, TestTrial.Reader.class, trial::text, listener, failed.trace());
   }
 
   /** Shrinks a failure and stores it; empty if it does not repeat with newly loaded classes. */
   private Optional<Outcome> confirmed(TestTrial trial, SimulatedTrial failed, TrialSimulator by)
       throws TrialException {
     List<String> all = faults(failed);
-    List<String> fewest = fewest(trial, failed, by);
-    List<String> nodes = nodes(failed.history());
-    TrialResult stored = store(trial.with(fewest, nodes));
+    SimulatedTrial shrunk = shrunk(trial, failed, by);
+    List<String> fewest = faults(shrunk);
+    TrialResult stored = store(trial, fewest, shrunk);
     if (stored.verdict().status() == Verdict.Status.VALID) {
       return by == simulator
           ? Optional.of(
@@ -168,30 +180,32 @@ public final class TestSearch {
         failure(stored, fewest, " (run %s of the search%s)".formatted(tally.seeds() + 1, note)));
   }
 
-  private List<String> fewest(TestTrial trial, SimulatedTrial failed, TrialSimulator by) {
+  private SimulatedTrial shrunk(TestTrial trial, SimulatedTrial failed, TrialSimulator by) {
     long begun = System.nanoTime();
     Optional<String> kind = kind(failed);
-    return DeltaDebugging.fewest(
-        faults(failed),
-        some -> {
-          if (kind.isEmpty() || isOver(begun)) {
-            return false;
-          }
-          try {
-            SimulatedTrial run = run(trial.with(some, List.of()), by);
-            return kind(run).equals(kind) && faults(run).size() == some.size();
-          } catch (TrialException anotherFailure) {
-            return false;
-          }
-        });
+    Map<List<String>, SimulatedTrial> failing = new HashMap<>(Map.of(faults(failed), failed));
+    List<String> fewest =
+        DeltaDebugging.fewest(
+            faults(failed),
+            some -> {
+              if (kind.isEmpty() || isOver(begun)) {
+                return false;
+              }
+              try {
+                SimulatedTrial run = run(trial.with(some, List.of()), by);
+                if (kind(run).equals(kind) && faults(run).size() == some.size()) {
+                  failing.put(some, run);
+                }
+                return failing.containsKey(some);
+              } catch (TrialException anotherFailure) {
+                return false;
+              }
+            });
+    return failing.get(fewest);
   }
 
   private static List<String> faults(SimulatedTrial run) {
     return run.course().steps().stream().map(Course.Taken::line).toList();
-  }
-
-  private static List<String> nodes(History history) {
-    return TestOutcome.texts(history, TestOutcome.START);
   }
 
   /**

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 /**
  * One run of a test as the target of a trial, which gives it a history, logs and a report.
  *
+ * @param run how many runs the search has had before this one
  * @param limitNanos how much simulated time it may take
  * @param faults the lines of the faults that it is given
  * @param calm the moments to draw more faults from, in words; none for a run that draws nothing
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
 record TestTrial(
     TestMethod test,
     long seed,
+    int run,
     long limitNanos,
     List<String> faults,
     List<String> calm,
@@ -68,7 +70,7 @@ record TestTrial(
 
   /** Returns the run with these faults and no others. */
   TestTrial with(List<String> lines, List<String> started) {
-    return new TestTrial(test, seed, limitNanos, lines, List.of(), List.of(), started);
+    return new TestTrial(test, seed, run, limitNanos, lines, List.of(), List.of(), started);
   }
 
   /**

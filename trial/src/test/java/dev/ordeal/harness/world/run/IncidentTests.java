@@ -3,7 +3,11 @@ package dev.ordeal.harness.world.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -12,17 +16,69 @@ class IncidentTests {
       Stream.of(
               "at 3s",
               "after shop1 log \"*Caused by*\" #2",
-              "before db send \"H*\" #40",
+              "before db send \"H* to shop\" #40",
+              "before db send \"H* to shopping\" #3",
+              "before shop1 send \"main* to db\" #9",
+              "before shop1 send \"main* to kafka after db\" #1",
               "after db fsync \"a: b\" #1")
           .map(Moment::read)
           .toList();
+
+  private final Sends sends = new Sends(node -> node.replaceAll("\\d", ""));
+
+  private Incident drawn(long seed, int run) {
+    List<Incident> all =
+        new IncidentDraw(seed, run, sends, MOMENTS, List.of())
+            .of(List.of(Harm.values()), List.of(List.of("shop1", "shop2")));
+    assertThat(all).hasSize(1);
+    return all.get(0);
+  }
+
+  @Test
+  void every_second_run_tries_the_next_suspect_whatever_the_seed() {
+    for (int seed = 0; seed < 50; seed++) {
+      assertThat(drawn(seed, 1).words())
+          .startsWith("before shop1 send \"main* to kafka after db\" #1: kill shop1 for");
+      assertThat(drawn(seed, 3).words()).endsWith("after db\" #1: pause shop1 for 65s");
+      assertThat(drawn(seed, 5).words())
+          .matches("before db send \"H\\* to shop\" #\\d+: reset shop1 shop2");
+      assertThat(drawn(seed, 7).words()).matches(".*main\\* to db\" #\\d: kill shop1 for .*");
+    }
+  }
+
+  @Test
+  void a_send_is_a_turn_if_its_thread_last_wrote_to_another_service() {
+    List<String> kinds = new ArrayList<>();
+    for (String send : List.of("a db", "b kafka1", "a db", "a kafka1", "a kafka2")) {
+      for (boolean after : List.of(false, true)) {
+        ProgramEvent event =
+            sends.routed(
+                new ProgramEvent(
+                    "shop1",
+                    after,
+                    ProgramEvent.Kind.SEND,
+                    send.charAt(0) + "1",
+                    Optional.of(send.substring(2))));
+        EventKind kind = Sends.kind(event).orElseThrow();
+        assertThat(kind.matches(event)).isTrue();
+        if (after) {
+          kinds.add(kind.pattern());
+        }
+      }
+    }
+
+    assertThat(kinds)
+        .containsExactly(
+            "a* to db", "b* to kafka", "a* to db", "a* to kafka after db", "a* to kafka");
+  }
 
   @Test
   void every_drawn_fault_hits_its_victims_only_and_is_read_as_it_was_written() {
     List<String> shops = List.of("shop1", "shop2");
     for (int seed = 0; seed < 500; seed++) {
       for (Incident incident :
-          new IncidentDraw(seed, MOMENTS, List.of()).of(List.of(Harm.values()), List.of(shops))) {
+          new IncidentDraw(seed, seed, sends, MOMENTS, List.of())
+              .of(List.of(Harm.values()), List.of(shops))) {
         assertThat(Incident.read(incident.words())).isEqualTo(incident);
         assertThat(incident.nodes()).isNotEmpty().isSubsetOf(shops);
       }

@@ -1,0 +1,85 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Lists the faults that applications most often get wrong, so that a search can try each. */
+final class Suspects {
+
+  /**
+   * A fault just before one kind of send.
+   *
+   * @param service the nodes that it may hit
+   * @param sends the last such send of each node that has one
+   */
+  record Suspect(Harm harm, List<String> service, List<Moment.AtEvent> sends) {}
+
+  private enum Place {
+    /** The victim turns from one service to another. */
+    TURN,
+    /** The victim sends, and makes no turn. Another of its threads may have written elsewhere. */
+    OWN_SEND,
+    /** Another service sends to the victim. */
+    ANSWER
+  }
+
+  private record Case(Harm harm, Place place) {}
+
+  /** A crash between two systems' writes, a pause longer than a lease, and a lost answer. */
+  private static final List<Case> CASES =
+      List.of(
+          new Case(Harm.KILL, Place.TURN),
+          new Case(Harm.PAUSE, Place.TURN),
+          new Case(Harm.RESET, Place.ANSWER),
+          new Case(Harm.KILL, Place.OWN_SEND),
+          new Case(Harm.RESET, Place.OWN_SEND),
+          new Case(Harm.PAUSE, Place.OWN_SEND));
+
+  private final Sends routes;
+  private final List<Moment.AtEvent> sends;
+
+  /** Takes the last event of each kind in a run without faults. */
+  Suspects(Sends routes, List<Moment.AtEvent> events) {
+    this.routes = routes;
+    this.sends =
+        events.stream()
+            .filter(each -> each.kind().action() == ProgramEvent.Kind.SEND && !each.kind().after())
+            .toList();
+  }
+
+  /** Returns those that a test allows, in the order in which to try them. */
+  List<Suspect> of(List<Harm> harms, List<List<String>> services) {
+    List<Suspect> suspects = new ArrayList<>();
+    for (Case each : CASES) {
+      if (harms.contains(each.harm())) {
+        for (List<String> service : services) {
+          at(each.place(), service)
+              .values()
+              .forEach(alike -> suspects.add(new Suspect(each.harm(), service, alike)));
+        }
+      }
+    }
+    return suspects;
+  }
+
+  private Map<EventKind, List<Moment.AtEvent>> at(Place place, List<String> service) {
+    return sends.stream()
+        .filter(send -> isAt(place, service, send))
+        .collect(
+            Collectors.groupingBy(Moment.AtEvent::kind, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  private boolean isAt(Place place, List<String> service, Moment.AtEvent send) {
+    boolean isOwn = service.contains(send.node());
+    return switch (place) {
+      case TURN -> isOwn && Sends.isTurn(send.kind());
+      case OWN_SEND -> isOwn && !Sends.isTurn(send.kind());
+      case ANSWER -> !isOwn && routes.reaches(send.kind(), service.get(0));
+    };
+  }
+}
