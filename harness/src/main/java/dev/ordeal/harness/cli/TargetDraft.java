@@ -78,7 +78,7 @@ record TargetDraft(
 
   String text(String command) {
     String client =
-        switch (program) {
+        switch (builtIn ? program : byUsualPort()) {
           case "postgres", "postgresql" -> portLine("5432") + part("postgres");
           case "mariadb", "mysql" -> portLine("3306") + part("mariadb");
           default ->
@@ -95,6 +95,14 @@ record TargetDraft(
         %s
         %s"""
         .formatted(String.join(", ", nodes), command, client, part("others"));
+  }
+
+  /** Recognizes a database in an image with another name. */
+  private String byUsualPort() {
+    if (ports.contains("5432")) {
+      return "postgres";
+    }
+    return ports.contains("3306") ? "mysql" : program;
   }
 
   private String portLine(String port) {

@@ -143,6 +143,15 @@ class TargetFileCommandTests {
   }
 
   @ParameterizedTest
+  @CsvSource({"5432, jdbc:postgresql", "3306, jdbc:mariadb"})
+  void init_knows_a_database_by_its_port(int port, String url) {
+    String services = "{db: {image: own, expose: ['%d']}}".formatted(port);
+
+    assertThat(TargetDraft.of(Yaml.parse("c.yml", services).entries(), List.of()).text(""))
+        .contains(url);
+  }
+
+  @ParameterizedTest
   @CsvSource({"example/store:2, 7000", "postgres:16, 5432", "mariadb, 3306"})
   void init_drafts_a_file_that_can_be_read(String image, int port) throws IOException {
     String services =

@@ -11,3 +11,4 @@ sql:
   write: INSERT INTO ordeal.registers VALUES (${key}, ${value}) ON DUPLICATE KEY UPDATE v = ${value}
   cas: UPDATE ordeal.registers SET v = ${value} WHERE k = ${key} AND v = ${expected}
   create: INSERT INTO ordeal.registers VALUES (${key}, ${value})
+  fail: [{code: 1290}]     # a read-only replica has refused the statement

@@ -1,4 +1,4 @@
-# In place of the client above, the file can have http, sql, built-in, or a program in any language:
+# In place of the client above, the file can have another one: http, sql, built-in, or a program in any language:
 # program:
 #   command: [python3, client.py, "${host}", "${port}"]
 

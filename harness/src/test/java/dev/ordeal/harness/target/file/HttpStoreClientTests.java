@@ -7,23 +7,31 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.request.SingleRequest.Answer;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URLDecoder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client over HTTP, against a server that answers as it is told. */
 class HttpStoreClientTests {
@@ -163,5 +171,55 @@ class HttpStoreClientTests {
 
     assertThat(cas.type()).isEqualTo(EventType.FAIL);
     assertThat(cas.error()).startsWith(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ok: 200                                             | an error | FAIL
+          ok: 200                                             | done     | OK
+          ok: 200, mismatch: {status: 200, contains: other}   | other    | MISMATCH
+          mismatch: 200, ok: {status: 200, contains: done}    | done     | OK
+          mismatch: {status: 200, contains: other error}      | other error | MISMATCH
+          ok: {status: 200, contains: done}                   | done error  | UNKNOWN
+          """)
+  void a_rule_about_the_body_comes_before_a_plain_status(
+      String rules, String text, HttpAnswers.Meaning meaning) {
+    HttpAnswers answers =
+        HttpAnswers.read(
+            Yaml.parse("t.yml", "{" + rules + "}"),
+            Optional.of(Yaml.parse("t.yml", "[503, {status: 200, contains: error}]")));
+
+    assertThat(answers.of(new Answer(200, Map.of(), text))).isEqualTo(meaning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_body_without_a_length_counts_only_if_the_server_outlives_it(boolean lives)
+      throws IOException {
+    try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Client writer =
+            new HttpStoreClient(
+                HttpApi.read(Yaml.parse("t.yml", API)),
+                false,
+                new HostPort(plain.getInetAddress().getHostAddress(), plain.getLocalPort()))) {
+      plain.setSoTimeout(60_000);
+      CompletionStage<Completion> write = writer.invoke(new Operation("write", "k", 1));
+      answer(plain, "HTTP/1.0 200 OK\r\n\r\n{");
+      answer(plain, lives ? "HTTP/1.0 501 Unsupported method\r\n\r\n" : "");
+
+      assertThat(write.toCompletableFuture().join().type())
+          .isEqualTo(lives ? EventType.OK : EventType.INFO);
+    }
+  }
+
+  private static void answer(ServerSocket server, String text) throws IOException {
+    try (Socket socket = server.accept()) {
+      socket.getOutputStream().write(text.getBytes(UTF_8));
+      socket.shutdownOutput();
+      socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+    }
   }
 }

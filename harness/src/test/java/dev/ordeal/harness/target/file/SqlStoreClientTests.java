@@ -53,7 +53,10 @@ class SqlStoreClientTests {
       assertThat(invoke(client, "read", "k", null)).isEqualTo(Completion.ok(null));
       assertThat(invoke(client, "write", "k", TOO_LONG).type()).isEqualTo(EventType.FAIL);
     }
-    try (Client client = client(API)) {
+    try (Client client = client(API + "fail: [{code: 22001}]")) {
+      assertThat(invoke(client, "write", "k", TOO_LONG).type()).isEqualTo(EventType.FAIL);
+    }
+    try (Client client = client(API + "fail: [{code: 1290}]")) {
       Completion write = invoke(client, "write", "k", TOO_LONG);
 
       assertThat(write.type()).isEqualTo(EventType.INFO);

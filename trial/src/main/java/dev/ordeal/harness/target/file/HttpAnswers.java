@@ -9,12 +9,13 @@ import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.request.SingleRequest.Answer;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Decides what an HTTP answer means. The first matching rule wins. */
+/** Decides what an HTTP answer means. Rules about the body come before plain statuses. */
 record HttpAnswers(List<Rule> rules) {
 
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -28,7 +29,7 @@ record HttpAnswers(List<Rule> rules) {
     UNKNOWN
   }
 
-  record Rule(Meaning meaning, Predicate<Answer> fits) {}
+  record Rule(Meaning meaning, boolean readsBody, Predicate<Answer> fits) {}
 
   /**
    * Reads the rules of a request, in the order of the file.
@@ -42,25 +43,25 @@ record HttpAnswers(List<Rule> rules) {
         .forEach(
             (key, value) -> {
               if (List.of("ok", "absent", "mismatch", "fail").contains(key)) {
-                rules.add(new Rule(Meaning.valueOf(key.toUpperCase(Locale.ROOT)), any(value)));
+                rules.addAll(rules(Meaning.valueOf(key.toUpperCase(Locale.ROOT)), value));
               }
             });
-    failures.ifPresent(value -> rules.add(new Rule(Meaning.FAIL, any(value))));
+    failures.ifPresent(value -> rules.addAll(rules(Meaning.FAIL, value)));
     if (!request.entries().containsKey("ok")) {
-      rules.add(new Rule(Meaning.OK, Answer::isDone));
+      rules.add(new Rule(Meaning.OK, false, Answer::isDone));
     }
+    rules.sort(Comparator.comparing(rule -> !rule.readsBody()));
     return new HttpAnswers(rules);
   }
 
-  private static Predicate<Answer> any(Value value) {
-    return value.isList()
-        ? value.list().stream().map(HttpAnswers::one).reduce(Predicate::or).orElseThrow()
-        : one(value);
+  private static List<Rule> rules(Meaning meaning, Value value) {
+    return (value.isList() ? value.list() : List.of(value))
+        .stream().map(each -> rule(meaning, each)).toList();
   }
 
-  private static Predicate<Answer> one(Value value) {
+  private static Rule rule(Meaning meaning, Value value) {
     if (!value.isMapping()) {
-      return status(value);
+      return new Rule(meaning, false, status(value));
     }
     Fields fields = value.fields(List.of("status", "contains", "json"));
     List<Predicate<Answer>> all = new ArrayList<>(List.of(status(fields.required("status"))));
@@ -71,7 +72,7 @@ record HttpAnswers(List<Rule> rules) {
     fields
         .optional("json")
         .ifPresent(json -> json.entries().forEach((at, field) -> all.add(field(at, field))));
-    return all.stream().reduce(Predicate::and).orElseThrow();
+    return new Rule(meaning, all.size() > 1, all.stream().reduce(Predicate::and).orElseThrow());
   }
 
   private static Predicate<Answer> status(Value value) {
@@ -112,10 +113,14 @@ record HttpAnswers(List<Rule> rules) {
   }
 
   Meaning of(Answer answer) {
-    return rules.stream()
-        .filter(rule -> rule.fits().test(answer))
-        .map(Rule::meaning)
-        .findFirst()
-        .orElse(Meaning.UNKNOWN);
+    List<Rule> fitting = rules.stream().filter(rule -> rule.fits().test(answer)).toList();
+    if (fitting.isEmpty()) {
+      return Meaning.UNKNOWN;
+    }
+    Meaning first = fitting.get(0).meaning();
+    boolean isDisputed =
+        first == Meaning.OK
+            && fitting.stream().anyMatch(rule -> rule.readsBody() && rule.meaning() != first);
+    return isDisputed ? Meaning.UNKNOWN : first;
   }
 }

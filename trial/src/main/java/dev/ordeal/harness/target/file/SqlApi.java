@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.file;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.Value;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,12 +13,14 @@ import java.util.TreeSet;
  * The section {@code sql} of a target file.
  *
  * @param failures the SQL states after which a statement has surely had no effect
+ * @param failureCodes the same, as the database's own error codes
  */
 record SqlApi(
     JdbcDriver driver,
     Map<RegisterCall, Template> calls,
     List<String> setup,
-    Set<String> failures) {
+    Set<String> failures,
+    Set<Integer> failureCodes) {
   /**
    * Serialization failure, deadlock and read-only transaction. Not their whole classes: 40003 says
    * that the outcome is unknown.
@@ -39,7 +42,15 @@ record SqlApi(
                 "cas",
                 "create"));
     Set<String> failures = new TreeSet<>(ROLLED_BACK);
-    sql.optional("fail").ifPresent(list -> list.list().forEach(each -> failures.add(state(each))));
+    Set<Integer> codes = new TreeSet<>();
+    for (Value each : sql.optional("fail").map(Value::list).orElse(List.of())) {
+      if (each.isMapping()) {
+        Value code = each.fields(List.of("code")).required("code");
+        codes.add((int) code.whole(1, Integer.MAX_VALUE));
+      } else {
+        failures.add(state(each));
+      }
+    }
     return new SqlApi(
         new JdbcDriver(sql, folder),
         RegisterCall.read(sql, SqlApi::statement),
@@ -47,12 +58,13 @@ record SqlApi(
             .flatMap(list -> list.list().stream())
             .map(Value::text)
             .toList(),
-        failures);
+        failures,
+        codes);
   }
 
   private static String state(Value value) {
     if (!(value.plain() instanceof String state) || !state.matches("[0-9A-Z]{5}")) {
-      throw value.wrong("expected an SQL state in quotes, such as \"57P03\"");
+      throw value.wrong("expected an SQL state in quotes, such as \"57P03\", or {code: 1290}");
     }
     return state;
   }
@@ -69,6 +81,11 @@ record SqlApi(
       }
     }
     return template;
+  }
+
+  boolean isFailure(SQLException e) {
+    return failures.contains(String.valueOf(e.getSQLState()))
+        || failureCodes.contains(e.getErrorCode());
   }
 
   Set<String> functions() {

@@ -37,7 +37,7 @@ final class SqlStoreClient extends TemplateClient<Connection> {
     } catch (SQLException e) {
       String words = words(e);
       exchange.answered(words);
-      if (api.failures().contains(String.valueOf(e.getSQLState()))) {
+      if (api.isFailure(e)) {
         throw new RefusedException("refused: " + words);
       }
       throw new SQLException(words, e);
@@ -45,7 +45,8 @@ final class SqlStoreClient extends TemplateClient<Connection> {
   }
 
   private static String words(SQLException e) {
-    return Exchange.shortened("SQL state " + e.getSQLState() + ": " + e.getMessage());
+    String code = e.getErrorCode() == 0 ? "" : ", code " + e.getErrorCode();
+    return Exchange.shortened("SQL state " + e.getSQLState() + code + ": " + e.getMessage());
   }
 
   @Override

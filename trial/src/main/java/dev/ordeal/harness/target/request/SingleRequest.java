@@ -22,6 +22,7 @@ import java.util.Map;
  */
 public final class SingleRequest {
   private static final int NO_CONTENT = 204;
+  private static final Request PING = new Request("OPTIONS", "/", Map.of(), "");
 
   /**
    * A request.
@@ -45,6 +46,7 @@ public final class SingleRequest {
   private final Socket socket;
   private final InputStream in;
   private final long deadline;
+  private boolean isOpenEnded;
 
   private SingleRequest(Socket socket, long deadline) throws IOException {
     this.socket = socket;
@@ -61,18 +63,38 @@ public final class SingleRequest {
   public static Answer send(
       String host, int port, Request request, Duration connect, Duration limit) throws IOException {
     long deadline = System.nanoTime() + limit.toNanos();
-    byte[] bytes = bytes(host + ":" + port, request);
+    Answer answer;
+    boolean mayBeCut;
     try (Socket socket = new Socket()) {
-      try {
-        socket.connect(new InetSocketAddress(host, port), (int) connect.toMillis());
-      } catch (IOException e) {
-        throw new ConnectException(e.toString());
-      }
-      socket.getOutputStream().write(bytes);
-      return new SingleRequest(socket, deadline).answer();
+      SingleRequest sent = begin(socket, host, port, request, connect, deadline);
+      answer = sent.answer();
+      mayBeCut = sent.isOpenEnded;
     } catch (NumberFormatException e) {
       throw new IOException("the answer is not HTTP: " + e.getMessage(), e);
     }
+    if (mayBeCut) {
+      // A kill ends the connection just as the end of the body does, so the server must still live.
+      try (Socket socket = new Socket()) {
+        begin(socket, host, port, PING, connect, deadline).line();
+      } catch (IOException e) {
+        throw new IOException(
+            "the answer has no length and may be cut off: the server then did not answer OPTIONS /",
+            e);
+      }
+    }
+    return answer;
+  }
+
+  private static SingleRequest begin(
+      Socket socket, String host, int port, Request request, Duration connect, long deadline)
+      throws IOException {
+    try {
+      socket.connect(new InetSocketAddress(host, port), (int) connect.toMillis());
+    } catch (IOException e) {
+      throw new ConnectException(e.toString());
+    }
+    socket.getOutputStream().write(bytes(host + ":" + port, request));
+    return new SingleRequest(socket, deadline);
   }
 
   private static byte[] bytes(String server, Request request) {
@@ -116,6 +138,7 @@ public final class SingleRequest {
     } else if (headers.containsKey("content-length")) {
       copy(Integer.parseInt(headers.get("content-length")), body);
     } else if (status != NO_CONTENT) {
+      isOpenEnded = true;
       for (int next = read(); next >= 0; next = read()) {
         body.write(next);
       }
