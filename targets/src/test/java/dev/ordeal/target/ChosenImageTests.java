@@ -15,6 +15,8 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.etcd.EtcdTarget;
+import dev.ordeal.target.hazelcast.HazelcastTarget;
+import dev.ordeal.target.ratis.RatisTarget;
 import dev.ordeal.target.zookeeper.ZooKeeperTarget;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +55,12 @@ class ChosenImageTests {
   }
 
   @Test
+  void a_library_has_no_image() {
+    assertThatThrownBy(() -> trial(new RatisTarget()))
+        .hasMessageContainingAll("target ratis takes no image", "--set version");
+  }
+
+  @Test
   void it_is_a_name_and_nothing_more() {
     assertThatThrownBy(() -> trial(new EtcdTarget()).set("image", "etcd\nRUN true"))
         .hasMessageContaining("expected an image such as");
@@ -88,6 +96,20 @@ class ChosenImageTests {
 
     assertThat(result).isLinearizable();
     assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("version=3.9.3");
+  }
+
+  @Tag("slow")
+  @Tag("nightly")
+  @Test
+  void hazelcast_gets_the_listener_that_the_image_lacks() throws Exception {
+    Target old = new HazelcastTarget().with(Map.<String, Object>of("version", "5.3.7"));
+    build(
+        old.image(), "RUN mkdir /hz && mv /opt/ordeal/hazelcast-*.jar /hz && rm -r /opt/ordeal\n");
+
+    TrialResult result = trial(new HazelcastTarget()).on(docker()).nodes(3).run();
+
+    assertThat(result).isLinearizable();
+    assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("5.3.7");
   }
 
   /** Makes an image as a user would have it. */

@@ -6,8 +6,10 @@ import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Heal;
@@ -190,6 +192,18 @@ public final class Trial implements Cloneable {
               .formatted(setting));
     }
     if (!forTarget && !forWorkload) {
+      if (target != null && name.equals(ChosenImage.SETTING.name())) {
+        throw new IllegalArgumentException(
+            "target %s takes no image: %s"
+                .formatted(
+                    target.name(),
+                    TargetFile.describes(target)
+                        ? "name it in the file's section 'node', or in the Compose file"
+                        : "Ordeal builds its nodes"
+                            + (ofTarget.find("version").isPresent()
+                                ? "; choose the library with --set version"
+                                : "")));
+      }
       List<String> names = new ArrayList<>();
       ofTarget.declared().forEach(each -> names.add(each.name()));
       workload.settings().declared().forEach(each -> names.add(each.name()));

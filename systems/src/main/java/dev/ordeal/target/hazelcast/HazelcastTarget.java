@@ -1,5 +1,6 @@
 package dev.ordeal.target.hazelcast;
 
+import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
@@ -82,7 +83,9 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
 
   /** Version 5.3.8, with writes that are executed at most once. */
   public HazelcastTarget() {
-    this(Settings.of(VERSION, WRITES, HEARTBEAT, REMOVAL, SNAPSHOT_AFTER, BATCH));
+    this(
+        Settings.of(
+            VERSION, WRITES, HEARTBEAT, REMOVAL, SNAPSHOT_AFTER, BATCH, ChosenImage.SETTING));
   }
 
   @Override
@@ -134,7 +137,11 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public String version() {
-    return settings.get(VERSION);
+    return hasImage() ? "" : settings.get(VERSION);
+  }
+
+  private boolean hasImage() {
+    return ChosenImage.name(settings).isPresent();
   }
 
   @Override
@@ -159,6 +166,9 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
   }
 
   private ClassPath classPath() {
+    if (hasImage()) {
+      return ChosenImage.JARS.withFiles(ownClasses());
+    }
     return ClassPath.maven("com.hazelcast:hazelcast:" + version(), "org.slf4j:slf4j-simple:2.0.17")
         .withFiles(ownClasses());
   }
@@ -175,7 +185,8 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public Image image() {
-    return JavaImage.of("ordeal/hazelcast:" + version(), classPath());
+    return ChosenImage.ofJava(settings, "hazelcast-[0-9]*.jar", ownClasses())
+        .orElseGet(() -> JavaImage.of("ordeal/hazelcast:" + version(), classPath()));
   }
 
   @Override
@@ -186,7 +197,7 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
             .property("org.slf4j.simpleLogger.logFile", "System.out")
             .property("org.slf4j.simpleLogger.showDateTime", "true")
             .property("org.slf4j.simpleLogger.dateTimeFormat", "HH:mm:ss.SSS")
-            .property("hazelcast.logging.type", "slf4j")
+            .property("hazelcast.logging.type", hasImage() ? "jdk" : "slf4j")
             .property("hazelcast.config.schema.validation.enabled", "false")
             .property("hazelcast.config", view.configDirectory() + "/" + CONFIG);
     String config =

@@ -1,19 +1,27 @@
 package dev.ordeal.target.postgres;
 
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.target.sql.Database;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The servers as a client reaches them.
  *
  * @param readsOwnNode whether it reads from its own node, which may be a standby
+ * @param joined whether they are the user's: then the primary is searched for, the login comes from
+ *     the variables of {@code psql}, and the tables are in a schema of their own
  */
-record Postgres(ClientView view, boolean readsOwnNode) implements Database {
+record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implements Database {
   private static final String CREATE =
       """
       CREATE TABLE IF NOT EXISTS registers(k TEXT PRIMARY KEY, v TEXT NOT NULL);
@@ -21,26 +29,57 @@ record Postgres(ClientView view, boolean readsOwnNode) implements Database {
         bank TEXT, account TEXT, balance BIGINT NOT NULL, PRIMARY KEY (bank, account))
       """;
 
-  private String primary() {
-    return view.nodes().get(0);
-  }
-
   @Override
   public Connection connectForChanges() throws SQLException {
-    return connect(primary());
+    if (!joined) {
+      return connect(view.nodes().get(0));
+    }
+    // Its own node first, so that both primaries of a split brain get writes.
+    return primaryAmong(Stream.concat(Stream.of(view.node()), others()));
   }
 
   @Override
   public Connection connectForReads() throws SQLException {
-    return connect(readsOwnNode ? view.node() : primary());
+    return readsOwnNode ? connect(view.node()) : connectForChanges();
+  }
+
+  private Stream<String> others() {
+    return view.nodes().stream().filter(node -> !node.equals(view.node()));
   }
 
   private Connection connect(String node) throws SQLException {
-    HostPort server = view.address(node, PostgresTarget.SQL);
-    return DriverManager.getConnection(
-        "jdbc:postgresql://"
-            + server
-            + "/postgres?user=postgres&connectTimeout=1&socketTimeout=5&sslmode=disable");
+    return connect(Stream.of(node), "any");
+  }
+
+  private Connection primaryAmong(Stream<String> nodes) throws SQLException {
+    return connect(nodes, "primary");
+  }
+
+  private Connection connect(Stream<String> nodes, String role) throws SQLException {
+    Map<String, String> variables = joined ? System.getenv() : Map.of();
+    Properties login = new Properties();
+    login.setProperty("user", variables.getOrDefault("PGUSER", "postgres"));
+    if (variables.containsKey("PGPASSWORD")) {
+      login.setProperty("password", variables.get("PGPASSWORD"));
+    }
+    String url =
+        "jdbc:postgresql://%s/%s?connectTimeout=1&socketTimeout=5&targetServerType=%s&hostRecheckSeconds=0&%s"
+            .formatted(
+                nodes
+                    .map(node -> view.address(node, PostgresTarget.SQL).toString())
+                    .collect(Collectors.joining(",")),
+                URLEncoder.encode(
+                    variables.getOrDefault("PGDATABASE", "postgres"), StandardCharsets.UTF_8),
+                role,
+                joined ? "currentSchema=ordeal" : "sslmode=disable");
+    try {
+      return DriverManager.getConnection(url, login);
+    } catch (SQLException e) {
+      if (joined && String.valueOf(e.getSQLState()).matches("08004|28...|3D000")) {
+        throw new SQLException("set PGUSER, PGPASSWORD and PGDATABASE: " + e.getMessage(), e);
+      }
+      throw e;
+    }
   }
 
   @Override
@@ -64,12 +103,37 @@ record Postgres(ClientView view, boolean readsOwnNode) implements Database {
     return "INSERT INTO accounts VALUES (?, ?, ?) ON CONFLICT DO NOTHING";
   }
 
+  /** Returns whether the client's own node is a primary. */
+  boolean isPrimary() throws SQLException {
+    if (!joined) {
+      return view.node().equals(view.nodes().get(0));
+    }
+    try (Connection node = connect(view.node());
+        Statement statement = node.createStatement();
+        ResultSet recovers = statement.executeQuery("SELECT pg_is_in_recovery()")) {
+      return recovers.next() && !recovers.getBoolean(1);
+    }
+  }
+
+  private boolean hasOtherPrimary() {
+    try {
+      primaryAmong(others()).close();
+      return true;
+    } catch (SQLException none) {
+      return false;
+    }
+  }
+
   /** Creates the tables if the node is the primary, and returns whether it has them. */
   boolean hasTables() throws SQLException {
+    boolean isPrimary = isPrimary();
+    if (joined && isPrimary && view.nodes().size() > 1 && hasOtherPrimary()) {
+      throw new SQLException("another node is a primary too");
+    }
+    String create = (joined ? "CREATE SCHEMA IF NOT EXISTS ordeal;" : "") + CREATE;
     try (Connection node = connect(view.node());
         Statement statement = node.createStatement()) {
-      statement.execute(
-          view.node().equals(primary()) ? CREATE : "SELECT count(*) FROM registers, accounts");
+      statement.execute(isPrimary ? create : "SELECT count(*) FROM registers, accounts");
       return true;
     }
   }

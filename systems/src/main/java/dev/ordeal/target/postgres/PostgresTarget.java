@@ -3,6 +3,7 @@ package dev.ordeal.target.postgres;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
@@ -28,7 +29,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings where clients read, how their transactions are isolated, and when they commit
  */
-public record PostgresTarget(Settings settings) implements Target {
+public record PostgresTarget(Settings settings) implements JoiningTarget {
   static final String SQL = "sql";
 
   /** Starts a server; a standby first copies the data of the primary. */
@@ -182,7 +183,7 @@ public record PostgresTarget(Settings settings) implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(() -> new Postgres(view, false).hasTables());
+    return Probe.ask(() -> new Postgres(view, false, false).hasTables());
   }
 
   /** No standby is ever promoted, so the first node stays the primary. */
@@ -193,12 +194,21 @@ public record PostgresTarget(Settings settings) implements Target {
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(() -> new Postgres(view, false).version());
+    return Probe.ask(() -> new Postgres(view, false, false).version());
   }
 
   @Override
   public Client client(int process, ClientView view) {
-    return new Postgres(view, settings.get(READS) == Reads.STANDBY)
+    return client(view, false);
+  }
+
+  Client client(ClientView view, boolean joined) {
+    return new Postgres(view, settings.get(READS) == Reads.STANDBY, joined)
         .client(view.workload(), settings.get(ISOLATION));
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedPostgres(this);
   }
 }

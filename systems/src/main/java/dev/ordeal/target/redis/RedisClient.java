@@ -12,8 +12,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Adds numbers to sets and reads them, and acquires and releases locks, at the master that the
- * node's own Sentinel names.
+ * Adds numbers to sets and reads them, and acquires and releases locks, at the master that its
+ * {@link RedisNode} names.
  *
  * <p>A lock is a key that Redis deletes when its lease ends. Its value is the fencing token.
  */

@@ -3,6 +3,7 @@ package dev.ordeal.target.redis;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
@@ -26,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings when a write counts as acknowledged, and how long clients may hold a lock
  */
-public record RedisTarget(Settings settings) implements Target {
+public record RedisTarget(Settings settings) implements JoiningTarget {
   static final String REDIS = "redis";
   static final String SENTINEL = "sentinel";
 
@@ -229,5 +230,10 @@ public record RedisTarget(Settings settings) implements Target {
           case ALL -> others;
         };
     return new RedisClient(view, replicas, settings.get(LEASE));
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedRedis(this);
   }
 }

@@ -84,6 +84,14 @@ public final class ChosenImage {
     return with(settings, LINK_JARS.formatted(jar));
   }
 
+  /**
+   * Returns the chosen image as {@link #ofJava(Settings, String)} does, with one more jar or folder
+   * of classes. The class path is then {@code JARS.withFiles(classes)}.
+   */
+  public static Optional<Image> ofJava(Settings settings, String jar, Path classes) {
+    return ofJava(settings, jar).map(image -> JavaImage.adding(image, ClassPath.of(classes)));
+  }
+
   private static Optional<Image> with(Settings settings, String more) {
     return name(settings)
         .map(name -> new Image("ordeal/chosen:1", DOCKERFILE.formatted(name) + more, Map.of()));

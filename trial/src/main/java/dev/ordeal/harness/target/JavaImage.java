@@ -26,9 +26,7 @@ public final class JavaImage {
           && apt-get install -y --no-install-recommends openjdk-17-jre-headless iptables iproute2 curl \\
           && rm -rf /var/lib/apt/lists/*
 
-      COPY %s %s
-      """
-          .formatted(CONTEXT, DIRECTORY);
+      """;
 
   private JavaImage() {}
 
@@ -39,7 +37,12 @@ public final class JavaImage {
    * @throws IllegalStateException if a part of the class path cannot be found, with one line
    */
   public static Image of(String tag, ClassPath classPath) {
-    Map<String, Path> context = new LinkedHashMap<>();
+    return adding(new Image(tag, DOCKERFILE, Map.of()), classPath);
+  }
+
+  /** Returns an image with a class path copied into it. */
+  static Image adding(Image base, ClassPath classPath) {
+    Map<String, Path> context = new LinkedHashMap<>(base.context());
     names(classPath.entries())
         .forEach(
             (name, entry) -> {
@@ -51,7 +54,8 @@ public final class JavaImage {
                 context.put(CONTEXT + name, entry);
               }
             });
-    return new Image(tag, DOCKERFILE, context);
+    return new Image(
+        base.tag(), base.dockerfile() + "COPY " + CONTEXT + " " + DIRECTORY + "\n", context);
   }
 
   /** Returns the class path as the program finds it in the image. */

@@ -1,12 +1,14 @@
 package dev.ordeal.harness.environment.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.LoopDevices;
 import java.io.BufferedReader;
@@ -24,6 +26,32 @@ class DockerLeftoversTests {
   @BeforeAll
   static void engine() {
     engine = TestEngine.engine();
+  }
+
+  @Test
+  void the_record_of_a_borrowed_container_stays_until_it_is_restored() throws Exception {
+    HarnessId own = HarnessId.own();
+    String trial = "unrestored-" + own.pid();
+    String container =
+        engine.createContainerCmd("debian:bookworm-slim").withCmd("/no-program").exec().getId();
+    DockerEnvironment environment = new DockerEnvironment();
+    try {
+      new Loan(engine, "n1", container, Map.of(), false)
+          .note(new Labels(trial, new HarnessId(own.pid(), "earlier", own.host())));
+
+      assertThat(of(environment, trial))
+          .singleElement()
+          .satisfies(
+              faults ->
+                  assertThatThrownBy(faults::remove).hasMessageContaining("docker volume rm"));
+      assertThat(of(environment, trial)).hasSize(1);
+    } finally {
+      engine.removeContainerCmd(container).exec();
+      for (Leftover each : of(environment, trial)) {
+        each.remove();
+      }
+    }
+    assertThat(of(environment, trial)).isEmpty();
   }
 
   @Test

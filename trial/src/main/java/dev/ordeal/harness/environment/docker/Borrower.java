@@ -12,6 +12,7 @@ import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
@@ -45,6 +46,10 @@ record Borrower(
       List.of(
           Capability.PARTITION, Capability.PARTITION_CLIENTS, Capability.DELAY, Capability.LOSS);
 
+  Borrower {
+    target = target instanceof JoiningTarget own ? own.joining() : target;
+  }
+
   /**
    * Borrows the containers, in the order of the nodes.
    *
@@ -71,7 +76,8 @@ record Borrower(
     }
     Map<String, String> hosts = new LinkedHashMap<>();
     for (Loan loan : loans) {
-      hosts.put(loan.node(), host(loan, Duration.ofSeconds(own.isPresent() ? 60 : 5)));
+      Duration limit = own.isPresent() ? target.startLimit() : Duration.ofSeconds(5);
+      hosts.put(loan.node(), host(loan, limit, hosts.isEmpty()));
     }
     Labels labels = new Labels(plan.cluster(), HarnessId.own());
     BorrowedContainers borrowed =
@@ -132,8 +138,12 @@ record Borrower(
     }
   }
 
-  /** Returns the address on which a container accepts clients. */
-  private String host(Loan loan, Duration limit) throws EnvironmentException {
+  /**
+   * Returns the address on which a container accepts clients.
+   *
+   * @param isFirst whether no container has been reached yet, so that the engine may be to blame
+   */
+  private String host(Loan loan, Duration limit, boolean isFirst) throws EnvironmentException {
     long deadline = System.nanoTime() + limit.toNanos();
     List<Port> ports = ContainerFactory.clientPorts(target);
     do {
@@ -144,14 +154,17 @@ record Borrower(
         }
       }
       requireRunning(loan);
-      progress.at("waiting for port " + ports.get(0).number(), loan.name());
+      progress.at("waiting for port " + ports.get(0).number(), loan.name() + hint);
     } while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted());
     throw new EnvironmentException(
-        "cannot connect to port %s of container %s at %s: the system must listen on all of its addresses, and these must be reachable from this machine, which they are not with a remote engine, rootless Docker or Docker Desktop%s"
+        "cannot connect to port %s of container %s at %s: the system must listen on all of its addresses%s%s"
             .formatted(
                 String.join(" and ", ports.stream().map(port -> "" + port.number()).toList()),
                 loan.name(),
                 String.join(", ", loan.addresses().values()),
+                isFirst
+                    ? ", and these must be reachable from this machine, which they are not with a remote engine, rootless Docker or Docker Desktop"
+                    : "",
                 hint));
   }
 

@@ -149,7 +149,12 @@ final class ComposeServices {
       return borrower.borrow(
           ComposeProject.created(engine.client(), own.name(), services), Optional.of(own));
     } catch (EnvironmentException | RuntimeException e) {
-      throw DockerCleanup.afterFailedLaunch(e, own::remove);
+      own.logOutput();
+      EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
+      throw why.ofTrial().kind() == TrialException.Kind.REFUSED
+          ? why
+          : new EnvironmentException(
+              why.getMessage() + "; harness.log has the containers' output", why);
     }
   }
 }

@@ -56,8 +56,8 @@ public final class DockerEnvironment implements Environment {
   /** Empty if the environment creates the containers itself. */
   private final Optional<ComposeServices> compose;
 
+  private final Optional<NodeEvents> events;
   private List<Engine> engines;
-  private Optional<NodeEvents> events = Optional.empty();
 
   /** Creates the environment; it searches for an engine on first use. */
   public DockerEnvironment() {
@@ -66,18 +66,19 @@ public final class DockerEnvironment implements Environment {
 
   /** Creates an environment that reaches nodes by these routes only. */
   DockerEnvironment(List<NodeAccess.Route> routes) {
-    this(routes, List.of(), Optional.empty());
+    this(routes, List.of(), Optional.empty(), Optional.empty());
   }
 
   DockerEnvironment(NodeEvents events) {
-    this();
-    this.events = Optional.of(events);
+    this(List.of(NodeAccess.Route.values()), List.of(), Optional.empty(), Optional.of(events));
   }
 
   private DockerEnvironment(
       List<NodeAccess.Route> routes,
       List<EngineAddress> addresses,
-      Optional<ComposeServices> compose) {
+      Optional<ComposeServices> compose,
+      Optional<NodeEvents> events) {
+    this.events = events;
     this.compose = compose;
     this.routes = List.copyOf(routes);
     this.addresses = List.copyOf(addresses);
@@ -106,14 +107,14 @@ public final class DockerEnvironment implements Environment {
     all.putAll(settings);
     if (all.keySet().equals(Set.of(ENGINES))) {
       return new DockerEnvironment(
-          routes, EngineAddress.list(String.valueOf(all.get(ENGINES))), Optional.empty());
+          routes, EngineAddress.list(String.valueOf(all.get(ENGINES))), Optional.empty(), events);
     }
     if (!ComposeServices.SETTINGS.containsAll(all.keySet())) {
       throw new IllegalArgumentException(
           "environment docker has either the setting '%s' or some of %s, found %s"
               .formatted(ENGINES, ComposeServices.SETTINGS, all.keySet()));
     }
-    return new DockerEnvironment(routes, List.of(), Optional.of(new ComposeServices(all)));
+    return new DockerEnvironment(routes, List.of(), Optional.of(new ComposeServices(all)), events);
   }
 
   @Override

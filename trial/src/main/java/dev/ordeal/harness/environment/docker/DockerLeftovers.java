@@ -29,7 +29,7 @@ final class DockerLeftovers {
     try {
       for (InspectVolumeResponse note : cleanup.volumesWith(Loan.CONTAINER)) {
         if (isDead(note.getLabels())) {
-          found.add(faults(note.getLabels(), engine));
+          found.add(faults(note, engine));
         }
       }
       // Processes go first, because they use the containers of networks and disks.
@@ -49,7 +49,7 @@ final class DockerLeftovers {
                               + of(container.getLabels(), engine),
                           () -> cleanup.remove(container))));
       for (InspectVolumeResponse volume : cleanup.volumesWith(Labels.HARNESS)) {
-        if (isDead(volume.getLabels())) {
+        if (isDead(volume.getLabels()) && !volume.getLabels().containsKey(Loan.CONTAINER)) {
           found.add(
               new Found(
                   "volume " + volume.getName() + of(volume.getLabels(), engine),
@@ -72,13 +72,27 @@ final class DockerLeftovers {
     return found;
   }
 
-  /** Returns the faults that may be in force in a borrowed container. */
-  private static Found faults(Map<String, String> note, Engine engine) {
+  /**
+   * Returns the faults that may be in force in a borrowed container. Their record is removed only
+   * once the container is restored.
+   */
+  private static Found faults(InspectVolumeResponse record, Engine engine) {
+    Map<String, String> note = record.getLabels();
     Loan loan = Loan.noted(engine.client(), note);
     Labels own = new Labels(note.get(Labels.TRIAL), HarnessId.own());
     return new Found(
         "the faults of container %.12s%s".formatted(loan.container(), of(note, engine)),
-        () -> loan.giveBack(new HelperContainers(engine, own, LaunchProgress.NONE)));
+        () -> {
+          try {
+            loan.giveBack(new HelperContainers(engine, own, LaunchProgress.NONE));
+          } catch (RuntimeException e) {
+            throw new IllegalStateException(
+                "%s; to leave it as it is, run 'docker volume rm %s'"
+                    .formatted(EngineError.of(e), record.getName()),
+                e);
+          }
+          new DockerCleanup(engine.client()).remove(record);
+        });
   }
 
   private static boolean isDead(Map<String, String> labels) {

@@ -39,17 +39,22 @@ final class NodeLogs {
 
   /** Returns the last line of the container's output, or a note that it is empty. */
   String lastLine(String container) {
-    ByteArrayOutputStream tail = new ByteArrayOutputStream();
-    try {
-      read(container, 5, tail);
-    } catch (RuntimeException | IOException e) {
-      return "(cannot read its output: " + EngineError.of(e) + ")";
-    }
-    return tail.toString(StandardCharsets.UTF_8)
+    return tail(container, 5)
         .lines()
         .filter(line -> !line.isBlank())
         .reduce((a, b) -> b)
         .orElse("(no output)");
+  }
+
+  /** Returns the last lines of the container's output, or a note why they cannot be read. */
+  String tail(String container, int lines) {
+    ByteArrayOutputStream tail = new ByteArrayOutputStream();
+    try {
+      read(container, lines, tail);
+    } catch (RuntimeException | IOException e) {
+      return "(cannot read its output: " + EngineError.of(e) + ")";
+    }
+    return tail.toString(StandardCharsets.UTF_8);
   }
 
   /**

@@ -16,6 +16,8 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A Compose project that a harness has started for one trial. The project's name identifies the
@@ -23,6 +25,8 @@ import java.util.regex.Pattern;
  */
 record OwnProject(DockerClient client, String name) implements Leftover {
   private static final Pattern NAME = Pattern.compile("ordeal-(\\d+)-(\\w+)-(\\w{8})-\\d+");
+  private static final Logger log = LoggerFactory.getLogger(OwnProject.class);
+  private static final int LOGGED_LINES = 200;
   private static final AtomicInteger STARTED = new AtomicInteger();
 
   /** Names a new project of this harness. */
@@ -91,6 +95,21 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     }
     if (!left.isEmpty()) {
       throw new EnvironmentException("not removed: " + String.join("; ", left));
+    }
+  }
+
+  /** Writes the end of each container's output to the log, because it is lost with the project. */
+  void logOutput() {
+    try {
+      for (Container each :
+          new DockerCleanup(client).containers(Map.of(ComposeProject.PROJECT, name))) {
+        log.info(
+            "the output of {} ends with:\n{}",
+            DockerCleanup.name(each),
+            new NodeLogs(client).tail(each.getId(), LOGGED_LINES));
+      }
+    } catch (RuntimeException e) {
+      log.warn("cannot list the containers of {}: {}", name, EngineError.of(e));
     }
   }
 

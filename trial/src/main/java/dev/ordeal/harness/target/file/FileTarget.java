@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
@@ -33,7 +34,7 @@ record FileTarget(
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget {
+    implements CheckedTarget, JoiningTarget {
 
   @Override
   public String description() {
@@ -127,5 +128,12 @@ record FileTarget(
   @Override
   public Target with(Settings chosen) {
     return new FileTarget(name, clients.with(chosen), port, node, readyTest, startLimit);
+  }
+
+  @Override
+  public Target joining() {
+    return clients instanceof JoiningTarget own
+        ? new FileTarget(name, own.joining(), port, node, readyTest, startLimit)
+        : this;
   }
 }
