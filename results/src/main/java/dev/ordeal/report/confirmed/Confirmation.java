@@ -16,7 +16,8 @@ import java.util.Optional;
  */
 public record Confirmation(String environment, List<Try> tries, List<String> obstacles) {
   private static final RecordFile<Confirmation> FILE =
-      new RecordFile<>("confirmation.json", StoredFormat.CONFIRMATION, Confirmation.class);
+      new RecordFile<>(
+          "confirmation.json", "replay --on", StoredFormat.CONFIRMATION, Confirmation.class);
 
   /**
    * One trial on real processes.

@@ -11,8 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A file of a run that holds one record as JSON, with the format version as its first field. */
-record RecordFile<T>(String name, StoredFormat format, Class<T> type) {
+/**
+ * A file of a run that holds one record as JSON, with the format version as its first field.
+ *
+ * @param command the command that writes it
+ */
+record RecordFile<T>(String name, String command, StoredFormat format, Class<T> type) {
   private static final String FORMAT = "format";
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -35,7 +39,7 @@ record RecordFile<T>(String name, StoredFormat format, Class<T> type) {
     try {
       return Optional.ofNullable(JSON.readValue(file.toFile(), type));
     } catch (JsonProcessingException e) {
-      throw new IOException(file + " is damaged: delete it, or write it again with replay", e);
+      throw new IOException(file + " is damaged: delete it, or write it again with " + command, e);
     }
   }
 }

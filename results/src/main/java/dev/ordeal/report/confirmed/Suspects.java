@@ -28,7 +28,7 @@ public record Suspects(
   public static final String AT_FAILURE = "at-failure";
 
   private static final RecordFile<Suspects> FILE =
-      new RecordFile<>("suspects.json", StoredFormat.SUSPECTS, Suspects.class);
+      new RecordFile<>("suspects.json", "explain", StoredFormat.SUSPECTS, Suspects.class);
 
   /** How a neighbour ended. */
   public enum Outcome {

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record Versions(List<Tried> tried) {
   private static final RecordFile<Versions> FILE =
-      new RecordFile<>("versions.json", StoredFormat.VERSIONS, Versions.class);
+      new RecordFile<>("versions.json", "replay --versions", StoredFormat.VERSIONS, Versions.class);
 
   /** The result of running the scenario on one version. */
   public enum Outcome {

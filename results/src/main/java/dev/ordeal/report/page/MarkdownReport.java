@@ -9,11 +9,18 @@ import dev.ordeal.report.log.SuspectRanking;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The report of a failure as one Markdown file, to be sent to the developers of the system. */
 final class MarkdownReport {
   private static final int STEPS_MAX = 80;
   private static final int PICTURE_WORDS = 72;
+
+  /** A value whose name calls it a secret, or the password in a URL. */
+  private static final Pattern SECRET =
+      Pattern.compile(
+          "(?i)((?:password|passwd|secret|api[-_.]?key)[\"']?(?:=|: ?)[\"']?)[^\\s\"'&,;]++"
+              + "|(://[^\\s/:@]++:)[^\\s/@]++(?=@)");
 
   private final Account account;
   private final StringBuilder text = new StringBuilder();
@@ -175,7 +182,7 @@ final class MarkdownReport {
   }
 
   private String sendable(String data) {
-    return PrivatePaths.removed(data, account.trial().run());
+    return SECRET.matcher(PrivatePaths.removed(data, account.trial().run())).replaceAll("$1$2…");
   }
 
   /** Returns data as one line, escaped so that Markdown shows it literally. */

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,41 +15,62 @@ import java.util.regex.Pattern;
  */
 final class PrivatePaths {
   private static final String NAME = "[^\\s/:;,'\"`|()\\[\\]{}<>=]++";
-  private static final Pattern PATH =
-      Pattern.compile("(?<![\\w.…])/(%1$s)(?:/%1$s)*?/(%1$s)(?!/%1$s)".formatted(NAME));
+  private static final Pattern FIRST = Pattern.compile("(?<![\\w.…])/" + NAME);
+  private static final Pattern NEXT = Pattern.compile("/" + NAME);
+
+  /** The longest name of a file. */
+  private static final int NAME_MAX = 255;
 
   private PrivatePaths() {}
 
   static String removed(String text, RunDirectory run) {
-    String rest = text;
-    // These paths may contain spaces, and may end in the name of the user.
-    for (String known :
+    // These paths may end in the name of the user.
+    List<String> known =
         List.of(
             run.path().toAbsolutePath().toString(),
             System.getProperty("user.dir"),
-            System.getProperty("user.home"))) {
-      if (known.length() > 1) {
-        Pattern whole =
-            Pattern.compile("(?<![\\w.])" + Pattern.quote(known) + "(?![\\w-])(/" + NAME + ")*");
-        rest =
-            whole
-                .matcher(rest)
-                .replaceAll(
-                    end ->
-                        Matcher.quoteReplacement(end.group(1) == null ? "…" : "…" + end.group(1)));
+            System.getProperty("user.home"));
+    StringBuilder rest = new StringBuilder();
+    Matcher first = FIRST.matcher(text);
+    int done = 0;
+    for (int from = 0; from < text.length() && first.find(from); ) {
+      int start = first.start();
+      from = end(text, start);
+      String path = text.substring(start, from);
+      String bare = path.replaceFirst("\\.+$", "");
+      if (known.contains(bare)) {
+        rest.append(text, done, start).append('…');
+        done = start + bare.length();
+      } else if (path.lastIndexOf('/') > 0 && exists(path.substring(0, path.indexOf('/', 1)))) {
+        rest.append(text, done, start).append('…');
+        done = start + path.lastIndexOf('/');
       }
     }
-    return PATH.matcher(rest).replaceAll(path -> Matcher.quoteReplacement(shown(path)));
+    return rest.append(text, done, text.length()).toString();
   }
 
-  private static String shown(MatchResult path) {
-    try {
-      if (!Files.isDirectory(Path.of("/", path.group(1)))) {
-        return path.group();
+  /** Returns where a path ends. A name has blanks or brackets in it only if such a file exists. */
+  private static int end(String text, int start) {
+    Matcher next = NEXT.matcher(text);
+    int end = start;
+    boolean isHere = true;
+    while (next.region(end, text.length()).lookingAt()) {
+      int most = Math.min(text.length(), end + 1 + NAME_MAX);
+      end = next.end();
+      for (int i = end + 1; isHere && i <= most && "/\n".indexOf(text.charAt(i - 1)) < 0; i++) {
+        boolean endsWord = i == text.length() || !Character.isLetterOrDigit(text.charAt(i));
+        end = endsWord && exists(text.substring(start, i)) ? i : end;
       }
-    } catch (InvalidPathException noFolder) {
-      return path.group();
+      isHere = isHere && exists(text.substring(start, end));
     }
-    return "…/" + path.group(2);
+    return end;
+  }
+
+  private static boolean exists(String path) {
+    try {
+      return Files.exists(Path.of(path));
+    } catch (InvalidPathException noFile) {
+      return false;
+    }
   }
 }

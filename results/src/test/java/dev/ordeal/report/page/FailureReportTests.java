@@ -149,6 +149,28 @@ class FailureReportTests {
   }
 
   @Test
+  void the_report_to_send_has_no_path_with_blanks_and_no_password() throws IOException {
+    Path folder = Files.createDirectories(directory.resolve("Top Client (2)/their data"));
+    String reason = "No %s/gone/c.db in it, with password=abc1 or secret: s3 at db://u:pw2@n1/x.";
+
+    RunDirectory run = failedAssertion(directory, reason.formatted(folder));
+    HtmlReport.write(run);
+
+    assertThat(HtmlReport.markdown(run))
+        .content()
+        .contains("No …/c.db in it, with password=… or secret: … at db://u:…@n1/x.")
+        .doesNotContain("Client", "their", "abc1", "s3", "pw2");
+  }
+
+  @Test
+  void names_the_command_that_writes_a_damaged_file_again() throws IOException {
+    RunDirectory run = failedAssertion(directory, "Lost.");
+    run.write(run.path().resolve("suspects.json"), "{\"format\":1}");
+
+    assertThat(HtmlReport.write(run)).content().contains("write it again with explain");
+  }
+
+  @Test
   void a_page_with_a_hundred_thousand_lines_has_less_than_five_megabytes() throws IOException {
     RunDirectory run = failedAssertion(directory, "Lost.");
     addLongLog(run, 100_000);
