@@ -15,6 +15,9 @@ public interface SimulatedPrograms {
   /** Stops all threads of the clients until {@code untilNanos}, in the loop's time. */
   void pauseClients(long untilNanos);
 
+  /** Makes the next question for the leaders go to the nodes, however recent the last one was. */
+  void forgetLeaders();
+
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 

@@ -74,6 +74,9 @@ public record SimulatedState(
   private static void look(
       Deployment deployment, List<TimedEvent> events, CompletableFuture<SimulatedState> state) {
     List<String> nodes = deployment.cluster().nodes();
+    if (deployment instanceof SimulatedPrograms programs) {
+      programs.forgetLeaders();
+    }
     deployment
         .unready(nodes)
         .thenAcceptBoth(

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
+import java.util.Arrays;
 import java.util.List;
 
 /** The ways in which a cluster stops for good, each with its sentence. */
@@ -31,6 +32,19 @@ public final class Standstill {
   /** Returns whether a failure of this kind is one of them. */
   public static boolean isOne(String kind) {
     return List.of(NO_ANSWER, CANNOT_START, LEFT_BEHIND).contains(kind);
+  }
+
+  /** Returns the nodes that have stopped, of all these. Each sentence here begins with them. */
+  public static List<String> nodes(Violation standstill, List<String> all) {
+    return Arrays.stream(standstill.observed().split(" ", -1)).takeWhile(all::contains).toList();
+  }
+
+  /** Returns the exception that keeps a node from starting, and its causes; empty if unknown. */
+  public static List<String> exceptions(Violation standstill) {
+    int colon = standstill.observed().indexOf(": ");
+    return standstill.invariant().equals(CANNOT_START) && colon >= 0
+        ? List.of(standstill.observed().substring(colon + 2).split(", caused by ", -1))
+        : List.of();
   }
 
   /** Returns whether a target promises to serve while a majority of each group is in. */

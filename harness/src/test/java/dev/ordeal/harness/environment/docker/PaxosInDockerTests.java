@@ -6,6 +6,7 @@ import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
@@ -62,6 +63,9 @@ class PaxosInDockerTests {
       assertThat(Await.result(deployment.ready())).isFalse();
       deployment.collectLogs(logs);
       assertThat(logs.resolve("n5/node.log")).isNotEmptyFile();
+      ((NodeFiles) deployment).collectFiles(logs, true);
+      assertThat(logs.resolve("n5/config")).isNotEmptyDirectory();
+      assertThat(logs.resolve("n5/data")).isNotEmptyDirectory();
     }
     assertThat(new DockerCleanup(engine).containers(Map.of(Labels.TRIAL, trial))).isEmpty();
   }

@@ -2,9 +2,11 @@ package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.RealTimeLoop;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.real.NodeQuery;
 import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.environment.real.RealNode;
@@ -28,7 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A cluster in containers, from its launch until its containers and network are removed. */
-final class DockerDeployment implements Deployment {
+final class DockerDeployment implements Deployment, NodeFiles {
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
 
   private final Target target;
@@ -180,6 +182,19 @@ final class DockerDeployment implements Deployment {
     }
     if (!missing.isEmpty()) {
       throw new IOException(String.join("; ", missing));
+    }
+  }
+
+  @Override
+  public void collectFiles(Path nodes, boolean withData) throws IOException {
+    for (NodeContainer process : parts.processes().values()) {
+      Path to = nodes.resolve(process.node());
+      if (withData) {
+        process.logs().copyFolder(process.container(), DockerNodeView.CONFIG, to);
+        process.logs().copyFolder(process.container(), DockerNodeView.DATA, to);
+      } else {
+        WorkDirectory.writeConfig(to, parts.launches().get(process.node()).files());
+      }
     }
   }
 

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /** Reads the logs of nodes: standard output and error, and log files in their containers. */
 final class NodeLogs {
@@ -99,6 +101,23 @@ final class NodeLogs {
       return;
     } catch (RuntimeException e) {
       throw new IOException("cannot read %s: %s".formatted(file, EngineError.of(e)), e);
+    }
+  }
+
+  /** Copies a folder of the container, under its own name, into the directory. */
+  void copyFolder(String container, String folder, Path directory) throws IOException {
+    Path base = directory.toAbsolutePath().normalize();
+    try (InputStream in = client.copyArchiveFromContainerCmd(container, folder).exec();
+        TarArchiveInputStream tar = new TarArchiveInputStream(in)) {
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        Path file = base.resolve(entry.getName()).normalize();
+        // For this library, links and devices are files too.
+        if (entry.getLinkFlag() == TarConstants.LF_NORMAL && file.startsWith(base)) {
+          NodeFiles.copyWithHoles(tar, file);
+        }
+      }
+    } catch (RuntimeException e) {
+      throw new IOException("cannot read %s: %s".formatted(folder, EngineError.of(e)), e);
     }
   }
 

@@ -56,6 +56,10 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
     return CAPABILITIES;
   }
 
+  void forgetLeaders() {
+    leaders = null;
+  }
+
   /**
    * Asks the nodes at most once a second, and returns the last answer in between. Asking starts
    * threads in the simulation. If a fault did so, a scenario could not repeat the trial, since it

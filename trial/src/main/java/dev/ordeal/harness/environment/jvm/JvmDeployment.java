@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -363,10 +362,15 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-  public Map<String, Function<String, Path>> nodeFiles() {
-    Map<String, Function<String, Path>> files = new LinkedHashMap<>();
-    machines.keySet().forEach(node -> files.put(node, directory.nodeDirectory(node)::resolve));
-    return files;
+  public void forgetLeaders() {
+    cluster.forgetLeaders();
+  }
+
+  @Override
+  public void collectFiles(Path nodes, boolean withData) throws IOException {
+    for (String node : machines.keySet()) {
+      NodeFiles.copy(directory.nodeDirectory(node)::resolve, nodes.resolve(node), withData);
+    }
   }
 
   @Override

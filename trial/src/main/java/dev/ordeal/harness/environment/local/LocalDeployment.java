@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 
 /** A cluster of local processes, from its launch until it is closed. */
 final class LocalDeployment implements Deployment, NodeFiles {
@@ -201,10 +199,10 @@ final class LocalDeployment implements Deployment, NodeFiles {
   }
 
   @Override
-  public Map<String, Function<String, Path>> nodeFiles() {
-    Map<String, Function<String, Path>> files = new LinkedHashMap<>();
-    parts.processes().forEach((node, process) -> files.put(node, process::file));
-    return files;
+  public void collectFiles(Path nodes, boolean withData) throws IOException {
+    for (NodeProcess process : parts.processes().values()) {
+      NodeFiles.copy(process::file, nodes.resolve(process.node()), withData);
+    }
   }
 
   @Override
