@@ -155,16 +155,29 @@ final class ExplainCommand implements Callable<Integer> {
   private Scenario shrink(RunDirectory run) throws IOException, TrialException {
     TrialPlan plan = TrialJson.read(Files.readString(run.trial()), classPath.registry());
     SimulatedTrial failed = simulator.run(plan);
-    String kind =
-        Failure.of(failed).orElseThrow(() -> new IOException("its seed does not repeat it")).kind();
+    Failure failure =
+        Failure.of(failed).orElseThrow(() -> new IOException("its seed does not repeat it"));
+    // Keeping classes is much faster, but the result must fail with new classes too.
+    TrialSimulator warm = simulator.keepingClasses();
+    TrialSimulator quick = shows(warm.run(plan), failure) ? warm : simulator;
     long begun = System.nanoTime();
     BooleanSupplier enough = () -> System.nanoTime() - begun > limit.toNanos();
+    List<Scenario> simpler;
     if (failed.course().steps().isEmpty()) {
-      Scenario whole = Scenario.of(plan, failed.history(), Optional.of(kind));
-      return Shrinking.of(whole, ExploreCommand.SHRINK_ATTEMPTS, enough, simulator);
+      Scenario whole = Scenario.of(plan, failed.history(), Optional.of(failure.kind()));
+      simpler = List.of(whole, Shrinking.of(whole, ExploreCommand.SHRINK_ATTEMPTS, enough, quick));
+    } else {
+      simpler = StepShrinking.of(plan, failed, enough, quick);
     }
-    List<Scenario> simpler = StepShrinking.of(plan, failed, enough, simulator);
-    return simpler.get(simpler.size() - 1);
+    int best = simpler.size() - 1;
+    while (best > 0 && Failure.of(ScenarioTrial.run(simpler.get(best), simulator)).isEmpty()) {
+      best--;
+    }
+    return simpler.get(best);
+  }
+
+  private static boolean shows(SimulatedTrial run, Failure failure) {
+    return Failure.of(run).filter(failure::isLike).isPresent();
   }
 
   private static void print(Suspects suspects, RunDirectory run, PrintWriter out) {

@@ -225,9 +225,7 @@ public final class Ordeal implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(),
-        "a command is missing: test, explore, replay, nightly, experiment, findings, init, check, report,"
-            + " verify, generate, serve, bench, list, clean");
+        spec.commandLine(), "a command is missing: " + String.join(", ", COMMANDS));
   }
 
   private static int badArguments(ParameterException e, String[] arguments) {

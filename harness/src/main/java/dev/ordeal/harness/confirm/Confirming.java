@@ -24,7 +24,6 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.target.Violation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -54,6 +53,9 @@ public final class Confirming {
   private final Environment environment;
   private final Faults faults;
 
+  /** How the next try keeps time. Either way can miss a window, so each miss changes it. */
+  private boolean hurries;
+
   private Confirming(
       Scenario scenario, Rehearsal rehearsal, Environment environment, Faults faults) {
     this.scenario = scenario;
@@ -80,7 +82,7 @@ public final class Confirming {
 
   /** Returns the failure in the simulation. */
   public Failure failure() {
-    return rehearsal.failure();
+    return rehearsal.wanted().failure();
   }
 
   /** Returns the steps that cannot be done in the environment, each with the reason. */
@@ -205,50 +207,43 @@ public final class Confirming {
       TrialListener listener)
       throws TrialException, IOException {
     TrialPlan plan = plan(where);
-    Performance performance = new Performance(rehearsal, plan, faults, threads);
-    TrialResult result = Trial.run(plan, script(Optional.of(performance)), listener);
-    RunDirectory run = result.run();
-    run.write(run.path().resolve(ScenarioTrial.STEPS), ScenarioText.of(scenario, List.of()));
+    Performance performance = new Performance(rehearsal, plan, faults, threads, hurries);
+    TrialListener keeper = ScenarioTrial.keeper(Optional.of(ScenarioText.of(scenario, List.of())));
+    TrialResult result = Trial.run(plan, script(Optional.of(performance)), keeper.and(listener));
     Optional<String> seen = seen(result, performance);
+    hurries ^= seen.isEmpty();
     String words =
         seen.or(
                 () ->
                     Failure.of(result.violations(), result.verdict())
                         .map(other -> "Another failure: " + other.words()))
-            .or(() -> performance.standstill().map(other -> "For another reason, " + other))
+            .or(() -> performance.standstill().map(other -> "For another reason, " + other.words()))
             .orElse(result.verdict().reason().replace(Performance.NO_ACQUITTAL, "").strip());
     return new Tried(
         new Confirmation.Try(
             seen.isPresent(),
             words.lines().findFirst().orElse(""),
             performance.differences(),
-            ofFailure.pathTo(run.path())),
+            ofFailure.pathTo(result.run().path())),
         result);
   }
 
   /** Returns what the real nodes did, if it is the failure of the simulation. */
   private Optional<String> seen(TrialResult result, Performance performance) throws IOException {
     if (rehearsal.standstill().isEmpty()) {
-      return Failure.of(result.violations(), result.verdict())
-          .filter(
-              real ->
-                  failure().isWrongAnswer()
-                      ? real.isWrongAnswer()
-                      : real.kind().equals(failure().kind()))
+      return Failure.of(result.violations(), result.verdict(), result.history())
+          .filter(real -> rehearsal.wanted().isShownBy(real, result.verdict()))
           .map(Failure::words);
     }
-    Violation simulated = rehearsal.standstill().get();
-    Optional<String> real = performance.standstill();
-    int colon = simulated.observed().indexOf(": ");
-    if (real.isEmpty() || !simulated.invariant().equals(Standstill.CANNOT_START) || colon < 0) {
-      return real;
+    List<String> exceptions = Standstill.exceptions(rehearsal.standstill().get());
+    Optional<RealStandstill.Seen> real = performance.standstill();
+    if (real.isEmpty() || exceptions.isEmpty()) {
+      return real.map(RealStandstill.Seen::words);
     }
-    String node = real.get().substring(0, real.get().indexOf(' '));
-    Path log = result.run().nodes().resolve(node).resolve(Deployment.NODE_LOG);
+    Path log = result.run().nodes().resolve(real.get().nodes().get(0)).resolve(Deployment.NODE_LOG);
     String printed = withoutNumbers(new String(Files.readAllBytes(log), UTF_8));
-    return Stream.of(simulated.observed().substring(colon + 1).split(", caused by ", -1))
-            .allMatch(exception -> printed.contains(withoutNumbers(exception)))
-        ? Optional.of(real.get() + " Its log has the same exception.")
+    return exceptions.stream().allMatch(exception -> printed.contains(withoutNumbers(exception)))
+        ? Optional.of(real.get().words() + " Its log has the same exception.")
         : Optional.empty();
   }
 

@@ -7,6 +7,7 @@ import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
 import dev.ordeal.harness.runner.Victims;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
@@ -19,11 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Replays the moves of a rehearsal on real nodes, once. Before each move, it waits for what the
  * simulation had reached by then: answers, events, serving nodes, a leader. The replay's clock
- * stops during that wait, so no pause is shorter than it was in the simulation.
+ * stops during that wait.
  */
 final class Performance implements Director {
   /** How long real nodes get to do what simulated ones did. */
@@ -48,12 +50,13 @@ final class Performance implements Director {
   private final List<Move> moves;
   private final Faults faults;
   private final Optional<HeldThreads> threads;
+  private final boolean hurries;
   private final boolean nodesAreAlike;
   private final int clientThreads;
   private final List<Made> pending = new ArrayList<>();
   private final Map<Integer, FaultInjection> inForce = new HashMap<>();
   private final List<String> differences = new CopyOnWriteArrayList<>();
-  private volatile Optional<String> standstill = Optional.empty();
+  private volatile Optional<RealStandstill.Seen> standstill = Optional.empty();
   private Cast cast;
   private Stage stage;
   private RealClients clients;
@@ -66,14 +69,29 @@ final class Performance implements Director {
 
   private Map<String, String> leaders = Map.of();
 
+  /** The highest number of any fault. */
+  private int lastNumber;
+
   /**
    * Prepares one try.
    *
    * @param threads empty if the events of the nodes are not watched
+   * @param hurries whether the clock runs on while a fault ends. That is truer to the timers of the
+   *     other nodes, but leaves a restarted node less time than it had in the simulation.
    */
-  Performance(Rehearsal rehearsal, TrialPlan plan, Faults faults, Optional<HeldThreads> threads) {
+  Performance(
+      Rehearsal rehearsal,
+      TrialPlan plan,
+      Faults faults,
+      Optional<HeldThreads> threads,
+      boolean hurries) {
+    this.hurries = hurries;
     this.rehearsal = rehearsal;
     this.moves = rehearsal.moves().made();
+    this.lastNumber =
+        moves.stream()
+            .mapToInt(move -> move instanceof Move.Begin begin ? begin.number() : 0)
+            .reduce(0, Math::max);
     this.faults = faults;
     this.threads = threads;
     this.clientThreads = plan.clients();
@@ -87,7 +105,7 @@ final class Performance implements Director {
   }
 
   /** Returns how the real cluster stopped for good, if it did so as in the simulation. */
-  Optional<String> standstill() {
+  Optional<RealStandstill.Seen> standstill() {
     return standstill;
   }
 
@@ -103,7 +121,13 @@ final class Performance implements Director {
           threads.ifPresent(each -> each.arm(hold, cast.player(hold.node())));
         }
       }
-      make(n);
+      Optional<Race> race = raceFrom(n);
+      if (race.isPresent()) {
+        run(race.get());
+        n = race.get().to();
+      } else {
+        make(n);
+      }
     }
     for (Made made : pending) {
       await(made.doneAt()::isDone);
@@ -112,10 +136,66 @@ final class Performance implements Director {
       standstill =
           new RealStandstill(stage.deployment(), clients, cast)
               .watch(rehearsal.standstill().get(), rehearsal.moves().unanswered());
-      standstill.ifPresent(stage::doubt);
+      standstill.ifPresent(seen -> stage.doubt(seen.words()));
     }
     stage.doubt(NO_ACQUITTAL);
     return standstill.isEmpty();
+  }
+
+  private Optional<Race> raceFrom(int number) {
+    return rehearsal.races().keySet().stream()
+        .filter(race -> race.from() == number)
+        .filter(race -> stage.deployment().cluster().capabilities().contains(Capability.PAUSE))
+        .findFirst();
+  }
+
+  /**
+   * Makes the moves of a race, and pauses the other nodes until the restarted ones listen. If one
+   * of the others won in the simulation, the restarted nodes then wait for that election.
+   */
+  private void run(Race race) throws InterruptedException {
+    int others = pause(race.others());
+    for (int n = race.from(); n <= race.to(); n++) {
+      make(n);
+    }
+    for (Made made : pending) {
+      await(() -> made.move() instanceof Move.Call || made.doneAt().isDone());
+    }
+    SimulatedState after = rehearsal.races().get(race);
+    if (Race.leaders(after).stream().anyMatch(race.others()::contains)) {
+      int restarted = pause(race.restarted());
+      resume(others);
+      await(() -> serve(race.others().stream().filter(after.serving()::contains)), ASK_MILLIS);
+      resume(restarted);
+    } else {
+      resume(others);
+    }
+    await(() -> serve(race.restarted().stream().filter(after.serving()::contains)), ASK_MILLIS);
+    catchUp(moves.get(race.to()).atNanos(), System.nanoTime());
+  }
+
+  private boolean serve(Stream<String> parts) {
+    List<String> nodes = parts.map(cast::player).toList();
+    return stage.deployment().unready(nodes).toCompletableFuture().join().isEmpty();
+  }
+
+  /** Pauses nodes by a fault that the simulation did not have, and returns its number. */
+  private int pause(List<String> parts) throws InterruptedException {
+    List<String> nodes = parts.stream().map(cast::player).toList();
+    FaultInjection fault = faults.repeat("pause", String.join(" ", nodes), Map.of("nodes", nodes));
+    inForce.put(++lastNumber, fault);
+    await(stage.inject(lastNumber, fault)::isDone);
+    return lastNumber;
+  }
+
+  private void resume(int number) throws InterruptedException {
+    await(end(number)::isDone);
+  }
+
+  private CompletableFuture<Void> end(int number) {
+    FaultInjection fault = inForce.remove(number);
+    healed = true;
+    return stage.end(number, () -> fault.heal(stage.deployment().cluster()));
   }
 
   private List<Armed> armed() {
@@ -172,7 +252,9 @@ final class Performance implements Director {
     }
     pending.remove(made);
     // A fault takes effect long before it is observed, but a process needs time to start.
-    if (await(made.doneAt()::isDone) && !(made.move() instanceof Move.Begin)) {
+    boolean stopsClock =
+        made.move() instanceof Move.Call || (made.move() instanceof Move.End && !hurries);
+    if (await(made.doneAt()::isDone) && stopsClock) {
       catchUp(simulated, made.doneAt().join());
     }
   }
@@ -199,10 +281,7 @@ final class Performance implements Director {
       inForce.put(begin.number(), fault);
       done = stage.inject(begin.number(), fault);
     } else {
-      int ended = ((Move.End) move).number();
-      FaultInjection fault = inForce.remove(ended);
-      done = stage.end(ended, () -> fault.heal(stage.deployment().cluster()));
-      healed = true;
+      done = end(((Move.End) move).number());
     }
     List<Armed> over = armed().stream().filter(each -> each.hold().last() == number).toList();
     pending.add(

@@ -5,11 +5,14 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Sends operations to real nodes. One that succeeded in the simulation is retried until it
@@ -89,18 +92,42 @@ final class RealClients {
                       : outcome == EventType.FAIL && waited < REFUSALS_NANOS;
               return again && call.success().isPresent()
                   ? CompletableFuture.runAsync(() -> {}, SOON)
-                      .thenCompose(later -> attempt(thread, call, next(operation, outcome), since))
+                      .thenCompose(
+                          later ->
+                              attempt(
+                                  thread,
+                                  call,
+                                  next(operation, outcome, otherValue::incrementAndGet),
+                                  since))
                   : CompletableFuture.completedFuture(false);
             });
   }
 
   /**
    * Returns the operation to retry. A write with an unknown outcome would explain away a stale read
-   * of its value, so the retry writes a different value.
+   * of its value, and the checker of transactions tells writers apart by their values. So both get
+   * new values.
    */
-  private Operation next(Operation tried, EventType outcome) {
+  static Operation next(Operation tried, EventType outcome, LongSupplier unused) {
+    if (tried.f().equals("txn") && tried.value() instanceof List<?> steps) {
+      Map<Object, Long> renamed = new HashMap<>();
+      UnaryOperator<Object> rename = old -> renamed.computeIfAbsent(old, any -> unused.getAsLong());
+      return tried.withValue(steps.stream().map(step -> renamed((List<?>) step, rename)).toList());
+    }
     return outcome == EventType.INFO && tried.f().equals("write") && tried.value() instanceof Number
-        ? tried.withValue(otherValue.incrementAndGet())
+        ? tried.withValue(unused.getAsLong())
         : tried;
+  }
+
+  /** A step is a function, a key and a value. A transfer's value is its number and an amount. */
+  private static List<?> renamed(List<?> step, UnaryOperator<Object> rename) {
+    if (step.get(0).equals("r")) {
+      return step;
+    }
+    Object value =
+        step.get(2) instanceof List<?> transfer
+            ? List.of(rename.apply(transfer.get(0)), transfer.get(1))
+            : rename.apply(step.get(2));
+    return List.of(step.get(0), step.get(1), value);
   }
 }

@@ -3,7 +3,6 @@ package dev.ordeal.harness.confirm;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.target.Violation;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -18,23 +17,23 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
   private static final long PAUSE_MILLIS = 2_000;
   private static final long POLL_MILLIS = 200;
 
+  /** The real nodes that have stopped, and what was seen of them in a sentence. */
+  record Seen(List<String> nodes, String words) {}
+
   /**
-   * Returns what was seen, in a sentence; empty if the nodes have recovered.
+   * Returns what was seen; empty if the nodes have recovered.
    *
    * @param unanswered the operations that the simulated nodes did not serve
    */
-  Optional<String> watch(Violation simulated, List<Move.Call> unanswered)
+  Optional<Seen> watch(Violation simulated, List<Move.Call> unanswered)
       throws InterruptedException {
-    // Each sentence about a standstill begins with its nodes.
     List<String> nodes =
-        Arrays.stream(simulated.observed().split(" ", -1))
-            .takeWhile(cast.parts()::contains)
-            .map(cast::player)
-            .toList();
+        Standstill.nodes(simulated, cast.parts()).stream().map(cast::player).toList();
     String names = String.join(" ", nodes);
     if (simulated.invariant().equals(Standstill.CANNOT_START)) {
       return keepsExiting(nodes)
-          ? Optional.of("%s exited again at each of %d starts.".formatted(names, STARTS))
+          ? Optional.of(
+              new Seen(nodes, "%s exited again at each of %d starts.".formatted(names, STARTS)))
           : Optional.empty();
     }
     if (!staySilent(nodes, unanswered)) {
@@ -45,8 +44,10 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
       return Optional.empty();
     }
     return Optional.of(
-        "%s ran, connected, and served no client for %d s%s."
-            .formatted(names, SECONDS, alone ? ", while other nodes were ready" : ""));
+        new Seen(
+            nodes,
+            "%s ran, connected, and served no client for %d s%s."
+                .formatted(names, SECONDS, alone ? ", while other nodes were ready" : "")));
   }
 
   private boolean keepsExiting(List<String> nodes) throws InterruptedException {

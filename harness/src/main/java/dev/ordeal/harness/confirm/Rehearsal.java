@@ -6,7 +6,6 @@ import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.Violation;
@@ -22,13 +21,15 @@ import java.util.Optional;
  *
  * @param standstill how the cluster has stopped for good after the moves, if that is the failure
  * @param states the state of the cluster just before a move, by move number
+ * @param races each race, with the state of the cluster after it
  */
 record Rehearsal(
-    Failure failure,
+    WantedFailure wanted,
     Optional<Violation> standstill,
     Moves moves,
     List<Hold> holds,
-    Map<Integer, SimulatedState> states) {
+    Map<Integer, SimulatedState> states,
+    Map<Race, SimulatedState> races) {
   /** Each state costs a run of the simulation. */
   private static final int STATES_MAX = 40;
 
@@ -36,11 +37,11 @@ record Rehearsal(
   static Optional<Rehearsal> of(Scenario scenario, Faults faults, TrialSimulator simulator)
       throws TrialException {
     SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
-    Optional<Failure> failure = Failure.of(run);
+    Optional<WantedFailure> failure = WantedFailure.of(run);
     if (failure.isEmpty()) {
       return Optional.empty();
     }
-    boolean stopped = Standstill.isOne(failure.get().kind());
+    boolean stopped = Standstill.isOne(failure.get().failure().kind());
     long until = stopped ? run.violations().get(0).timeNanos() : Long.MAX_VALUE;
     Moves moves = Moves.of(run.history(), until, scenario.plan().clients(), faults);
     List<Hold> holds = List.of();
@@ -61,9 +62,18 @@ record Rehearsal(
         states.put(n, ScenarioTrial.look(scenario, run.begunAtNanos() + at - 1, simulator));
       }
     }
+    Map<Race, SimulatedState> races = new HashMap<>();
+    for (Race race : Race.all(moves.made(), states, scenario.plan().nodeNames())) {
+      // A hold decides by itself how far its node gets.
+      if (holds.stream()
+          .noneMatch(hold -> hold.from() <= race.to() && race.from() <= hold.last())) {
+        long over = run.begunAtNanos() + race.overAt(moves.made()) - 1;
+        races.put(race, ScenarioTrial.look(scenario, over, simulator));
+      }
+    }
     Optional<Violation> standstill =
         stopped ? Optional.of(run.violations().get(0).violation()) : Optional.empty();
-    return Optional.of(new Rehearsal(failure.get(), standstill, moves, holds, states));
+    return Optional.of(new Rehearsal(failure.get(), standstill, moves, holds, states, races));
   }
 
   /**

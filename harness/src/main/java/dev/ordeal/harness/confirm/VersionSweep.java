@@ -26,7 +26,7 @@ public final class VersionSweep {
   static final String SETTING = "version";
 
   private final Scenario scenario;
-  private final Failure failure;
+  private final WantedFailure wanted;
   private final TrialSimulator simulator;
 
   /** The seeds to try. Those with which the scenario's own version fails come first. */
@@ -34,9 +34,9 @@ public final class VersionSweep {
 
   private int failing;
 
-  private VersionSweep(Scenario scenario, Failure failure, TrialSimulator simulator) {
+  private VersionSweep(Scenario scenario, WantedFailure wanted, TrialSimulator simulator) {
     this.scenario = scenario;
-    this.failure = failure;
+    this.wanted = wanted;
     this.simulator = simulator;
   }
 
@@ -48,11 +48,11 @@ public final class VersionSweep {
    */
   public static Optional<VersionSweep> of(Scenario scenario, int seeds, TrialSimulator simulator)
       throws TrialException {
-    Optional<Failure> failure = failure(ScenarioTrial.run(scenario, simulator));
-    if (failure.isEmpty()) {
+    Optional<WantedFailure> wanted = WantedFailure.of(ScenarioTrial.run(scenario, simulator));
+    if (wanted.isEmpty()) {
       return Optional.empty();
     }
-    VersionSweep sweep = new VersionSweep(scenario, failure.get(), simulator);
+    VersionSweep sweep = new VersionSweep(scenario, wanted.get(), simulator);
     long own = scenario.plan().seed();
     sweep.seeds.add(sweep.failing++, own);
     for (long seed :
@@ -64,18 +64,12 @@ public final class VersionSweep {
     return Optional.of(sweep);
   }
 
-  private static Optional<Failure> failure(SimulatedTrial run) {
-    return Failure.of(run.violations(), run.verdict());
-  }
-
   private static Scenario seeded(Scenario scenario, long seed) {
     return scenario.with(scenario.plan().change().seed(seed).plan());
   }
 
   private boolean shows(SimulatedTrial run) {
-    return failure(run)
-        .filter(other -> failure.isWrongAnswer() ? other.isWrongAnswer() : other.isLike(failure))
-        .isPresent();
+    return Failure.of(run).filter(other -> wanted.isShownBy(other, run.verdict())).isPresent();
   }
 
   /**

@@ -114,10 +114,10 @@ public final class Explainer {
         if (failure.isPresent() && again.history().events().equals(history)) {
           SuspectRanking ranking = new SuspectRanking(lines(again, failedAt));
           keepFiles(way, failedAt);
-          if (!scenario.steps().isEmpty() && scenario.plan().target().simulated().isEmpty()) {
-            askLeaders(told, again, failedAt, way);
-          }
           Suspects suspects = compare(failure.get(), ranking, way, limit);
+          if (!scenario.steps().isEmpty() && scenario.plan().target().simulated().isEmpty()) {
+            askLeaders(told, again, failedAt, suspects, way);
+          }
           suspects.write(run);
           HtmlReport.write(run);
           return suspects;
@@ -139,12 +139,17 @@ public final class Explainer {
 
   /**
    * Records the leaders. A walk does not ask a Java program who leads, so the scenario is run again
-   * up to each of its last faults.
+   * up to each of its last faults, and up to the earliest of the first suspects.
    */
   private void askLeaders(
-      RunDirectory told, SimulatedTrial trial, long failedAt, TrialSimulator way)
+      RunDirectory told, SimulatedTrial trial, long failedAt, Suspects suspects, TrialSimulator way)
       throws TrialException, IOException {
     TreeSet<Long> moments = new TreeSet<>(List.of(failedAt));
+    suspects.first().stream()
+        .mapToLong(each -> each.line().nanos())
+        .filter(nanos -> nanos > 0)
+        .min()
+        .ifPresent(moments::add);
     for (Event event : trial.history().events()) {
       if (event.isNemesis() && event.type() == EventType.INVOKE && event.time() < failedAt) {
         moments.add(event.time());

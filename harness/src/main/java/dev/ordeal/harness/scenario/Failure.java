@@ -9,6 +9,7 @@ import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
+import dev.ordeal.history.History;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,8 @@ public record Failure(String kind, String words, String cause) {
 
   /** The kind for workloads that are not about linearizability. */
   private static final String HISTORY = "wrong-history";
+
+  private static final String LOST = "lost";
 
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
@@ -60,18 +63,24 @@ public record Failure(String kind, String words, String cause) {
 
   /** Returns the failure of a trial; empty if it passed. */
   public static Optional<Failure> of(SimulatedTrial trial) {
-    return of(trial.violations(), trial.verdict()).map(failure -> failure.ifLost(trial));
+    return of(trial.violations(), trial.verdict(), trial.history());
+  }
+
+  /** The same for a trial in any environment. */
+  public static Optional<Failure> of(
+      List<ObservedViolation> violations, Verdict verdict, History history) {
+    return of(violations, verdict).map(failure -> failure.ifLost(verdict, history));
   }
 
   /** A read that finds nothing where a write was confirmed shows a loss, if that never mends. */
-  private Failure ifLost(SimulatedTrial trial) {
+  private Failure ifLost(Verdict verdict, History history) {
     if (!kind.equals(CLIENTS + "read")
-        || !(trial.verdict() instanceof Verdict.Invalid invalid)
+        || !(verdict instanceof Verdict.Invalid invalid)
         || invalid.counterexample().unplaced().operation().value() != null) {
       return this;
     }
     Map<String, Event> lastReads = new TreeMap<>();
-    for (Event event : trial.history().events()) {
+    for (Event event : history.events()) {
       if (event.type() == EventType.OK
           && event.operation().f().equals("read")
           && Objects.equals(event.operation().key(), invalid.counterexample().key())) {
@@ -79,7 +88,7 @@ public record Failure(String kind, String words, String cause) {
       }
     }
     long healedAt =
-        trial.history().events().stream()
+        history.events().stream()
             .filter(Event::isNemesis)
             .mapToLong(Event::time)
             .reduce(0, Math::max);
@@ -91,7 +100,12 @@ public record Failure(String kind, String words, String cause) {
             "Lost write: the value of %s was still missing at %s after all faults had ended. %s"
                 .formatted(
                     invalid.counterexample().key(), String.join(" ", lastReads.keySet()), words),
-            "lost");
+            LOST);
+  }
+
+  /** Returns whether a confirmed write was still missing after all faults had ended. */
+  public boolean isLoss() {
+    return cause.equals(LOST);
   }
 
   /** Returns whether clients got a wrong answer. */

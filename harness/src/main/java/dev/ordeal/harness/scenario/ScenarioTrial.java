@@ -1,17 +1,22 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.report.page.HtmlReport;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Runs a scenario in the simulation; another JVM gets its text. */
 public final class ScenarioTrial {
@@ -62,17 +67,40 @@ public final class ScenarioTrial {
   public static TrialResult store(
       Scenario scenario, TrialSimulator simulator, TrialListener listener) throws TrialException {
     String text = ScenarioText.of(scenario, List.of());
-    TrialResult result = simulator.store(trial(scenario), TextReader.class, () -> text, listener);
-    if (!scenario.steps().isEmpty() || scenario.plan().environment() instanceof SimEnvironment) {
-      try {
-        result.run().write(result.run().path().resolve(STEPS), text);
-        if (result.verdict().status() == Verdict.Status.INVALID) {
-          HtmlReport.write(result.run()); // The report to send quotes the scenario.
-        }
-      } catch (IOException e) {
-        throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
-      }
+    boolean keepsText =
+        !scenario.steps().isEmpty() || scenario.plan().environment() instanceof SimEnvironment;
+    TrialListener keeper = keeper(Optional.of(text).filter(any -> keepsText));
+    try {
+      return simulator.store(trial(scenario), TextReader.class, () -> text, keeper.and(listener));
+    } catch (UncheckedIOException e) {
+      throw new TrialException(TrialException.Kind.FAILED, e.getCause().getMessage(), e);
     }
-    return result;
+  }
+
+  /**
+   * Returns a listener that makes {@code replay} the command that repeats a scenario's run. The
+   * plan's own command would draw other faults.
+   *
+   * @param text the scenario, unless the run's history is enough to repeat it
+   */
+  public static TrialListener keeper(Optional<String> text) {
+    return new TrialListener() {
+      @Override
+      public void planned(TrialPlan plan, Path directory) {
+        String command =
+            plan.environment() instanceof SimEnvironment
+                ? Shell.ordeal("replay", directory)
+                : Shell.ordeal("replay", directory, "--on", plan.environment().name());
+        try {
+          RunDirectory run = RunDirectory.open(directory);
+          run.write(run.trial(), TrialJson.of(plan.change().origin(command).plan(), run.started()));
+          if (text.isPresent()) {
+            run.write(run.path().resolve(STEPS), text.get());
+          }
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    };
   }
 }

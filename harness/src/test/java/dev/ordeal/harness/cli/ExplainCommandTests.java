@@ -110,6 +110,17 @@ class ExplainCommandTests {
     assertThat(whole).startsWith(Files.readString(history));
   }
 
+  @Test
+  void the_run_of_a_scenario_names_replay_as_the_command_that_repeats_it() throws Exception {
+    Result.of("replay", scenario().toString(), "--store=" + store);
+    Path run = store.resolve("scenario/latest").toRealPath();
+
+    assertThat(run.resolve("report.html"))
+        .content()
+        .containsPattern("ordeal replay \\S*" + run.getFileName())
+        .doesNotContain("ordeal test");
+  }
+
   /** The drawing comes from the history, and a simulated node logs when it starts and ends. */
   @ParameterizedTest
   @ValueSource(strings = {"restarts,pause,partition", "walk,kill,power,pause,partition"})

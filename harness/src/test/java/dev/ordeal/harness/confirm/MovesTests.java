@@ -2,6 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -10,6 +11,7 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +78,35 @@ class MovesTests {
     assertThat(made).hasSize(4);
     assertThat(((Move.Begin) made.get(1)).replaces()).isEqualTo(Optional.of(1));
     assertThat(made.get(2)).isInstanceOf(Move.End.class);
+  }
+
+  private List<Race> races(Map<Integer, String> leaders) {
+    List<String> nodes = List.of("n1", "n2", "n3");
+    Map<Integer, SimulatedState> states = new HashMap<>();
+    leaders.forEach(
+        (move, node) -> states.put(move, new SimulatedState(nodes, Map.of("g", node), List.of())));
+    return Race.all(moves().made(), states, nodes);
+  }
+
+  @Test
+  void a_leader_that_restarts_at_once_races_the_election_but_a_follower_does_not() {
+    fault(0, "start", "kill", 1, "n1");
+    fault(0, "stop", "kill", 1, "n1");
+    fault(1, "start", "kill", 2, "n2");
+    fault(1, "stop", "kill", 2, "n2");
+    write(2, EventType.OK);
+
+    assertThat(races(Map.of(0, "n2", 2, "n2")))
+        .containsExactly(new Race(2, 3, List.of("n2"), List.of("n1", "n3")));
+  }
+
+  @Test
+  void there_is_no_race_if_the_others_cannot_elect_without_the_restarted_node() {
+    fault(0, "start", "pause", 1, "n1");
+    fault(1, "start", "kill", 2, "n2");
+    fault(1, "stop", "kill", 2, "n2");
+
+    assertThat(races(Map.of(0, "n2", 1, "n2"))).isEmpty();
   }
 
   @Test

@@ -1,0 +1,67 @@
+package dev.ordeal.harness.confirm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Findings;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A try must neither claim another failure as the simulated one, nor make one up by a retry. */
+class SameFailureTests {
+  private static WantedFailure wrongAnswer(String anomaly, String cause) {
+    return new WantedFailure(
+        new Failure("nonlinearizable-read", "", cause),
+        new Verdict.Invalid("", Findings.NONE, null, Anomaly.of(anomaly, "")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stale read, '', lost write, lost, true",
+    "stale read, lost, stale read, lost, true",
+    "stale read, lost, stale read, '', false",
+    "stale read, '', invented value, '', false",
+    "write skew, '', write skew, '', true",
+    "write skew, '', lost update, '', false"
+  })
+  void a_wrong_answer_counts_only_if_it_is_of_the_same_kind(
+      String anomaly, String cause, String otherAnomaly, String otherCause, boolean counts) {
+    WantedFailure other = wrongAnswer(otherAnomaly, otherCause);
+
+    assertThat(wrongAnswer(anomaly, cause).isShownBy(other.failure(), other.verdict()))
+        .isEqualTo(counts);
+  }
+
+  @Test
+  void a_transaction_is_retried_with_values_that_nobody_has_written() {
+    List<Object> read = Arrays.asList("r", "x", null);
+    Operation refused =
+        new Operation(
+            "txn",
+            "k",
+            List.of(
+                read,
+                List.of("w", "x", 1L),
+                List.of("append", "a", List.of(2L, -5L)),
+                List.of("append", "b", List.of(2L, 5L))));
+
+    Operation next =
+        RealClients.next(refused, EventType.FAIL, new AtomicLong(100)::incrementAndGet);
+
+    assertThat(next.value())
+        .isEqualTo(
+            List.of(
+                read,
+                List.of("w", "x", 101L),
+                List.of("append", "a", List.of(102L, -5L)),
+                List.of("append", "b", List.of(102L, 5L))));
+  }
+}
