@@ -130,7 +130,7 @@ public record ExplorationSpace(
    * taken if the target would no longer promise to survive one of the faults.
    */
   Target drawn(Target target, SplittableRandom random) {
-    if (variations(target).isEmpty() || random.nextInt(4) == 0) {
+    if (variations(target).isEmpty() || random.nextBoolean()) {
       return target;
     }
     List<String> promised = faults.stream().filter(each -> promises(target, known, each)).toList();

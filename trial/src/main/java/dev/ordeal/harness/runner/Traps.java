@@ -87,6 +87,9 @@ final class Traps implements Predicate<ProgramEvent> {
     }
     counts(event.kind())[nodes.indexOf(event.host())]++;
     EventKind.of(event).ifPresent(kinds::add);
+    if (set.isEmpty()) {
+      return false;
+    }
     boolean any = false;
     for (Trap trap : List.copyOf(set)) {
       WalkStep.AtEvent step = trap.step;

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 
 /** The operations of a walk, for any workload: its next change, and reads of the last changes. */
 final class WalkClients {
-  /** Reads concern the last changes that may have happened, and the last that did. */
+  /** Reads concern the last changes that happened, and the last since then that may have. */
   private static final int UNCERTAIN = 2;
 
-  private static final int CERTAIN = 4;
+  private static final int CERTAIN = 2;
 
   /** A workload that draws no change in so many operations has none to make. */
   private static final int DRAWS_MAX = 20;
@@ -33,6 +33,9 @@ final class WalkClients {
   private final Optional<String> reading;
   private final List<Operation> uncertain = new ArrayList<>();
   private final List<Operation> certain = new ArrayList<>();
+
+  /** The uncertain changes that came before the last certain one. */
+  private List<Operation> overtaken = List.of();
 
   WalkClients(ClientThreads clients, Workload workload) {
     this.clients = clients;
@@ -76,6 +79,8 @@ final class WalkClients {
           }
           if (outcome == EventType.OK) {
             read.ifPresent(certain::add);
+            uncertain.removeAll(overtaken);
+            overtaken = List.copyOf(uncertain);
           }
           if (outcome == EventType.FAIL && emit.operation().f().equals("cas") && canRead()) {
             // The generator must learn the value, or every later cas would expect the wrong one.

@@ -24,7 +24,7 @@ final class Rounds implements Walk.Steps {
   private final StepDraw draw;
   private final Deque<WalkStep> round = new ArrayDeque<>();
 
-  /** How many of twelve rounds are of the rarer kinds. Many walks have none, and so get deeper. */
+  /** How many of twelve rounds are of the rarer kinds. Half of the walks have none. */
   private final int depositions;
 
   private final int staircases;
@@ -44,12 +44,10 @@ final class Rounds implements Walk.Steps {
     this.nodes = walk.nodes();
     this.position = position;
     this.draw = new StepDraw(walk);
-    boolean hasMinority = nodes.size() > 2;
+    boolean isMixed = nodes.size() > 2 && draw.oneIn(2);
     this.depositions =
-        hasMinority && (draw.has(Way.CUT) || draw.has(Way.PAUSE))
-            ? draw.any(List.of(0, 0, 2, 6))
-            : 0;
-    this.staircases = hasMinority ? draw.any(List.of(0, 1, 2, 4)) : 0;
+        isMixed && (draw.has(Way.CUT) || draw.has(Way.PAUSE)) ? draw.any(List.of(0, 2, 6)) : 0;
+    this.staircases = isMixed ? draw.any(List.of(1, 2, 4)) : 0;
   }
 
   @Override
@@ -128,7 +126,7 @@ final class Rounds implements Walk.Steps {
     boolean traps = draw.below(5) < 3;
     boolean late = traps && draw.oneIn(6);
     if (traps && !late) {
-      round.addAll(draw.traps(position.eventKinds(), next));
+      round.addAll(draw.traps(position.eventKinds(), next, coming));
     }
     back(coming);
     if (!outFirst) {
@@ -166,7 +164,7 @@ final class Rounds implements Walk.Steps {
         in.stream().filter(node -> !position.in().contains(node) || draw.oneIn(2)).toList();
     round.add(new WalkStep.Read(asked.isEmpty() || afresh ? in : asked));
     if (traps) {
-      round.addAll(draw.traps(position.eventKinds(), in));
+      round.addAll(draw.traps(position.eventKinds(), in, List.of()));
     }
     if (draw.has(Way.PAUSE) && !position.eventKinds().isEmpty() && draw.oneIn(8)) {
       round.addAll(draw.underWay(true, in));
@@ -208,7 +206,7 @@ final class Rounds implements Walk.Steps {
     List<String> next = new ArrayList<>(gone.isEmpty() ? order : firstMajority(order));
     List<String> first = List.of(next.remove(0));
     if (draw.oneIn(3)) {
-      round.addAll(draw.traps(position.eventKinds(), first));
+      round.addAll(draw.traps(position.eventKinds(), first, first));
     }
     back(first);
     for (String node : draw.shuffled(next)) {

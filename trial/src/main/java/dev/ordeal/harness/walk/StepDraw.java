@@ -99,16 +99,23 @@ final class StepDraw {
     return steps;
   }
 
-  /** Draws the kind before the node, so that a rare rename counts as much as all heartbeats. */
-  List<WalkStep> traps(List<EventKind> seen, List<String> nodes) {
+  /**
+   * Draws the kind before the node, so that a rare rename counts as much as all heartbeats.
+   *
+   * @param recovering those of the nodes that are about to catch up, which get most traps
+   */
+  List<WalkStep> traps(List<EventKind> seen, List<String> nodes, List<String> recovering) {
     if (seen.isEmpty()) {
       return List.of();
     }
     Family family = any(seen.stream().map(Family::of).distinct().flatMap(Family::lots).toList());
     EventKind kind = any(seen.stream().filter(each -> Family.of(each) == family).toList());
-    int count = 1 + below(2);
+    // A handshake has several messages, but most files are written once in a recovery.
+    int count = family == Family.NETWORK ? 1 + below(4) : oneIn(5) ? 2 : 1;
+    List<String> watched =
+        !recovering.isEmpty() && oneIn(2) ? recovering : oneIn(2) ? List.of(any(nodes)) : nodes;
     List<WalkStep> traps = new ArrayList<>();
-    for (String node : oneIn(3) ? List.of(any(nodes)) : nodes) {
+    for (String node : watched) {
       Way way = any(ways);
       List<String> victims =
           switch (way.isOfDisk() ? 0 : below(3)) {
