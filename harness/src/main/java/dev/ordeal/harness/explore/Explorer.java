@@ -122,7 +122,7 @@ public final class Explorer {
 
   /** Also stops the exploration if a condition holds between two trials. */
   public Explorer until(Predicate<ExplorationProgress> condition) {
-    isEnough = condition;
+    isEnough = isEnough.or(condition);
     return this;
   }
 
@@ -175,11 +175,13 @@ public final class Explorer {
 
   /**
    * Returns whether to abort the running trials, since a trial of a Java program can take a minute.
-   * At least one trial must finish first, or the exploration would have no result.
+   * At least one trial must finish first, or the exploration would have no result; and a failure
+   * that is being repeated must not get lost.
    */
   private synchronized boolean cutsOff() {
     boolean isLate = System.nanoTime() - startNanos > bounds.time().toNanos();
-    boolean now = isLate && !isCutOff && finished > 0 && space.isOfJavaPrograms();
+    boolean now =
+        isLate && !isCutOff && finished > 0 && space.isOfJavaPrograms() && !simulator.isRepeating();
     isCutOff |= now;
     return now;
   }

@@ -6,6 +6,7 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -19,6 +20,7 @@ final class ShortCut {
   private final TrialSimulator simulator;
   private final ExplorationSpace space;
   private final AtomicLong trials = new AtomicLong();
+  private final AtomicInteger repeating = new AtomicInteger();
   private volatile Optional<SeedPath> givenUpAt = Optional.empty();
 
   ShortCut(ExplorationSpace space, TrialSimulator simulator) {
@@ -42,11 +44,25 @@ final class ShortCut {
     if (quick.isPresent() && !due && Failure.of(quick.get()).filter(isNew).isEmpty()) {
       return quick.get();
     }
-    SimulatedTrial sure = simulator.run(plan);
+    SimulatedTrial sure = repeat(plan);
     if (!quick.map(SimulatedTrial::trace).equals(Optional.of(sure.trace()))) {
       givenUpAt = Optional.of(path);
     }
     return sure;
+  }
+
+  /** Returns whether a trial runs again with new classes just now. */
+  boolean isRepeating() {
+    return repeating.get() > 0;
+  }
+
+  private SimulatedTrial repeat(TrialPlan plan) throws TrialException {
+    repeating.incrementAndGet();
+    try {
+      return simulator.run(plan);
+    } finally {
+      repeating.decrementAndGet();
+    }
   }
 
   /** Empty if the trial gave up, which new classes must show too. */
