@@ -7,7 +7,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,8 +80,7 @@ public final class BenchmarkProcess implements AutoCloseable {
    * @param store where its failures are kept
    * @throws IOException with one line, if the search breaks off
    */
-  public SearchResult search(
-      SearchRow row, long seed, Duration limit, Duration shrinkLimit, Path store)
+  public SearchResult search(SearchRow row, long seed, SearchLimits limits, Path store)
       throws IOException, InterruptedException {
     Path result = directory.resolve("search.json");
     List<String> program = new ArrayList<>();
@@ -90,8 +88,8 @@ public final class BenchmarkProcess implements AutoCloseable {
         .filter(each -> each.startsWith("-XX:") || each.startsWith("-Dordeal."))
         .forEach(program::add);
     program.addAll(List.of(MeasuredSearch.class.getName(), row.name(), Long.toString(seed)));
-    program.addAll(
-        List.of(limit.toString(), shrinkLimit.toString(), store.toString(), result.toString()));
+    program.addAll(List.of(store.toString(), result.toString()));
+    program.addAll(limits.asArguments());
     run("the search", program, line -> {});
     return new ObjectMapper().readValue(result.toFile(), SearchResult.class);
   }

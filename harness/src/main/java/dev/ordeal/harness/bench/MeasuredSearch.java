@@ -42,10 +42,12 @@ final class MeasuredSearch {
   /** Stays warm when the search begins anew, as it would in one that goes on. */
   private final TrialSimulator simulator = new TrialSimulator();
 
+  /** A worker keeps the classes of one version, so the fixed one has a worker of its own. */
+  private final TrialSimulator ofFixed = new TrialSimulator();
+
   private final SearchRow row;
   private final ExplorationSpace space;
-  private final Duration limit;
-  private final Duration shrinkLimit;
+  private final SearchLimits limits;
   private final FailureStore store;
   private final List<Failure> examined = new ArrayList<>();
 
@@ -55,20 +57,18 @@ final class MeasuredSearch {
   private Duration searched = Duration.ZERO;
   private long trials;
 
-  private MeasuredSearch(
-      SearchRow row, Registry registry, Duration limit, Duration shrinkLimit, Path store) {
+  private MeasuredSearch(SearchRow row, Registry registry, SearchLimits limits, Path store) {
     this.row = row;
     this.space = row.space(registry);
-    this.limit = limit;
-    this.shrinkLimit = shrinkLimit;
+    this.limits = limits;
     this.store = new FailureStore(space, store, SHRINK_ATTEMPTS);
   }
 
   /**
    * Searches and writes the result.
    *
-   * @param args the name of the row, the first seed, the processor time for the search and for
-   *     shrinking a failure, the run store, and the file for the {@link SearchResult}
+   * @param args the name of the row, the first seed, the run store, the file for the {@link
+   *     SearchResult}, and the {@link SearchLimits}
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     Registry registry = Registry.load();
@@ -80,9 +80,12 @@ final class MeasuredSearch {
     try {
       SearchResult result =
           new MeasuredSearch(
-                  row, registry, Duration.parse(args[2]), Duration.parse(args[3]), Path.of(args[4]))
+                  row,
+                  registry,
+                  SearchLimits.of(List.of(args).subList(4, args.length)),
+                  Path.of(args[2]))
               .run(Long.parseLong(args[1]));
-      new ObjectMapper().writeValue(Path.of(args[5]).toFile(), result);
+      new ObjectMapper().writeValue(Path.of(args[3]).toFile(), result);
     } catch (TrialException | RuntimeException e) {
       System.out.println(e.toString().lines().findFirst().orElseThrow());
       System.exit(1);
@@ -93,12 +96,12 @@ final class MeasuredSearch {
   private SearchResult run(long seed) throws TrialException, IOException, InterruptedException {
     List<SearchResult.Found> failures = new ArrayList<>();
     boolean counts = false;
-    while (!counts && searched.compareTo(limit) < 0) {
+    while (!counts && searched.compareTo(limits.search()) < 0) {
       // An exploration reports only the first of like failures, so it begins anew after each.
       Optional<Finding> fresh = searchFrom(seed + trials);
       if (fresh.isPresent()) {
         examined.add(fresh.get().failure());
-        Duration until = clock.read().plus(shrinkLimit);
+        Duration until = clock.read().plus(limits.shrinking());
         FailureStore.Kept kept =
             store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0, simulator);
         counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get(), fresh.get());
@@ -109,6 +112,7 @@ final class MeasuredSearch {
       }
     }
     simulator.close();
+    ofFixed.close();
     return new SearchResult(seed, trials, seconds(), failures);
   }
 
@@ -121,18 +125,24 @@ final class MeasuredSearch {
     Explorer.Bounds first = new Explorer.Bounds(seed, Long.MAX_VALUE, Durations.LONGEST, 1, 1);
     ExplorationProgress progress =
         new Explorer(space, first, new Corpus(seed, 1, List.of()), simulator)
-            .onlyFor(failure -> examined.stream().filter(failure::isLike).count() < MOST_ALIKE)
-            .until(each -> clock.read().minus(aside).compareTo(limit) >= 0)
+            .onlyFor(this::isWanted)
+            .until(each -> clock.read().minus(aside).compareTo(limits.search()) >= 0)
             .run(each -> {});
     searched = clock.read().minus(aside);
     trials += progress.seeds();
     return progress.findings().stream().findFirst();
   }
 
+  private boolean isWanted(Failure failure) {
+    // The program's own words name a defect, whereas many defects give a wrong answer or none.
+    boolean quotes = !failure.isWrongAnswer() && !failure.cause().isEmpty();
+    return (failure.isWrongAnswer() || !limits.onlyWrongAnswers())
+        && examined.stream().filter(failure::isLike).count() < (quotes ? 1 : MOST_ALIKE);
+  }
+
   /** With some seeds the scenario may not reach its end, which shows neither. */
   private boolean passesWhenFixed(Scenario scenario, Finding finding) throws TrialException {
-    TrialSimulator quick =
-        finding.repeatsWithKeptClasses() ? simulator.keepingClasses() : simulator;
+    TrialSimulator quick = finding.repeatsWithKeptClasses() ? ofFixed.keepingClasses() : ofFixed;
     TrialPlan plan = scenario.plan();
     Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
     boolean passed = false;

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.bench.BenchmarkProcess;
 import dev.ordeal.harness.bench.Machine;
+import dev.ordeal.harness.bench.SearchLimits;
 import dev.ordeal.harness.bench.SearchResult;
 import dev.ordeal.harness.bench.SearchRow;
 import java.io.IOException;
@@ -78,6 +79,11 @@ final class SearchBenchCommand implements Callable<Integer> {
       description = "Processor time for shrinking one failure (${DEFAULT-VALUE}).")
   private Duration shrinkLimit;
 
+  @Option(
+      names = "--wrong-answers",
+      description = "Look only for wrong answers, such as lost writes; pass over other failures.")
+  private boolean onlyWrongAnswers;
+
   @Mixin private StoreOption store;
 
   @Mixin private ClassPathOption classPath;
@@ -141,10 +147,10 @@ final class SearchBenchCommand implements Callable<Integer> {
 
   private List<SearchResult> searches(SearchRow row, BenchmarkProcess process)
       throws IOException, InterruptedException {
+    SearchLimits limits = new SearchLimits(limit, shrinkLimit, onlyWrongAnswers);
     List<SearchResult> searches = new ArrayList<>();
     for (int i = 0; i < seeds; i++) {
-      SearchResult result =
-          process.search(row, 1 + i * SEED_DISTANCE, limit, shrinkLimit, store.path());
+      SearchResult result = process.search(row, 1 + i * SEED_DISTANCE, limits, store.path());
       searches.add(result);
       say(
           "%s %s from seed %d: %d trials in %s"
