@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -7,22 +8,30 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
  * Shrinks a scenario of steps. Steps wait for the cluster, so most can be removed without a change
- * to the others. What does shift is who wins an election; other seeds make up for that.
+ * to the others. What does shift is who wins an election, so a candidate is also tried in variants:
+ * with another seed, and with the nodes in other parts.
  */
 public final class StepShrinking {
   /** A scenario up to this length can be understood at a glance. */
   private static final int GLANCE_LENGTH = 12;
 
-  private static final int SEEDS_MAX = 16;
+  private static final int VARIANTS_MAX = 16;
+
+  /** Starting a cluster and the final reads cost about as much as this many steps. */
+  private static final int FIXED_STEPS = 6;
 
   private final Failure failure;
   private final BooleanSupplier enough;
@@ -30,7 +39,11 @@ public final class StepShrinking {
   private final Set<String> tried = new HashSet<>();
   private final List<Scenario> failing = new ArrayList<>();
   private Scenario best;
-  private int seeds = 1;
+
+  /** How many steps of the best scenario precede the last write of the key that goes wrong. */
+  private OptionalInt beforeWrite = OptionalInt.empty();
+
+  private int variants = 1;
 
   private StepShrinking(Failure failure, BooleanSupplier enough, TrialSimulator simulator) {
     this.failure = failure;
@@ -67,10 +80,10 @@ public final class StepShrinking {
       dropPairs();
       simplifyPlan();
       if (best.equals(before)) {
-        if (best.length() <= GLANCE_LENGTH || seeds == SEEDS_MAX) {
+        if (best.length() <= GLANCE_LENGTH || variants == VARIANTS_MAX) {
           break;
         }
-        seeds *= 2;
+        variants *= 2;
       }
     }
     simplifySteps();
@@ -98,9 +111,12 @@ public final class StepShrinking {
     }
   }
 
+  /** The shorter a candidate is, the more it gains and the less it costs, so it gets more tries. */
   private boolean skips(int from, int to) {
     List<WalkStep> fewer = FewerSteps.skipping(best.steps(), from, to);
-    return fewer.size() < best.length() && fails(fewer);
+    int worth = 4 * (best.length() - fewer.size()) / (fewer.size() + FIXED_STEPS);
+    return fewer.size() < best.length()
+        && fails(best.withSteps(fewer), variants * Math.max(1, worth));
   }
 
   private void dropSingles() {
@@ -111,10 +127,14 @@ public final class StepShrinking {
     }
   }
 
-  /** Drops the first steps, but for the faults that are still in force after them. */
+  /**
+   * Drops the first steps, but for the faults that are still in force after them. What goes wrong
+   * with a key mostly begins shortly before it is written.
+   */
   private void startLater() {
-    for (int kept = 6; kept < best.length() - 4; kept += kept / 2) {
-      if (skips(0, best.length() - kept)) {
+    int latest = beforeWrite.orElse(best.length() - FIXED_STEPS);
+    for (int earlier = 0; earlier < latest - 2; earlier += 3 + earlier / 2) {
+      if (skips(0, latest - earlier)) {
         return;
       }
     }
@@ -180,7 +200,7 @@ public final class StepShrinking {
 
   /** Prefers a kill to a power failure, and a fault at any time to one at an event. */
   private void simplifySteps() {
-    seeds = 1;
+    variants = 1;
     for (int i = 0; i < best.length(); i++) {
       for (WalkStep simpler : FewerSteps.simpler(best.steps().get(i))) {
         List<WalkStep> steps = new ArrayList<>(best.steps());
@@ -197,12 +217,15 @@ public final class StepShrinking {
   }
 
   private boolean fails(Scenario candidate) {
+    return fails(candidate, variants);
+  }
+
+  private boolean fails(Scenario candidate, int tries) {
     if (candidate.equals(best) || candidate.steps().isEmpty()) {
       return false;
     }
-    for (int i = 0; i < seeds && !enough.getAsBoolean(); i++) {
-      Scenario seeded =
-          i == 0 ? candidate : candidate.with(candidate.plan().change().seed(i).plan());
+    for (int i = 0; i < tries && !enough.getAsBoolean(); i++) {
+      Scenario seeded = i == 0 ? candidate : variant(candidate, i);
       try {
         if (tried.add(ScenarioText.of(seeded, List.of()))) {
           SimulatedTrial run = ScenarioTrial.run(seeded, simulator);
@@ -219,15 +242,47 @@ public final class StepShrinking {
     return false;
   }
 
+  /** Rotates the nodes, and reverses their order in every other round of rotations. */
+  private static Scenario variant(Scenario scenario, int number) {
+    List<String> nodes = scenario.plan().nodeNames();
+    List<String> others = new ArrayList<>(nodes);
+    Collections.rotate(others, number);
+    if (number / nodes.size() % 2 == 1) {
+      Collections.reverse(others);
+    }
+    return scenario
+        .with(scenario.plan().change().seed(number).plan())
+        .withSteps(FewerSteps.on(scenario.steps(), nodes, others));
+  }
+
   /** Keeps the steps that the run took, and tries without those that came after its failure. */
   private void keep(Scenario scenario, SimulatedTrial run) {
     best = Scenario.ofWalk(scenario.plan(), run.course(), scenario.expected());
     failing.add(best);
     long failedAt = CandidateRunner.failedAt(run);
-    int needed =
-        (int) run.course().steps().stream().filter(step -> step.atNanos() <= failedAt).count();
+    beforeWrite =
+        lastWrite(run, failedAt).stream()
+            .mapToInt(write -> begunBy(run, write.time()) - 1)
+            .findFirst();
+    int needed = begunBy(run, failedAt);
     if (needed < best.length()) {
       fails(best.steps().subList(0, needed));
     }
+  }
+
+  private static int begunBy(SimulatedTrial run, long nanos) {
+    return (int) run.course().steps().stream().filter(step -> step.atNanos() <= nanos).count();
+  }
+
+  private static Optional<Event> lastWrite(SimulatedTrial run, long failedAt) {
+    if (!(run.verdict() instanceof Verdict.Invalid invalid) || invalid.counterexample() == null) {
+      return Optional.empty();
+    }
+    String key = invalid.counterexample().key();
+    return run.history().events().stream()
+        .filter(event -> event.type() == EventType.OK && event.time() < failedAt)
+        .filter(event -> key != null && key.equals(event.operation().key()))
+        .filter(event -> !event.operation().f().equals("read"))
+        .reduce((earlier, later) -> later);
   }
 }
