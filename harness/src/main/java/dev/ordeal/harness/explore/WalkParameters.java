@@ -19,7 +19,7 @@ final class WalkParameters {
 
   static TrialPlan plan(ExplorationSpace space, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    int nodes = !space.target().replicates() ? 1 : random.nextInt(6) == 0 ? 5 : 3;
+    int nodes = !space.target().replicates() ? 1 : random.nextInt(4) == 0 ? 5 : 3;
     List<String> faults = faults(space.walkFaults(), random);
     String nemesis = WalkText.WALK + ":" + ROUNDS + "," + String.join(",", faults);
     // On a new key, no later write can hide that this one was lost.

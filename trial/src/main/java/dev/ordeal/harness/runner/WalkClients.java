@@ -5,8 +5,10 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Step;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -33,6 +35,9 @@ final class WalkClients {
   private final Optional<String> reading;
   private final List<Operation> uncertain = new ArrayList<>();
   private final List<Operation> certain = new ArrayList<>();
+
+  /** How many of the certain changes each node has been asked for. */
+  private final Map<String, Integer> shown = new HashMap<>();
 
   /** The uncertain changes that came before the last certain one. */
   private List<Operation> overtaken = List.of();
@@ -94,6 +99,19 @@ final class WalkClients {
   /** Returns reads of the last changes, the newest certain one first. */
   List<Request> lastReads() {
     return reads(CERTAIN, UNCERTAIN);
+  }
+
+  /**
+   * Returns the same, and reads of all earlier changes that this node has not shown yet. A node
+   * that has caught up can lack changes in the middle.
+   */
+  List<Request> missedReads(String node) {
+    return reads(Math.max(CERTAIN, certain.size() - shown.getOrDefault(node, 0)), UNCERTAIN);
+  }
+
+  /** Notes that a node has answered its {@link #missedReads}. */
+  void hasShownAll(String node) {
+    shown.put(node, certain.size());
   }
 
   /** Returns reads of all that is certain, and of the last uncertain changes. */

@@ -223,7 +223,7 @@ final class Walker implements Walk.Position {
       requests.stream().limit(1).forEach(request -> send(step.nodes(), request));
       then.run();
     } else if (step instanceof WalkStep.Read) {
-      each(step.nodes(), (node, rest) -> read(node, clients.lastReads(), rest), then);
+      each(step.nodes(), (node, rest) -> read(node, clients.missedReads(node), rest), then);
     } else {
       then.run();
     }
@@ -263,7 +263,10 @@ final class Walker implements Walk.Position {
     each(
         waits ? reads : reads.stream().limit(1).toList(),
         (read, rest) -> ask(List.of(node), read, "read", served -> (served ? rest : then).run()),
-        then);
+        () -> {
+          clients.hasShownAll(node);
+          then.run();
+        });
   }
 
   private boolean isServed(List<String> some) {

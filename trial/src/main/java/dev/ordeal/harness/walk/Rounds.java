@@ -35,6 +35,9 @@ final class Rounds implements Walk.Steps {
   /** The nodes whose disks the traps of this round would fill. */
   private final List<String> filling = new ArrayList<>();
 
+  /** Stays out for some rounds, and then catches up from nodes that have been behind themselves. */
+  private Optional<String> straggler = Optional.empty();
+
   private int rounds;
   private int stalls;
   private boolean isSlow;
@@ -142,6 +145,8 @@ final class Rounds implements Walk.Steps {
     if (!draw.oneIn(4)) {
       order.sort(Comparator.comparing(in::contains));
     }
+    straggler = nextStraggler(without(nodes, in));
+    straggler.ifPresent(order::remove);
     List<String> chosen = draw.oneIn(4) ? order : firstMajority(order);
     if (chosen.size() == nodes.size() && in.size() == nodes.size()) {
       // Nothing would happen in this round.
@@ -152,6 +157,15 @@ final class Rounds implements Walk.Steps {
       back(gone);
     }
     return nodes.stream().filter(chosen::contains).toList();
+  }
+
+  private Optional<String> nextStraggler(List<String> out) {
+    if (straggler.filter(out::contains).isPresent()) {
+      return straggler.filter(node -> !draw.oneIn(3));
+    }
+    return nodes.size() > 3 && out.size() > 1 && draw.oneIn(2)
+        ? Optional.of(draw.any(out)).filter(node -> isMajority(without(nodes, List.of(node))))
+        : Optional.empty();
   }
 
   private void serve(List<String> in, boolean afresh, boolean traps) {
