@@ -14,12 +14,15 @@ import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
 import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.testing.Rounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +89,33 @@ class WalkTests {
           .as("seed %d", seed)
           .isEqualTo(walked.history().events());
     }
+  }
+
+  @Test
+  void a_node_that_returns_is_asked_for_every_write_that_it_missed() throws Exception {
+    Scenario scenario =
+        read(
+            "target paxos\nnodes 3\nworkload register keys=1 ops-per-key=1\nkill n3\n"
+                + "write n1\n".repeat(8)
+                + "back n3\nread n3\nkill n2");
+    SimulatedTrial run = SimulatedTrial.of(scenario.plan(), scenario.script());
+    long end = run.course().steps().get(scenario.length() - 1).atNanos();
+    List<Event> answers =
+        run.history().events().stream()
+            .filter(event -> event.type() == EventType.OK && event.time() <= end)
+            .toList();
+
+    assertThat(keys(answers, event -> isRead(event) && "n3".equals(event.node())))
+        .hasSizeGreaterThan(8)
+        .containsAll(keys(answers, event -> !isRead(event)));
+  }
+
+  private static boolean isRead(Event event) {
+    return event.operation().f().equals("read");
+  }
+
+  private static List<String> keys(List<Event> events, Predicate<Event> which) {
+    return events.stream().filter(which).map(event -> event.operation().key()).distinct().toList();
   }
 
   @Test
