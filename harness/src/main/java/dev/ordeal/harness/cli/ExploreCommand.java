@@ -19,7 +19,6 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
@@ -27,6 +26,7 @@ import dev.ordeal.report.RunDirectory;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -207,7 +207,12 @@ final class ExploreCommand implements Callable<Integer> {
                   finding.failure().kind(), finding.path(), Durations.text(most.apply(finding))));
     }
     List<FailureStore.Kept> kept =
-        failures.keep(progress.findings(), most, bounds.threads(), simulator);
+        failures.keep(
+            progress.findings(),
+            most,
+            bounds.threads(),
+            simulator,
+            (finding, stored) -> tell(out, finding, stored, failures));
     for (FailureStore.Kept each : kept) {
       each.scenario().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }
@@ -219,7 +224,7 @@ final class ExploreCommand implements Callable<Integer> {
       if (progress.findings().isEmpty()) {
         out.println(nothingFound(progress));
       } else {
-        found(out, bug, space.workload().name(), progress, kept, failures);
+        found(out, bug, space.workload().name(), progress, kept);
       }
       progress
           .newClassesSince()
@@ -269,25 +274,32 @@ final class ExploreCommand implements Callable<Integer> {
       String bug,
       String workload,
       ExplorationProgress progress,
-      List<FailureStore.Kept> kept,
-      FailureStore failures) {
+      List<FailureStore.Kept> kept) {
     out.println();
     out.print(ExploreTable.HEAD);
     for (int i = 0; i < kept.size(); i++) {
       out.print(
           ExploreTable.row(bug, workload, progress.findings().get(i), Optional.of(kept.get(i))));
     }
-    for (int i = 0; i < kept.size(); i++) {
-      Finding finding = progress.findings().get(i);
-      out.printf("%n%s: %s%n", finding.failure().kind(), finding.failure().words());
-      out.println("kept in " + kept.get(i).directory());
-      out.println("again:  " + failures.command(finding.path()));
-      if (kept.get(i).scenario().isPresent()) {
-        out.println("shrunk: " + replay(kept.get(i)));
-        print(kept.get(i).scenario().get(), out);
-      } else {
-        out.println("not shrunk: only the trial as a whole shows it");
-      }
+  }
+
+  /** Prints a finding as soon as it is shrunk, since the others may take minutes more. */
+  private void tell(PrintWriter out, Finding finding, FailureStore.Kept kept, FailureStore failures)
+      throws IOException {
+    say(out, "%n%s: %s".formatted(finding.failure().kind(), finding.failure().words()));
+    say(out, "kept in " + kept.directory());
+    say(out, "again:  " + failures.command(finding.path()));
+    if (kept.scenario().isEmpty()) {
+      say(out, "not shrunk: only the trial as a whole shows it");
+      return;
+    }
+    say(out, "shrunk: " + replay(kept));
+    if (kept.scenario().get().length() <= GLANCE_EVENTS) {
+      say(
+          out,
+          Files.readString(kept.directory().resolve(FailureStore.SCENARIO))
+              .indent(2)
+              .stripTrailing());
     }
   }
 
@@ -299,13 +311,6 @@ final class ExploreCommand implements Callable<Integer> {
       }
     } catch (TrialException | IOException e) {
       spec.commandLine().getErr().println("no suspects for " + run + ": " + e.getMessage());
-    }
-  }
-
-  /** Prints a scenario that is short enough to be understood at a glance. */
-  private static void print(Scenario scenario, PrintWriter out) {
-    if (scenario.length() <= GLANCE_EVENTS) {
-      ScenarioText.of(scenario, List.of()).lines().forEach(line -> out.println("  " + line));
     }
   }
 

@@ -17,7 +17,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -48,6 +51,15 @@ public final class FailureStore {
    *     scenario
    */
   public record Kept(Path directory, Optional<Scenario> scenario) {}
+
+  /** Is told of a finding as soon as it is stored, by one thread at a time. */
+  @FunctionalInterface
+  public interface Listener {
+    /** Receives the finding and where it is. */
+    void kept(Finding finding, Kept kept) throws IOException;
+  }
+
+  private record Shrunk(Scenario scenario, Failure failure) {}
 
   /**
    * Creates a store for findings in a space.
@@ -89,9 +101,10 @@ public final class FailureStore {
   }
 
   /**
-   * Stores findings, several at a time.
+   * Stores findings, several at a time and wrong answers first.
    *
    * @param limit how long a finding may be shrunk
+   * @return what was stored, in the order of the findings
    * @throws TrialException if the harness failed
    * @throws IOException if a file cannot be written
    */
@@ -99,23 +112,31 @@ public final class FailureStore {
       List<Finding> findings,
       Function<Finding, Duration> limit,
       int threads,
-      TrialSimulator simulator)
+      TrialSimulator simulator,
+      Listener listener)
       throws TrialException, IOException, InterruptedException {
-    List<Callable<Kept>> tasks = new ArrayList<>();
-    for (Finding finding : findings) {
-      tasks.add(
-          () -> {
-            long until = System.nanoTime() + limit.apply(finding).toNanos();
-            return keep(finding, () -> System.nanoTime() > until, simulator);
-          });
-    }
     // A random schedule is shrunk on all cores already.
     boolean walks = findings.stream().allMatch(each -> each.path().walks());
     ExecutorService pool = Executors.newFixedThreadPool(walks ? threads : 1);
     try {
+      Map<Finding, Future<Kept>> tasks = new HashMap<>();
+      Comparator<Finding> worstFirst =
+          Comparator.comparing(each -> !each.failure().isWrongAnswer());
+      for (Finding finding : findings.stream().sorted(worstFirst).toList()) {
+        Callable<Kept> task =
+            () -> {
+              long until = System.nanoTime() + limit.apply(finding).toNanos();
+              Kept stored = keep(finding, () -> System.nanoTime() > until, simulator);
+              synchronized (this) {
+                listener.kept(finding, stored);
+              }
+              return stored;
+            };
+        tasks.put(finding, pool.submit(task));
+      }
       List<Kept> kept = new ArrayList<>();
-      for (Future<Kept> each : pool.invokeAll(tasks)) {
-        kept.add(each.get());
+      for (Finding finding : findings) {
+        kept.add(tasks.get(finding).get());
       }
       return kept;
     } catch (ExecutionException e) {
@@ -148,16 +169,18 @@ public final class FailureStore {
           }
         };
     try {
-      Optional<Scenario> shrunk =
+      Optional<Shrunk> shrunk =
           finding.path().walks() ? shrinkWalk(plan, finding, enough, simulator) : Optional.empty();
       TrialResult result = simulator.store(plan, directory);
       if (!finding.path().walks()) {
-        shrunk = shrink(plan, result, finding, enough, simulator);
+        shrunk =
+            shrink(plan, result, finding, enough, simulator)
+                .map(scenario -> new Shrunk(scenario, finding.failure()));
       }
       if (shrunk.isPresent()) {
         result.run().write(result.run().path().resolve(SCENARIO), text(shrunk.get(), finding));
       }
-      return new Kept(result.run().path(), shrunk);
+      return new Kept(result.run().path(), shrunk.map(Shrunk::scenario));
     } catch (TrialException e) {
       if (e.kind() == TrialException.Kind.NEVER_READY) {
         return new Kept(run[0].path(), Optional.empty());
@@ -194,7 +217,7 @@ public final class FailureStore {
   }
 
   /** Returns the shortest scenario that fails with new classes too. */
-  private static Optional<Scenario> shrinkWalk(
+  private static Optional<Shrunk> shrinkWalk(
       TrialPlan plan, Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException {
     TrialSimulator quick = quick(finding, simulator);
@@ -207,27 +230,28 @@ public final class FailureStore {
       }
       return Optional.empty();
     }
-    if (!shows(failed, finding)) {
+    if (shown(failed, finding).isEmpty()) {
       return Optional.empty();
     }
     List<Scenario> failing = StepShrinking.of(plan, failed, enough, quick);
     for (int i = failing.size() - 1; i >= 0; i--) {
-      if (shows(ScenarioTrial.run(failing.get(i), simulator), finding)) {
-        return Optional.of(failing.get(i));
+      Optional<Failure> failure = shown(ScenarioTrial.run(failing.get(i), simulator), finding);
+      if (failure.isPresent()) {
+        return Optional.of(new Shrunk(failing.get(i), failure.get()));
       }
     }
     return Optional.empty();
   }
 
-  private static boolean shows(SimulatedTrial run, Finding finding) {
-    return Failure.of(run).filter(finding.failure()::isLike).isPresent();
+  private static Optional<Failure> shown(SimulatedTrial run, Finding finding) {
+    return Failure.of(run).filter(finding.failure()::isShownBy);
   }
 
-  private String text(Scenario scenario, Finding finding) {
+  private String text(Shrunk shrunk, Finding finding) {
     return ScenarioText.of(
-        scenario,
+        shrunk.scenario(),
         List.of(
             "Found by exploration and shrunk. The original trial: " + command(finding.path()),
-            finding.failure().words().lines().findFirst().orElse("")));
+            shrunk.failure().words().lines().findFirst().orElse("")));
   }
 }

@@ -47,6 +47,14 @@ public record Failure(String kind, String words, String cause) {
   }
 
   /**
+   * Returns whether a shorter trial with that failure still shows this one. A stale read is often a
+   * lost write that later faults have mended, so a loss shows it too.
+   */
+  public boolean isShownBy(Failure shorter) {
+    return isLike(shorter) || (kind.equals(shorter.kind) && shorter.isLoss());
+  }
+
+  /**
    * Returns the failure of a trial without a verdict; empty if the target did not cause it. A
    * cluster that never becomes ready has failed.
    */

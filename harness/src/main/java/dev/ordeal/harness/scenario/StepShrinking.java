@@ -33,20 +33,19 @@ public final class StepShrinking {
   /** Starting a cluster and the final reads cost about as much as this many steps. */
   private static final int FIXED_STEPS = 6;
 
-  private final Failure failure;
   private final BooleanSupplier enough;
   private final TrialSimulator simulator;
   private final Set<String> tried = new HashSet<>();
   private final List<Scenario> failing = new ArrayList<>();
   private Scenario best;
+  private Failure failure;
 
   /** How many steps of the best scenario precede the last write of the key that goes wrong. */
   private OptionalInt beforeWrite = OptionalInt.empty();
 
   private int variants = 1;
 
-  private StepShrinking(Failure failure, BooleanSupplier enough, TrialSimulator simulator) {
-    this.failure = failure;
+  private StepShrinking(BooleanSupplier enough, TrialSimulator simulator) {
     this.enough = enough;
     this.simulator = simulator;
   }
@@ -60,7 +59,7 @@ public final class StepShrinking {
   public static List<Scenario> of(
       TrialPlan plan, SimulatedTrial failed, BooleanSupplier enough, TrialSimulator simulator) {
     Failure failure = Failure.of(failed).orElseThrow();
-    StepShrinking shrinking = new StepShrinking(failure, enough, simulator);
+    StepShrinking shrinking = new StepShrinking(enough, simulator);
     Scenario whole = Scenario.ofWalk(plan, failed.course(), Optional.of(failure.kind()));
     shrinking.keep(whole, failed);
     shrinking.run();
@@ -229,7 +228,7 @@ public final class StepShrinking {
       try {
         if (tried.add(ScenarioText.of(seeded, List.of()))) {
           SimulatedTrial run = ScenarioTrial.run(seeded, simulator);
-          if (Failure.of(run).filter(failure::isLike).isPresent()) {
+          if (Failure.of(run).filter(failure::isShownBy).isPresent()) {
             keep(seeded, run);
             return true;
           }
@@ -258,6 +257,7 @@ public final class StepShrinking {
   /** Keeps the steps that the run took, and tries without those that came after its failure. */
   private void keep(Scenario scenario, SimulatedTrial run) {
     best = Scenario.ofWalk(scenario.plan(), run.course(), scenario.expected());
+    failure = Failure.of(run).orElseThrow();
     failing.add(best);
     long failedAt = CandidateRunner.failedAt(run);
     beforeWrite =

@@ -1,0 +1,19 @@
+package dev.ordeal.harness.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class FailureTests {
+
+  @Test
+  void a_stale_read_may_shrink_to_a_lost_write_but_not_the_other_way_round() {
+    Failure stale = new Failure("nonlinearizable-read", "Stale read");
+    Failure lost = new Failure("nonlinearizable-read", "Lost write", "lost");
+
+    assertThat(lost.isLoss()).isTrue();
+    assertThat(stale.isShownBy(lost)).isTrue();
+    assertThat(lost.isShownBy(stale)).isFalse();
+    assertThat(new Failure("no-answer", "No answer").isShownBy(lost)).isFalse();
+  }
+}
