@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.Statement;
 
 /** The bodies of simulation tests, each for a broken application and for a mended one. */
@@ -50,6 +51,36 @@ final class Applications {
   private static int leads(Service app) throws IOException {
     try (Socket socket = new Socket(app.name(), Contender.PORT)) {
       return socket.getInputStream().read();
+    }
+  }
+
+  void trusting_numberer(World world) throws Exception {
+    numbersEachInvoiceOnce(world, "trusting");
+  }
+
+  void fenced_numberer(World world) throws Exception {
+    numbersEachInvoiceOnce(world, "fenced");
+  }
+
+  private static void numbersEachInvoiceOnce(World world, String how) throws Exception {
+    Service db = world.start("db", H2.server("2.5.252"));
+    try (Connection connection = DriverManager.getConnection(db.url());
+        Statement sql = connection.createStatement()) {
+      sql.execute(
+          "create table lease (owner text, ends timestamp) as select '', date '2000-01-01'");
+      sql.execute("create table invoices (number int)");
+      Service workers = world.start("worker", 2, program(Numberer.class, db.url(), how));
+
+      world.faults(workers);
+      Thread.sleep(5_000);
+      world.heal();
+
+      Thread.sleep(15_000);
+      try (ResultSet row =
+          sql.executeQuery("select count(*), count(distinct number) from invoices")) {
+        assertTrue(row.next() && row.getInt(1) > 5, "too few invoices");
+        assertTrue(row.getInt(1) == row.getInt(2), "a number is used twice");
+      }
     }
   }
 

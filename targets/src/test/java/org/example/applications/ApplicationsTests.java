@@ -1,12 +1,14 @@
 package org.example.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
+import dev.ordeal.target.kafka.Kafka;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
@@ -43,6 +45,21 @@ class ApplicationsTests {
     assertThat(search("careful_stock", 10))
         .startsWith("Passed 10 seeds")
         .contains("\nnever reached: the stock grows", "\nreached: the stock runs out");
+  }
+
+  @Test
+  @Tag("nightly")
+  void finds_the_write_that_comes_after_its_lease() {
+    assertThat(search("trusting_numberer", 100)).startsWith("a number is used twice");
+    assertThat(search("fenced_numberer", 100)).startsWith("Passed 100 seeds");
+  }
+
+  @Test
+  void takes_every_kafka_that_needs_no_zookeeper() {
+    assertThat(Kafka.cluster(3, "3.3.1").nodeNames()).hasSize(3);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Kafka.cluster(3, "3.2.3"))
+        .withMessageContaining("from 3.3.1 on");
   }
 
   /** CURATOR-696. */

@@ -23,7 +23,7 @@ public final class Kafka {
   }
 
   /**
-   * Returns a role as {@link #cluster(int)} does, of a version from Maven Central, 4.0.0 or later.
+   * Returns a role as {@link #cluster(int)} does, of a version from Maven Central, 3.3.1 or later.
    */
   public static Role cluster(int brokers, String version) {
     Server server =

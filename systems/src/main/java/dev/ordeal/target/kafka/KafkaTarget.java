@@ -151,8 +151,11 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
   }
 
   private static String version(String text) {
-    if (!text.matches("4\\.\\d{1,3}\\.\\d{1,3}(-[\\w.-]+)?")) {
-      throw new IllegalArgumentException("expected a version such as 4.4.0, found '" + text + "'");
+    if (!text.matches("(3\\.[3-9]|4\\.\\d{1,3})\\.\\d{1,3}(-[\\w.-]+)?")) {
+      throw new IllegalArgumentException(
+          "expected a version such as 4.4.0, from 3.3.1 on, since older ones need ZooKeeper; found '"
+              + text
+              + "'");
     }
     return text;
   }
@@ -189,9 +192,11 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
     if (ChosenImage.name(settings).isPresent()) {
       return ChosenImage.JARS;
     }
-    return ClassPath.maven(
-        "org.apache.kafka:kafka_2.13:" + version(),
-        "org.apache.logging.log4j:log4j-slf4j-impl:2.25.5");
+    String kafka = "org.apache.kafka:kafka_2.13:" + version();
+    String logging = "org.apache.logging.log4j:log4j-slf4j-impl:2.25.5";
+    return version().startsWith("3.") // These also call Log4j 1.
+        ? ClassPath.maven("org.apache.logging.log4j:log4j-1.2-api:2.25.5", kafka, logging)
+        : ClassPath.maven(kafka, logging);
   }
 
   @Override
