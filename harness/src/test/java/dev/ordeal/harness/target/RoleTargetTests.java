@@ -15,11 +15,14 @@ import dev.ordeal.workload.Generators;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.Workloads;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.example.till.TillTarget;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +93,54 @@ class RoleTargetTests {
 
     assertThat(result.verdict().status()).as(result.account()).isEqualTo(Verdict.Status.INVALID);
     assertThat(victims(result)).containsOnly("ledger");
+  }
+
+  /** Reports each folder that it is shown. */
+  private record Examiner(String name) implements Target {
+    @Override
+    public String description() {
+      return name;
+    }
+
+    @Override
+    public List<Port> ports() {
+      return List.of();
+    }
+
+    @Override
+    public Launch launch(NodeView view) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<Violation> examine(Path logs) throws IOException {
+      try (Stream<Path> nodes = Files.list(logs)) {
+        return nodes
+            .filter(Files::isDirectory)
+            .sorted()
+            .map(node -> new Violation(name, "no logs", node.getFileName().toString()))
+            .toList();
+      }
+    }
+  }
+
+  private record Examiners(String name, String description) implements RoleTarget {
+    @Override
+    public List<Role> roles() {
+      return List.of(new Role("a", 2, new Examiner("x")), new Role("b", 1, new Examiner("y")));
+    }
+  }
+
+  @Test
+  void each_role_examines_its_own_nodes() throws IOException {
+    for (String node : List.of("a1", "a2", "b")) {
+      Files.createDirectory(store.resolve(node));
+    }
+
+    assertThat(new Examiners("two", "").examine(store))
+        .extracting(each -> each.invariant() + " " + each.observed())
+        .containsExactly("x a1", "x a2", "y b");
+    assertThat(store.resolve("a1")).isDirectory();
   }
 
   @Test

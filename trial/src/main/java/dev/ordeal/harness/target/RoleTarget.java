@@ -2,7 +2,10 @@ package dev.ordeal.harness.target;
 
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -133,5 +136,15 @@ public interface RoleTarget extends Target {
   @Override
   default Client executing(String workload, Client client) {
     return new Roles(this).served().target().executing(workload, client);
+  }
+
+  /** Lets each role's target examine the logs of its own nodes. */
+  @Override
+  default List<Violation> examine(Path logs) throws IOException {
+    List<Violation> violations = new ArrayList<>();
+    for (Role role : roles()) {
+      violations.addAll(Roles.examine(role, logs));
+    }
+    return violations;
   }
 }

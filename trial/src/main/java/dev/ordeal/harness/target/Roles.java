@@ -1,5 +1,8 @@
 package dev.ordeal.harness.target;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,6 +97,22 @@ record Roles(List<Role> all) {
       addresses.put(node, ports);
     }
     return new ClientView(view.node(), view.workload(), addresses);
+  }
+
+  /** Shows a role's target a folder that has links to the logs of its nodes only. */
+  static List<Violation> examine(Role role, Path logs) throws IOException {
+    Path own = Files.createTempDirectory("ordeal-role-");
+    try {
+      for (String node : role.nodeNames()) {
+        Files.createSymbolicLink(own.resolve(node), logs.resolve(node).toAbsolutePath());
+      }
+      return role.target().examine(own);
+    } finally {
+      for (String node : role.nodeNames()) {
+        Files.deleteIfExists(own.resolve(node));
+      }
+      Files.delete(own);
+    }
   }
 
   /** Translates a leader's default name, such as n2, to its name in the role. */
