@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.environment.jvm.FreshTarget;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
+import java.io.IOException;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
  * Tells another JVM with the same class path how to make a target or a workload that nobody has
  * registered: by a constructor without parameters, as a record, or from the body of a lambda.
  *
- * @param method the body of a lambda in that class; empty if the class itself is meant
+ * @param method the body of a lambda in that class, or a static method; empty if the class itself
+ *     is meant
  * @param values the components of a record, or what a lambda has captured, as JSON
  */
 record Portable(String type, String method, List<String> values) {
@@ -67,16 +69,16 @@ record Portable(String type, String method, List<String> values) {
       }
       List<String> values = json(captured);
       for (Class<?> member : host.getNestMembers()) {
-        for (Method body : member.getDeclaredMethods()) {
-          if (isBody(body, captured.size())) {
-            Portable candidate = new Portable(member.getName(), body.getName(), values);
-            if (candidate.makes(name)) {
+        for (LambdaBodies.Body body : LambdaBodies.of(member)) {
+          if (body.descriptor().endsWith("J)" + Workload.class.descriptorString())) {
+            Portable candidate = new Portable(body.type(), body.method(), values);
+            if (!found.contains(candidate) && candidate.makes(name)) {
               found.add(candidate);
             }
           }
         }
       }
-    } catch (ReflectiveOperationException | JsonProcessingException e) {
+    } catch (ReflectiveOperationException | IOException e) {
       found.clear();
     }
     if (found.size() != 1) {
@@ -89,8 +91,7 @@ record Portable(String type, String method, List<String> values) {
   }
 
   private static boolean isBody(Method method, int captured) {
-    return method.isSynthetic()
-        && Modifier.isStatic(method.getModifiers())
+    return Modifier.isStatic(method.getModifiers())
         && method.getReturnType() == Workload.class
         && method.getParameterCount() == captured + 1
         && method.getParameterTypes()[captured] == long.class;
@@ -150,7 +151,7 @@ record Portable(String type, String method, List<String> values) {
   private WorkloadPlan lambda(Class<?> host) throws JsonProcessingException, NoSuchMethodException {
     Method body =
         Stream.of(host.getDeclaredMethods())
-            .filter(each -> each.getName().equals(method))
+            .filter(each -> each.getName().equals(method) && isBody(each, values.size()))
             .findFirst()
             .orElseThrow(() -> new NoSuchMethodException(method));
     List<Object> captured = arguments(body.getGenericParameterTypes());
