@@ -58,6 +58,11 @@ public class TillExamples {
     charges(world, "once");
   }
 
+  @SimulationTest(budget = "1ms")
+  void runs_out_of_time(World world) throws Exception {
+    charges(world, "once");
+  }
+
   @SimulationTest(seeds = 1)
   void steers_by_hand(World world) throws Exception {
     Service first = till.node(1);

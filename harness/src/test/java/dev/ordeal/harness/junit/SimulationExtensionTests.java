@@ -99,6 +99,9 @@ class SimulationExtensionTests {
   void a_pass_says_what_ran() {
     assertThat(said.get("retries_with_care"))
         .matches("SUCCESSFUL Passed 20 seeds from 1 on, with \\d\\d faults: .*");
+    assertThat(said.get("runs_out_of_time"))
+        .startsWith("SUCCESSFUL Passed ")
+        .contains("\nNote: The budget of 0.001s ended the search before its 100 seeds");
   }
 
   @Test

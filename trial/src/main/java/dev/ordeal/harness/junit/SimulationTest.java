@@ -49,7 +49,7 @@ public @interface SimulationTest {
   /** How many seeds to try at most. */
   int seeds() default 100;
 
-  /** The real time after which no further seed begins. Shrinking has a budget of the same size. */
+  /** The real time after the first run at which no further seed begins. Shrinking gets the same. */
   String budget() default "2m";
 
   /** The simulated time after which a run that has not ended fails. */

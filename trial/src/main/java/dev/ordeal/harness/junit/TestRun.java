@@ -57,9 +57,13 @@ final class TestRun implements TrialListener {
 
   /** Returns the command that runs only this test, with a seed. */
   String command(long seed) {
-    String one =
-        test.getRequiredTestClass().getName() + "#" + test.getRequiredTestMethod().getName();
-    return "mvn test -Dtest=%s -D%s=%d".formatted(quoted(one), Trial.SEED_PROPERTY, seed);
+    String type = test.getRequiredTestClass().getName();
+    String method = test.getRequiredTestMethod().getName();
+    String tool =
+        System.getProperty("org.gradle.test.worker") == null
+            ? "mvn test -Dtest=" + quoted(type + "#" + method)
+            : "./gradlew test --tests " + quoted(type + "." + method);
+    return "%s -D%s=%s".formatted(tool, Trial.SEED_PROPERTY, seed);
   }
 
   /** Quotes the names of nested classes, whose dollar sign would begin a variable in a shell. */

@@ -10,6 +10,7 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.shrink.DeltaDebugging;
+import dev.ordeal.harness.walk.TimeText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +35,8 @@ public final class TestSearch {
    *
    * @param named has the name and the store for a failing run
    * @param seeds how many to try at most
-   * @param budget the real time after which no further seed begins; shrinking has a budget of the
-   *     same size
+   * @param budget the real time after the first run at which no further seed begins; shrinking has
+   *     a budget of the same size
    * @param timeLimit the simulated time that one run may take
    * @param command runs the test with a first seed
    */
@@ -73,6 +74,9 @@ public final class TestSearch {
     TrialSimulator quick = simulator.keepingClasses();
     for (long seed = request.firstSeed(); tally.seeds() < request.seeds(); seed++) {
       if (isOver(begun) && tally.seeds() > 0 && !tally.lacksFaults()) {
+        tally.note(
+            "The budget of %s ended the search before its %s seeds; -Dordeal.budget gives it more time."
+                .formatted(TimeText.of(request.budget().toNanos()), request.seeds()));
         break;
       }
       TestTrial trial = trial(seed, tally.calm(), tally.troubled());
@@ -92,6 +96,9 @@ public final class TestSearch {
           }
         }
         tally.add(run);
+        if (tally.seeds() == 1) {
+          begun = System.nanoTime(); // The first run also downloads and loads the classes.
+        }
       } catch (TrialException e) {
         return notSimulated(e, seed, command(request.firstSeed()));
       }
