@@ -5,20 +5,23 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedState;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.history.Event;
 import dev.ordeal.simulator.SimulatorJvm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real nodes are matched with simulated ones by who leads, so that must never be an old answer. */
+/** Real nodes are matched with simulated ones by who leads, so a look must not be early or late. */
 @Tag("slow")
 @Tag("nightly")
 class SimulatedLeadersTests {
   @Test
-  void a_look_at_the_beginning_of_a_walk_names_the_leader() throws Exception {
+  void a_look_before_the_kill_of_the_leader_still_finds_it() throws Exception {
     try {
       SimulatorJvm.find();
     } catch (IllegalStateException e) {
@@ -26,12 +29,19 @@ class SimulatedLeadersTests {
     }
     Scenario scenario =
         ScenarioReader.read(
-            "target zookeeper\nnodes 3\nwait 1s", Registry.load(), new SimEnvironment());
+            "target zookeeper\nnodes 3\nkill n3", Registry.load(), new SimEnvironment());
 
     try (TrialSimulator simulator = new TrialSimulator()) {
-      long begun = ScenarioTrial.run(scenario, simulator).begunAtNanos();
+      SimulatedTrial run = ScenarioTrial.run(scenario, simulator.keepingClasses());
+      Event kill =
+          run.history().events().stream().filter(Event::isNemesis).findFirst().orElseThrow();
 
-      assertThat(ScenarioTrial.look(scenario, begun + 1, simulator).leaders()).hasSize(1);
+      SimulatedState state =
+          ScenarioTrial.lookBefore(
+              scenario, run.begunAtNanos() + kill.time(), simulator.keepingClasses());
+
+      assertThat(state.serving()).containsExactly("n1", "n2", "n3");
+      assertThat(state.leaders()).hasSize(1);
     }
   }
 }

@@ -59,7 +59,7 @@ record Rehearsal(
       long at = moves.made().get(n).atNanos();
       if (at - looked >= Hold.AT_ONCE_NANOS && needsState(n, moves.made().get(n), holds)) {
         looked = at;
-        states.put(n, ScenarioTrial.look(scenario, run.begunAtNanos() + at - 1, simulator));
+        states.put(n, ScenarioTrial.lookBefore(scenario, run.begunAtNanos() + at, simulator));
       }
     }
     Map<Race, SimulatedState> races = new HashMap<>();
@@ -67,8 +67,8 @@ record Rehearsal(
       // A hold decides by itself how far its node gets.
       if (holds.stream()
           .noneMatch(hold -> hold.from() <= race.to() && race.from() <= hold.last())) {
-        long over = run.begunAtNanos() + race.overAt(moves.made()) - 1;
-        races.put(race, ScenarioTrial.look(scenario, over, simulator));
+        long over = run.begunAtNanos() + race.overAt(moves.made());
+        races.put(race, ScenarioTrial.lookBefore(scenario, over, simulator));
       }
     }
     Optional<Violation> standstill =

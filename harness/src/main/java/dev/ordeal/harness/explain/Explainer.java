@@ -157,7 +157,7 @@ public final class Explainer {
     }
     StringBuilder lines = new StringBuilder();
     for (long nanos : moments.descendingSet().stream().limit(LOOKS_MAX).toList()) {
-      SimulatedState state = ScenarioTrial.look(scenario, trial.begunAtNanos() + nanos - 1, way);
+      SimulatedState state = ScenarioTrial.lookBefore(scenario, trial.begunAtNanos() + nanos, way);
       lines.append(JSON.writeValueAsString(new Leaders(nanos - 1, state.leaders()))).append('\n');
     }
     Files.writeString(told.events(), lines, StandardOpenOption.APPEND);

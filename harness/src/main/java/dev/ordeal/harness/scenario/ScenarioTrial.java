@@ -23,6 +23,12 @@ public final class ScenarioTrial {
   /** The file of a run with the scenario whose steps it took; its plan would draw others. */
   public static final String STEPS = "steps.scenario";
 
+  /**
+   * More than a step of a simulated thread takes. A step can jump over the time of a look, and the
+   * fault that follows its answer would then come first.
+   */
+  private static final long MARGIN_NANOS = 100_000;
+
   /** Reads the text there. */
   static final class TextReader implements TrialSimulator.Reader {
     @Override
@@ -57,6 +63,12 @@ public final class ScenarioTrial {
       throws TrialException {
     return simulator.look(
         trial(scenario), TextReader.class, () -> ScenarioText.of(scenario, List.of()), atNanos);
+  }
+
+  /** Returns the state of the nodes just before what happened at a time of the simulation. */
+  public static SimulatedState lookBefore(Scenario scenario, long atNanos, TrialSimulator simulator)
+      throws TrialException {
+    return look(scenario, atNanos - MARGIN_NANOS, simulator);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.log.LogLine;
+import dev.ordeal.report.log.SuspectRanking;
 import dev.ordeal.report.page.Story.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -107,11 +108,15 @@ final class StoryWriter {
     return writer.story();
   }
 
-  /** Adds a row for each of the first suspects that at least half of the passing runs lack. */
+  /**
+   * Adds a row for each of the first suspects that half of the passing runs lack, or that none has
+   * with its numbers.
+   */
   private void suspects(Suspects suspects) {
     for (int i = 0; i < suspects.first().size(); i++) {
-      LogLine line = suspects.lines().get(i).line();
-      if (2 * suspects.lines().get(i).onNode() <= suspects.passing()) {
+      SuspectRanking.Suspect suspect = suspects.lines().get(i);
+      LogLine line = suspect.line();
+      if (2 * suspect.onNode() <= suspects.passing() || suspect.exactly() == 0) {
         Moment moment = Moment.after(Math.min(afterStart(line), failure.nanos() - 1));
         String words = line.node() + ": " + line.text();
         show(moment, Kind.SUSPECT, line.node(), words, "suspect " + (i + 1));
@@ -240,8 +245,10 @@ final class StoryWriter {
       String words = VerdictHeader.of(report).headline();
       List<String> named =
           nodes.stream().filter(List.of(words.split("[^\\w-]+", -1))::contains).toList();
-      steps.add(
-          new Step(Moment.after(failure.nanos()), Kind.FAILURE, named, words, "", () -> true));
+      boolean waited =
+          report.events().broken().filter(TrialEvents.Broken::isStandstill).isPresent();
+      Moment moment = waited ? new Moment(failure.nanos(), -1) : Moment.after(failure.nanos());
+      steps.add(new Step(moment, Kind.FAILURE, named, words, "", () -> true));
     }
     TreeMap<Moment, Stretch> stretches = new TreeMap<>(Moment.ORDER);
     stretches.put(new Moment(Long.MIN_VALUE, 0), new Stretch());

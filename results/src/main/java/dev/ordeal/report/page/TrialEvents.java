@@ -53,8 +53,12 @@ record TrialEvents(
     }
   }
 
-  /** The rule of an invariant, and when it was broken. */
-  record Broken(long nanos, String rule) {}
+  /**
+   * The rule of an invariant, and when it was broken.
+   *
+   * @param isStandstill whether a wait ran out, so that all else at that instant came afterwards
+   */
+  record Broken(long nanos, String rule, boolean isStandstill) {}
 
   /** Reads the file up to its first damaged line, which {@code problems} then mentions. */
   static TrialEvents read(Path file, List<String> problems) {
@@ -83,7 +87,11 @@ record TrialEvents(
           version = json.path("version").asText();
         } else if (json.path("broken").isTextual()) {
           broken =
-              Optional.of(new Broken(json.path("time").asLong(), json.path("broken").asText()));
+              Optional.of(
+                  new Broken(
+                      json.path("time").asLong(),
+                      json.path("broken").asText(),
+                      json.path("standstill").asBoolean()));
         } else if (json.path("remark").isTextual()) {
           remarks.add(json.path("remark").asText());
         }

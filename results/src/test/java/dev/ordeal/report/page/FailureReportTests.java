@@ -182,6 +182,26 @@ class FailureReportTests {
   }
 
   @Test
+  void the_heal_that_a_standstill_sets_off_is_not_among_its_steps() throws IOException {
+    RunDirectory run = failedAssertion(directory, "No answer.");
+    run.write(
+        run.events(),
+        Files.readString(run.events())
+            + "{\"time\":9000000000,\"broken\":\"it serves\",\"standstill\":true}\n");
+    run.write(
+        run.history(),
+        Files.readString(run.history())
+            + """
+            {"index":2,"time":9000000000,"process":"nemesis","type":"invoke","f":"stop-kill","value":{"strike":1,"nodes":["app"]}}
+            {"index":3,"time":9000000000,"process":"nemesis","type":"info","f":"stop-kill","value":{"strike":1,"nodes":["app"]}}
+            """);
+
+    assertThat(HtmlReport.write(run))
+        .content()
+        .containsSubsequence("1 step after the failure", "Start app");
+  }
+
+  @Test
   void names_a_damaged_file_of_moments() throws IOException {
     RunDirectory run = failedAssertion(directory, "Lost.");
     run.write(run.events(), Files.readString(run.events()) + "{\"tim");

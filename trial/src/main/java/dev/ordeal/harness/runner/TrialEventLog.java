@@ -69,6 +69,9 @@ final class TrialEventLog implements TrialListener, AutoCloseable {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("time", first.timeNanos());
     line.put("broken", first.violation().rule());
+    if (Standstill.isOne(first.violation().invariant())) {
+      line.put("standstill", true);
+    }
     write(line);
   }
 
