@@ -1,9 +1,13 @@
 package dev.ordeal.harness.runner;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,13 +17,39 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The messages between a {@link SimulatorWorker} and its JVM, a line each. They have a socket of
  * their own, since any library can print to standard output.
  */
 final class WorkerChannel {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
+  private static final JsonMapper JSON =
+      JsonMapper.builder().addMixIn(ProgramEvent.class, AsSentEvent.class).build();
+
+  /** An event without an {@code Optional}, which Jackson does not know. */
+  record SentEvent(
+      String host, boolean after, ProgramEvent.Kind kind, String subject, String peer) {}
+
+  @JsonSerialize(converter = ToSentEvent.class)
+  @JsonDeserialize(converter = FromSentEvent.class)
+  private interface AsSentEvent {}
+
+  static final class ToSentEvent extends StdConverter<ProgramEvent, SentEvent> {
+    @Override
+    public SentEvent convert(ProgramEvent event) {
+      return new SentEvent(
+          event.host(), event.after(), event.kind(), event.subject(), event.peer().orElse(null));
+    }
+  }
+
+  static final class FromSentEvent extends StdConverter<SentEvent, ProgramEvent> {
+    @Override
+    public ProgramEvent convert(SentEvent sent) {
+      return new ProgramEvent(
+          sent.host(), sent.after(), sent.kind(), sent.subject(), Optional.ofNullable(sent.peer()));
+    }
+  }
 
   /** A request, a call of the listener while it is carried out, or its answer. */
   sealed interface Message {}
