@@ -98,7 +98,7 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
 
   @Override
   public List<FixedBug> fixedBugs() {
-    return List.of(new FixedBug("microraft-54", "0.7", "0.8"));
+    return List.of(new FixedBug("microraft-54", "0.7", "0.9"));
   }
 
   @Override
