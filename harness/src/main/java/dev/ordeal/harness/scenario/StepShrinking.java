@@ -223,7 +223,8 @@ public final class StepShrinking {
     if (candidate.equals(best) || candidate.steps().isEmpty()) {
       return false;
     }
-    for (int i = 0; i < tries && !enough.getAsBoolean(); i++) {
+    // However late it is, the first candidate runs: it drops the steps after the failure.
+    for (int i = 0; i < tries && (tried.isEmpty() || !enough.getAsBoolean()); i++) {
       Scenario seeded = i == 0 ? candidate : variant(candidate, i);
       try {
         if (tried.add(ScenarioText.of(seeded, List.of()))) {
