@@ -75,7 +75,19 @@
                     <!-- Only for engines with TLS: see DockerLibrary. -->
                     <exclude>**/testcontainers/shaded/org/bouncycastle/**</exclude>
                     <!-- Nothing in this jar refers to these. -->
+                    <exclude>**/zerodep/**/client5/http/async/**</exclude>
+                    <exclude>**/zerodep/**/client5/http/entity/mime/**</exclude>
+                    <exclude>**/zerodep/**/client5/http/impl/async/**</exclude>
+                    <exclude>**/zerodep/**/core5/http/impl/bootstrap/**</exclude>
+                    <exclude>**/zerodep/**/core5/http/nio/entity/**</exclude>
+                    <exclude>**/zerodep/**/core5/http/nio/support/**</exclude>
+                    <exclude>**/zerodep/**/core5/http2/hpack/**</exclude>
+                    <exclude>**/zerodep/**/core5/http2/impl/**</exclude>
+                    <exclude>**/zerodep/**/http/impl/nio/**</exclude>
+                    <exclude>io/netty/channel/pool/**</exclude>
                     <exclude>io/netty/handler/codec/compression/**</exclude>
+                    <exclude>io/netty/handler/traffic/**</exclude>
+                    <exclude>org/apache/commons/lang3/concurrent/**</exclude>
                     <exclude>io/netty/handler/codec/http/multipart/**</exclude>
                     <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
                     <exclude>io/netty/handler/codec/spdy/**</exclude>
