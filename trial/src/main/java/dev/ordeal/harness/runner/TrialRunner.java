@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  */
 final class TrialRunner {
   private static final long PROGRESS_NANOS = 1_000_000_000L;
+  private static final long NOTICE_NANOS = 5_000_000_000L;
 
   /**
    * The limits of a run.
@@ -163,6 +164,22 @@ final class TrialRunner {
   private void awaitReadiness() {
     phase = "awaiting readiness";
     long deadline = scheduler.now() + limits.readyNanos();
+    if (check.isEmpty() || limits.readyNanos() <= NOTICE_NANOS) {
+      awaitReadiness(deadline);
+      return;
+    }
+    // The client works, so a long wait is probably a mistake in what counts as ready.
+    readiness.await(
+        healed,
+        scheduler.now() + NOTICE_NANOS,
+        this::run,
+        unready -> {
+          listener.said("not ready yet: " + Unready.text(unready));
+          awaitReadiness(deadline);
+        });
+  }
+
+  private void awaitReadiness(long deadline) {
     readiness.await(
         healed,
         deadline,

@@ -157,11 +157,12 @@ record Borrower(
       progress.at("waiting for port " + ports.get(0).number(), loan.name() + hint);
     } while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted());
     throw new EnvironmentException(
-        "cannot connect to port %s of container %s at %s: the system must listen on all of its addresses%s%s"
+        "cannot connect to port %s of container %s at %s within %d s: the system must listen on all of its addresses%s%s"
             .formatted(
                 String.join(" and ", ports.stream().map(port -> "" + port.number()).toList()),
                 loan.name(),
                 String.join(", ", loan.addresses().values()),
+                limit.toSeconds(),
                 isFirst
                     ? ", and these must be reachable from this machine, which they are not with a remote engine, rootless Docker or Docker Desktop"
                     : "",
