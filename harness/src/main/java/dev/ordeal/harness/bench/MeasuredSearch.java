@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 final class MeasuredSearch {
   private static final int SHRINK_ATTEMPTS = 50_000;
-  private static final int SEEDS_ON_FIXED = 3;
+  private static final int SEEDS = 3;
 
   /** After so many like failures that did not count, further ones are not examined. */
   private static final int MOST_ALIKE = 3;
@@ -104,7 +104,10 @@ final class MeasuredSearch {
         Duration until = clock.read().plus(limits.shrinking());
         FailureStore.Kept kept =
             store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0, simulator);
-        counts = kept.scenario().isPresent() && passesWhenFixed(kept.scenario().get(), fresh.get());
+        counts =
+            kept.scenario().isPresent()
+                && passesWhenFixed(kept.scenario().get(), fresh.get())
+                && failsWithAnotherSeed(kept.scenario().get(), fresh.get());
         failures.add(
             new SearchResult.Found(
                 fresh.get().failure().kind(), seconds(), counts, kept.directory().toString()));
@@ -140,14 +143,31 @@ final class MeasuredSearch {
         && examined.stream().filter(failure::isLike).count() < (quotes ? 1 : MOST_ALIKE);
   }
 
+  /** A scenario that needs its own seed would pass on any version whose timing differs. */
+  private boolean failsWithAnotherSeed(Scenario scenario, Finding finding) throws TrialException {
+    TrialPlan plan = scenario.plan();
+    for (int i = 1; i <= SEEDS; i++) {
+      Scenario other = scenario.with(plan.change().seed(plan.seed() + i).plan());
+      Optional<Failure> failure = Failure.of(ScenarioTrial.run(other, quick(simulator, finding)));
+      if (failure.filter(finding.failure()::isShownBy).isPresent()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static TrialSimulator quick(TrialSimulator workers, Finding finding) {
+    return finding.repeatsWithKeptClasses() ? workers.keepingClasses() : workers;
+  }
+
   /** With some seeds the scenario may not reach its end, which shows neither. */
   private boolean passesWhenFixed(Scenario scenario, Finding finding) throws TrialException {
-    TrialSimulator quick = finding.repeatsWithKeptClasses() ? ofFixed.keepingClasses() : ofFixed;
+    TrialSimulator quick = quick(ofFixed, finding);
     TrialPlan plan = scenario.plan();
     Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
     boolean passed = false;
     try {
-      for (int i = 0; i < SEEDS_ON_FIXED; i++) {
+      for (int i = 0; i < SEEDS; i++) {
         TrialPlan other = plan.change().target(fixed).seed(plan.seed() + i).plan();
         SimulatedTrial run = ScenarioTrial.run(scenario.with(other), quick);
         if (Failure.of(run).isPresent()) {

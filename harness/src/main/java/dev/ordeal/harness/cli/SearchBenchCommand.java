@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
     description = "Measure how soon explore finds published and planted bugs without a hint.",
     footer = {
       "",
-      "A failure counts if its shrunk scenario passes on the fixed version; otherwise the search"
+      "A failure counts if its shrunk scenario fails with another seed too, and passes on the"
+          + " fixed version; otherwise the search"
           + " goes on. Times are medians of the processor time of one search thread with its"
           + " workers, start included and shrinking left out. '-' means that half of the searches"
           + " or more found nothing.",
