@@ -8,6 +8,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.runner.Inspection;
 import dev.ordeal.harness.runner.SimulatedState;
+import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -26,6 +27,7 @@ import dev.ordeal.report.log.LogLine;
 import dev.ordeal.report.log.NodeLogs;
 import dev.ordeal.report.log.SuspectRanking;
 import dev.ordeal.report.page.HtmlReport;
+import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -58,6 +61,9 @@ public final class Explainer {
 
   /** A line of {@code moments.jsonl}. */
   record Leaders(long time, Map<String, String> leaders) {}
+
+  /** Another such line: the event of a program at which a fault landed. */
+  record Trap(long time, String node, String trap) {}
 
   private final RunDirectory run;
   private final Scenario scenario;
@@ -138,8 +144,9 @@ public final class Explainer {
   }
 
   /**
-   * Records the leaders. A walk does not ask a Java program who leads, so the scenario is run again
-   * up to each of its last faults, and up to the earliest of the first suspects.
+   * Records the leaders and the traps. A walk does not ask a Java program who leads, so the
+   * scenario is run again up to each of its last faults, and up to the earliest of the first
+   * suspects.
    */
   private void askLeaders(
       RunDirectory told, SimulatedTrial trial, long failedAt, Suspects suspects, TrialSimulator way)
@@ -159,8 +166,21 @@ public final class Explainer {
     for (long nanos : moments.descendingSet().stream().limit(LOOKS_MAX).toList()) {
       SimulatedState state = ScenarioTrial.lookBefore(scenario, trial.begunAtNanos() + nanos, way);
       lines.append(JSON.writeValueAsString(new Leaders(nanos - 1, state.leaders()))).append('\n');
+      for (TimedEvent each : state.events()) {
+        if (each.sprung() && nanos == failedAt) {
+          lines.append(JSON.writeValueAsString(trap(each, trial))).append('\n');
+        }
+      }
     }
     Files.writeString(told.events(), lines, StandardOpenOption.APPEND);
+  }
+
+  private static Trap trap(TimedEvent timed, SimulatedTrial trial) {
+    ProgramEvent event = timed.event();
+    String kind = event.kind().name().toLowerCase(Locale.ROOT);
+    String words =
+        "%s %s \"%s\"".formatted(event.after() ? "after" : "before", kind, event.subject());
+    return new Trap(timed.atNanos() - trial.begunAtNanos(), event.host(), words);
   }
 
   private Suspects compare(

@@ -102,6 +102,7 @@ final class StoryWriter {
     StoryWriter writer = new StoryWriter(report, failure);
     writer.faults();
     report.events().leaderships().forEach(writer::leaders);
+    report.events().traps().forEach(writer::trap);
     log.forEach(writer::process);
     suspects.ifPresent(writer::suspects);
     writer.operations();
@@ -206,6 +207,11 @@ final class StoryWriter {
   /** Returns the nodes whose lanes get a mark when the fault begins or ends. */
   private static List<String> marked(FaultWindow fault) {
     return fault.fault().equals("partition") ? List.of() : fault.nodes();
+  }
+
+  private void trap(TrialEvents.Trap trap) {
+    String words = trap.node() + " is just " + trap.event();
+    show(new Moment(trap.nanos(), -1), Kind.DECIDING, trap.node(), words, "event");
   }
 
   private void leaders(TrialEvents.Leadership sample) {

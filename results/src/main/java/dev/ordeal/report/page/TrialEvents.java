@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param environmentNanos the simulated clock at the start of the trial
  * @param version the version that a node reported, or an empty text
  * @param leaderships the leaders, in order of time
+ * @param traps the events of programs at which a fault landed
  * @param remarks reasons to trust the verdict less, without a full stop
  * @param broken the first violation of an invariant
  */
@@ -33,11 +34,12 @@ record TrialEvents(
     long environmentNanos,
     String version,
     List<Leadership> leaderships,
+    List<Trap> traps,
     List<String> remarks,
     Optional<Broken> broken) {
   /** Stands for a missing file. */
   static final TrialEvents NONE =
-      new TrialEvents(null, 0, "", List.of(), List.of(), Optional.empty());
+      new TrialEvents(null, 0, "", List.of(), List.of(), List.of(), Optional.empty());
 
   private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -60,6 +62,9 @@ record TrialEvents(
    */
   record Broken(long nanos, String rule, boolean isStandstill) {}
 
+  /** An event in words, such as {@code before create "epoch.tmp"}. */
+  record Trap(long nanos, String node, String event) {}
+
   /** Reads the file up to its first damaged line, which {@code problems} then mentions. */
   static TrialEvents read(Path file, List<String> problems) {
     if (Files.notExists(file)) {
@@ -70,6 +75,7 @@ record TrialEvents(
     String version = "";
     Optional<Broken> broken = Optional.empty();
     List<Leadership> leaderships = new ArrayList<>();
+    List<Trap> traps = new ArrayList<>();
     List<String> remarks = new ArrayList<>();
     try (BufferedReader lines = Files.newBufferedReader(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -92,6 +98,12 @@ record TrialEvents(
                       json.path("time").asLong(),
                       json.path("broken").asText(),
                       json.path("standstill").asBoolean()));
+        } else if (json.path("trap").isTextual()) {
+          traps.add(
+              new Trap(
+                  json.path("time").asLong(),
+                  json.path("node").asText(),
+                  json.path("trap").asText()));
         } else if (json.path("remark").isTextual()) {
           remarks.add(json.path("remark").asText());
         }
@@ -103,6 +115,12 @@ record TrialEvents(
     }
     leaderships.sort(Comparator.comparingLong(Leadership::nanos));
     return new TrialEvents(
-        begunAt, environmentNanos, version, List.copyOf(leaderships), List.copyOf(remarks), broken);
+        begunAt,
+        environmentNanos,
+        version,
+        List.copyOf(leaderships),
+        traps.stream().distinct().toList(),
+        List.copyOf(remarks),
+        broken);
   }
 }

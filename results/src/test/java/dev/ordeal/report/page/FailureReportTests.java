@@ -202,6 +202,19 @@ class FailureReportTests {
   }
 
   @Test
+  void tells_at_which_event_a_fault_landed() throws IOException {
+    RunDirectory run = failedAssertion(directory, "Lost.");
+    String trap = "{\"time\":1000000000,\"node\":\"app\",\"trap\":\"before fsync log\"}\n";
+    run.write(run.events(), Files.readString(run.events()) + trap);
+
+    HtmlReport.write(run);
+
+    assertThat(HtmlReport.markdown(run))
+        .content()
+        .containsSubsequence("app is just before fsync log", "Kill app");
+  }
+
+  @Test
   void names_a_damaged_file_of_moments() throws IOException {
     RunDirectory run = failedAssertion(directory, "Lost.");
     run.write(run.events(), Files.readString(run.events()) + "{\"tim");
