@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A server from Maven Central that holds a set of numbers. Each subclass is a source file among the
@@ -45,6 +46,16 @@ public abstract class Server {
   /** Returns a program with that class path. */
   protected final JavaProgram java(String mainClass) {
     return JavaProgram.of(classPath, mainClass);
+  }
+
+  /**
+   * Returns the options that open these packages of {@code java.base}, which have blanks between
+   * them.
+   */
+  protected static String[] opens(String packages) {
+    return Stream.of(packages.split(" ", -1))
+        .map(each -> "--add-opens=java.base/" + each + "=ALL-UNNAMED")
+        .toArray(String[]::new);
   }
 
   /** Starts the nested class {@code Node} with the node's host, and then those of all nodes. */
@@ -85,8 +96,11 @@ public abstract class Server {
     return 1;
   }
 
-  /** Returns the faults that it is run with; a single node has no links to cut. */
+  /**
+   * Returns the faults that it is run with. A single server is n1, and n2 relays some clients to
+   * it.
+   */
   public String faults() {
-    return nodes() == 1 ? "kill" : "kill,partition";
+    return nodes() == 1 ? "kill:n1,partition" : "kill,partition";
   }
 }

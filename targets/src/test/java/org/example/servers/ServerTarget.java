@@ -78,7 +78,9 @@ record ServerTarget(String source) implements Target {
   @Override
   public Launch launch(NodeView view) {
     try {
-      return server().launch(view);
+      return server().nodes() == 1 && view.node().equals("n2")
+          ? Launch.of(server().java("servers.Items").arguments("n1").command(view))
+          : server().launch(view);
     } catch (Exception e) {
       throw new IllegalStateException("cannot launch " + source + ": " + e, e);
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class ServersTests {
   private static final int MOST_LINES = 60;
+  private static final int MOST_COLUMNS = 120;
 
   private static final List<String> NIGHTLY =
       List.of(
@@ -45,6 +46,8 @@ class ServersTests {
           "HttpCore",
           "Grpc",
           "AeronCluster",
+          "Cassandra",
+          "KafkaStreams",
           "Ignite",
           "Infinispan",
           "JGroups",
@@ -77,13 +80,15 @@ class ServersTests {
   @ParameterizedTest
   @MethodSource("nightly")
   void a_server_returns_and_repeats(String source) throws Exception {
-    assertThat(Sources.text(source).lines()).hasSizeLessThanOrEqualTo(MOST_LINES);
+    assertThat(Sources.text(source).lines())
+        .hasSizeLessThanOrEqualTo(MOST_LINES)
+        .allMatch(line -> line.length() <= MOST_COLUMNS);
     ServerTarget target = new ServerTarget(source);
     returnsAndRepeats(
         Trial.named(target.name())
             .target(target)
             .workload(set())
-            .nodes(target.server().nodes())
+            .nodes(Math.max(2, target.server().nodes()))
             .nemesis(target.server().faults()));
   }
 
@@ -121,8 +126,7 @@ class ServersTests {
 
     assertThat(first.verdict().status()).as(first::account).isEqualTo(Verdict.Status.VALID);
     List<Event> events = first.history().events();
-    assertThat(events.stream().anyMatch(event -> event.operation().f().equals("start-partition")))
-        .isEqualTo(first.plan().nodes() > 1);
+    assertThat(events).anyMatch(event -> event.operation().f().equals("start-partition"));
     assertThat(events)
         .filteredOn(event -> event.operation().f().equals("start-kill"))
         .isNotEmpty()

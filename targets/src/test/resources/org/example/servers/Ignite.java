@@ -16,9 +16,9 @@ public class Ignite extends org.example.servers.Server {
 
   public Launch launch(NodeView view) {
     JavaProgram node = java("servers.Ignite$Node").property("IGNITE_UPDATE_NOTIFIER", "false");
-    for (String each : "java.io java.lang java.lang.invoke java.nio java.util java.util.concurrent java.util.concurrent.atomic java.util.concurrent.locks jdk.internal.access jdk.internal.misc sun.nio.ch".split(" ")) {
-      node = node.options("--add-opens=java.base/" + each + "=ALL-UNNAMED");
-    }
+    node = node.options(opens("java.io java.lang java.lang.invoke java.nio java.util java.util.concurrent"))
+        .options(opens("java.util.concurrent.atomic java.util.concurrent.locks"))
+        .options(opens("jdk.internal.access jdk.internal.misc sun.nio.ch"));
     return Launch.of(node.command(view));
   }
 

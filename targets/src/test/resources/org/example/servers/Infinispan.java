@@ -19,7 +19,8 @@ public class Infinispan extends org.example.servers.Server {
     public static void main(String[] arguments) throws Exception {
       var manager = new DefaultCacheManager(GlobalConfigurationBuilder.defaultClusteredBuilder().build());
       ConfigurationBuilder items = new ConfigurationBuilder();
-      items.clustering().cacheMode(CacheMode.REPL_SYNC).partitionHandling().whenSplit(PartitionHandling.DENY_READ_WRITES);
+      items.clustering().cacheMode(CacheMode.REPL_SYNC)
+          .partitionHandling().whenSplit(PartitionHandling.DENY_READ_WRITES);
       Cache<Long, Boolean> cache = manager.createCache("items", items.build());
       Items.serve(request -> {
         if (manager.getMembers().size() < 2) throw new IllegalStateException("alone");

@@ -2,7 +2,7 @@ package servers;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.*;
-import java.net.InetSocketAddress;
+import java.net.*;
 import java.nio.file.*;
 import java.util.concurrent.Executors;
 
@@ -28,6 +28,29 @@ public final class Items {
       }
     });
     server.start();
+  }
+
+  /** Relays connections to the given host, so that a partition can cut a single server from clients. */
+  public static void main(String[] arguments) throws IOException {
+    for (ServerSocket listener = new ServerSocket(7000); ; ) {
+      Socket client = listener.accept();
+      new Thread(() -> {
+        try (client; Socket server = new Socket(arguments[0], 7000)) {
+          new Thread(() -> copy(client, server)).start();
+          copy(server, client);
+        } catch (IOException e) {
+          System.out.println("not relayed: " + e);
+        }
+      }).start();
+    }
+  }
+
+  private static void copy(Socket from, Socket to) {
+    try (to) {
+      from.getInputStream().transferTo(to.getOutputStream());
+    } catch (IOException e) {
+      // One side has gone, and the other one is closed now.
+    }
   }
 
   /** Adds a number, or with "null" returns all in JSON. */
