@@ -68,13 +68,15 @@ class IdleFaultsTests {
 
   @Test
   void a_single_node_has_no_links_to_cut_or_impair() throws Exception {
-    for (String nemesis : List.of("partition", "kill,loss", "partition:one@1s+1s")) {
+    for (String nemesis : List.of("partition", "loss,delay", "kill@1s+1s,partition:one@1s+1s")) {
       assertThatThrownBy(() -> trial().nodes(1).nemesis(nemesis).run())
           .hasMessageContaining("needs links between nodes");
     }
     assertThat(faults(trial().nodes(1).timeLimit(Duration.ofMinutes(1))))
         .extracting(FaultWindow::fault)
         .containsOnly("kill", "pause");
+    assertThat(trial().nodes(1).nemesis("kill,loss").run().remarks())
+        .contains("there is one node, so these faults of links were left out: loss");
   }
 
   @Test

@@ -10,6 +10,8 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.Version;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
@@ -58,7 +60,7 @@ public final class TrialJson {
         }
         case "on" -> {
           json.put("environment", plan.environment().name());
-          putUnlessEmpty(json, "environmentSettings", plan.environment().settings());
+          putUnlessEmpty(json, "environmentSettings", environmentSettings(plan));
         }
         case "workload" -> json.put("workload", workload(plan.workload()));
         case "nodes" -> json.put("nodes", plan.nodeNames());
@@ -76,6 +78,17 @@ public final class TrialJson {
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a plan can always be written as JSON", e);
     }
+  }
+
+  /** Includes the usual date of simulated Java programs, which is not the day of the run. */
+  private static Map<String, Object> environmentSettings(TrialPlan plan) {
+    Map<String, Object> settings = new LinkedHashMap<>(plan.environment().settings());
+    if (plan.environment() instanceof SimEnvironment
+        && plan.target().simulated().isEmpty()
+        && plan.target().messageProgram().isEmpty()) {
+      settings.putIfAbsent("date", ProgramWorld.DEFAULT.date().toString());
+    }
+    return settings;
   }
 
   @SuppressWarnings("deprecation")

@@ -5,8 +5,10 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.LinkFault;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.PartitionFault;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A single node has no links, so faults of links would do nothing there. */
 final class SingleNode {
@@ -15,13 +17,27 @@ final class SingleNode {
 
   private SingleNode() {}
 
-  /** Returns the nemesis of a plan; for a single node, a general one loses the faults of links. */
+  /** Returns the nemesis of a plan; a single node's draws from the other faults, if it has any. */
   static NemesisPlan nemesis(TrialPlan plan) {
     NemesisPlan nemesis = plan.nemesis();
-    return plan.nodeNames().size() > 1 || !GENERAL.contains(nemesis.text())
-        ? nemesis
-        : NemesisPlan.random(
-            nemesis.text(), nemesis.faults().stream().filter(each -> !isOfLinks(each)).toList());
+    if (plan.nodeNames().size() > 1 || !nemesis.timetable().isEmpty()) {
+      return nemesis;
+    }
+    List<Fault> others = nemesis.faults().stream().filter(each -> !isOfLinks(each)).toList();
+    return others.isEmpty() ? nemesis : NemesisPlan.random(nemesis.text(), others);
+  }
+
+  /** Returns a note on the faults that were asked for by name, and are left out. */
+  static Optional<String> remark(TrialPlan plan) {
+    String left =
+        plan.nemesis().faults().stream()
+            .filter(SingleNode::isOfLinks)
+            .map(Fault::family)
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return plan.nodeNames().size() > 1 || left.isEmpty() || GENERAL.contains(plan.nemesis().text())
+        ? Optional.empty()
+        : Optional.of("there is one node, so these faults of links were left out: " + left);
   }
 
   /** Returns why a fault that was asked for by name is impossible. */

@@ -459,6 +459,7 @@ public final class TrialLifecycle {
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();
     List<String> remarks = new ArrayList<>(seen.remarks());
+    SingleNode.remark(plan).ifPresent(remarks::add);
     boolean isInvalid = verdict.status() == Verdict.Status.INVALID;
     if ((isInvalid || SimEnvironment.runsTwice(plan.environment())) && trace.isPresent()) {
       listener.said("running it again, to see whether its seed repeats it");

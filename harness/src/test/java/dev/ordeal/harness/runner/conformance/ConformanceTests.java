@@ -61,6 +61,7 @@ class ConformanceTests {
           }
         });
     assertThat(differences).containsOnlyKeys(listed());
+    assertThat(result.run().path().resolve("trial.json")).content().contains("\"2026-01-01\"");
     assertThat(result.remarks()).anyMatch(remark -> remark.contains("its machine cannot run: ls"));
   }
 
