@@ -44,6 +44,8 @@ class ServersTests {
           "ReactorNetty",
           "Grizzly",
           "HttpCore",
+          "Pekko",
+          "Sshd",
           "Grpc",
           "AeronCluster",
           "Cassandra",

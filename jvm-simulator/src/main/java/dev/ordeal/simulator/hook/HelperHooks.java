@@ -76,10 +76,16 @@ public final class HelperHooks {
       return null;
     }
     List<String> words = new ArrayList<>(builder.command());
+    if (words.size() > 1 && nameOf(words.get(0)).equals("env")) {
+      words.remove(0);
+    }
     words.set(0, nameOf(words.get(0)));
     boolean isShell =
         words.size() == 3 && SHELLS.contains(words.get(0)) && words.get(1).equals("-c");
-    String line = isShell ? words.get(2).strip() : String.join(" ", words);
+    String line =
+        isShell
+            ? words.get(2).replaceAll("2> ?(/dev/null|&1)", "").strip()
+            : String.join(" ", words);
     if (DOES_MORE.matcher(line).find()
         || !Stream.of(line.split("\\|", -1)).allMatch(HelperHooks::onlyAsks)) {
       throw Refusals.refused(

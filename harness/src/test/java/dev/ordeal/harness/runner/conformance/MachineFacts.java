@@ -54,7 +54,9 @@ final class MachineFacts {
     fact("disk of no file", () -> folder.resolve("none").toFile().getUsableSpace());
     fact("loopback interface", MachineFacts::loopback);
     fact("unknown interface", () -> NetworkInterface.getByName("none0"));
-    fact("name of the system", () -> output("uname", "-s") + output("sh", "-c", "uname"));
+    fact(
+        "name of the system",
+        () -> output("uname", "-s") + output("/usr/bin/env", "sh", "-c", "uname 2>&1"));
     fact("other programs", () -> thrown(() -> output("ls", folder.toString())));
     fact("changes of a folder", () -> watch(Files.createDirectory(folder.resolve("watched"))));
     fact("`WatchService`", () -> seesShortLife(Files.createDirectory(folder.resolve("brief"))));
