@@ -20,17 +20,17 @@ public class AeronCluster extends org.example.servers.Server {
         archive.dir=data/archive archive.threading.mode=SHARED archive.segment.file.length=1m cluster.dir=data/cluster
         archive.control.channel=%1$s:9001 archive.replication.channel=%1$s:0 cluster.replication.channel=%1$s:0
         cluster.member.id=%2$s cluster.members=%3$s cluster.max.sessions=100 cluster.message.timeout=1s
-        cluster.log.channel=aeron:udp?term-length=64k cluster.ingress.channel=aeron:udp cluster.egress.channel=%1$s:9020
+        cluster.log.channel=aeron:udp?term-length=64k cluster.ingress.channel=aeron:udp
         """.formatted("aeron:udp?endpoint=" + view.node(), view.nodes().indexOf(view.node()), members);
     JavaProgram node = java("servers.AeronCluster$Node").options(opens("jdk.internal.misc java.util.zip"));
     for (String each : settings.split("\\s")) node = node.options("-Daeron." + each);
-    return Launch.of(node.command(view));
+    return Launch.of(node.arguments("aeron:udp?endpoint=" + view.node() + ":9020").command(view));
   }
 
   public static class Node {
+    static final String INGRESS = "0=n1:9002,1=n2:9002,2=n3:9002";
     public static void main(String[] arguments) throws Exception {
-      // Waits until the files of the killed process count as abandoned.
-      if (new java.io.File("data/archive").exists()) Thread.sleep(11_000);
+      if (new java.io.File("data/archive").exists()) Thread.sleep(11_000); // Until its old files count as abandoned.
       io.aeron.cluster.ClusteredMediaDriver.launch();
       List<String> items = new ArrayList<>();
       Class<?>[] type = {ClusteredService.class};
@@ -46,7 +46,7 @@ public class AeronCluster extends org.example.servers.Server {
       var aeron = io.aeron.Aeron.connect();
       Items.serve(request -> {
         String[] answer = {null};
-        Context context = new Context().aeron(aeron).ingressEndpoints("0=n1:9002,1=n2:9002,2=n3:9002")
+        Context context = new Context().aeron(aeron).ingressEndpoints(INGRESS).egressChannel(arguments[0])
             .egressListener((id, time, message, at, length, header) -> answer[0] = message.getStringAscii(at));
         try (var client = io.aeron.cluster.client.AeronCluster.connect(context)) {
           var message = new ExpandableArrayBuffer();
