@@ -102,6 +102,22 @@ public final class Simulation implements AutoCloseable {
         });
   }
 
+  /**
+   * Does work that is no part of the simulation, such as fetching libraries. Between steps, the
+   * threads that it creates then take no ids from programs, whose random numbers depend on them.
+   */
+  public <T, E extends Exception> T outside(Host.Loading<T, E> work) throws E {
+    if (loop.current() != null) {
+      return work.load();
+    }
+    CurrentLoop.set(null);
+    try {
+      return work.load();
+    } finally {
+      CurrentLoop.set(loop);
+    }
+  }
+
   /** Returns the virtual time in nanoseconds since the simulation began. */
   public long now() {
     return loop.now();

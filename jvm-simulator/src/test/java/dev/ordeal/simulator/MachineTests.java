@@ -19,6 +19,7 @@ class MachineTests {
             "start n1 Machine figures",
             "wait 100",
             "again",
+            "outside",
             "start n1 Machine figures",
             "wait 100",
             "full n1",

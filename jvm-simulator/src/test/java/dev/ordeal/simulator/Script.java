@@ -64,6 +64,10 @@ final class Script {
       System.out.println("trace " + simulation.trace().hash());
       return;
     }
+    if (words.get(0).equals("outside")) {
+      simulation.outside(() -> new Thread(() -> {}));
+      return;
+    }
     if (words.get(0).equals("notes")) {
       simulation.notes().forEach(note -> System.out.println("note: " + note));
       return;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,7 +55,7 @@ public final class Machine {
                 .map(pool -> pool.getUsage().getUsed())
                 .toList());
         System.out.println(new Object().hashCode() + " " + new Thing().hashCode());
-        System.out.println(comparisonsOfSkipList());
+        System.out.println(comparisonsOfSkipList() + " " + ThreadLocalRandom.current().nextInt());
       }
       case "identities" -> {
         Object[] data = {

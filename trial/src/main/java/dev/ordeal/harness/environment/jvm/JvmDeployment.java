@@ -116,8 +116,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     hosts.forEach((node, host) -> addresses.put(node, host.address().getHostAddress()));
     for (String node : nodes) {
       Path home = directory.nodeDirectory(node);
-      Launch launch =
-          NodeLaunch.of(target, new SimulatedView(node, addresses, target.ports(), home));
+      SimulatedView view = new SimulatedView(node, addresses, target.ports(), home);
+      Launch launch = simulation.outside(() -> NodeLaunch.of(target, view));
       directory.makeNode(node, launch.files());
       Host host = hosts.get(node);
       JavaCommand command = JavaCommand.parse(launch, home);
