@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The table of servers in the manual: each runs as published, is killed and serves again, and gives
@@ -39,7 +39,6 @@ class ServersTests {
           "Jetty",
           "Undertow",
           "Vertx",
-          "Netty",
           "ReactorNetty",
           "Grizzly",
           "HttpCore",
@@ -54,7 +53,6 @@ class ServersTests {
           "JGroups",
           "ActiveMq",
           "Artemis",
-          "H2",
           "Derby",
           "Hsqldb");
 
@@ -72,9 +70,10 @@ class ServersTests {
     }
   }
 
-  @Test
-  void tomcat_returns_and_repeats() throws Exception {
-    a_server_returns_and_repeats("Tomcat");
+  @ParameterizedTest
+  @ValueSource(strings = {"Tomcat", "Netty", "H2"})
+  void a_small_server_returns_and_repeats(String source) throws Exception {
+    a_server_returns_and_repeats(source);
   }
 
   @Tag("nightly")
