@@ -75,8 +75,6 @@ public final class BenchmarkProcess implements AutoCloseable {
   /**
    * Runs one search of {@code ordeal bench search}, with the tuning options of this JVM.
    *
-   * @param limit the processor time after which it gives up
-   * @param shrinkLimit the processor time for shrinking one failure
    * @param store where its failures are kept
    * @throws IOException with one line, if the search breaks off
    */
