@@ -36,7 +36,10 @@ class ReplayProgramTests {
     Path plan = store.resolve("register/latest/trial.json").toRealPath();
     Files.writeString(
         plan,
-        Files.readString(plan).replace("\"sim\"", "\"local\"").replace("kill:one@1s+1s", "none"));
+        Files.readString(plan)
+            .replace("\"sim\"", "\"local\"")
+            .replaceFirst("\"environmentSettings\"[^}]*},", "")
+            .replace("kill:one@1s+1s", "none"));
 
     Result again = run("replay " + plan + " --on sim");
 
