@@ -25,18 +25,18 @@ import org.junit.jupiter.api.io.TempDir;
 class PublishedFindingsTests {
   @TempDir private Path directory;
 
-  /** These run at the same time, since load cannot change a simulation. */
   @Test
   void some_fail_and_pass_on_simulated_nodes() throws Exception {
     require(SimulatorJvm::find);
-    show("microraft", "kafka");
+    show("microraft");
   }
 
+  /** These run at the same time, since load cannot change a simulation. */
   @Tag("nightly")
   @Test
   void more_fail_and_pass_on_simulated_nodes() throws Exception {
     require(SimulatorJvm::find);
-    show("zookeeper", "jgroups-raft");
+    show("zookeeper", "jgroups-raft", "kafka");
   }
 
   /** These run at the same time too, since they mostly wait. */
