@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  */
 public final class Explorer {
   private static final long PROGRESS_MILLIS = 1_000;
-  private static final long OTHER_KIND_NANOS = 30_000_000_000L;
+  private static final long OTHER_KIND_NANOS = 15_000_000_000L;
 
   /**
    * The limits of an exploration.
