@@ -44,7 +44,11 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
       Move.Call call =
           new Move.Call(
               event.time(), event.index(), event.process() % clients, event.operation(), success);
-      boolean refused = end.filter(each -> each.type() == EventType.FAIL).isPresent();
+      // A request that was under way at a fault can leave a trace, such as a session, and still
+      // fail.
+      boolean refused =
+          end.filter(each -> each.type() == EventType.FAIL && !hasFault(history, event, each))
+              .isPresent();
       if (success.isPresent()) {
         inVain.clear();
         unanswered.clear();
@@ -56,6 +60,12 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
       }
     }
     return new Moves(made, unanswered);
+  }
+
+  private static boolean hasFault(History history, Event from, Event to) {
+    return history.events().stream()
+        .anyMatch(
+            each -> each.isNemesis() && each.index() > from.index() && each.index() < to.index());
   }
 
   /** Returns the completion of each operation, by the index of its invocation. */

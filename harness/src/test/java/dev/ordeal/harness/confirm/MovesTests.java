@@ -66,6 +66,16 @@ class MovesTests {
   }
 
   @Test
+  void a_request_that_was_under_way_at_a_fault_remains_although_it_failed() {
+    add(1, 0, EventType.INVOKE, new Operation("write", "k", 1L));
+    fault(2, "start", "kill", 1, "n2");
+    add(3, 0, EventType.FAIL, new Operation("write", "k", 1L));
+    write(4, EventType.FAIL);
+
+    assertThat(moves().made()).extracting(Move::atNanos).containsExactly(SECOND, 2 * SECOND);
+  }
+
+  @Test
   void a_paused_node_does_not_run_before_it_is_killed_but_a_killed_one_starts_before_its_pause() {
     fault(0, "start", "pause", 1, "n1");
     fault(1, "stop", "pause", 1, "n1");
