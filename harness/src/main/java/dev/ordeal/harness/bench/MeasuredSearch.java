@@ -148,7 +148,7 @@ final class MeasuredSearch {
     TrialPlan plan = scenario.plan();
     for (int i = 1; i <= SEEDS; i++) {
       Scenario other = scenario.with(plan.change().seed(plan.seed() + i).plan());
-      Optional<Failure> failure = Failure.of(ScenarioTrial.run(other, quick(simulator, finding)));
+      Optional<Failure> failure = Failure.of(ScenarioTrial.run(other, finding.quickest(simulator)));
       if (failure.filter(finding.failure()::isShownBy).isPresent()) {
         return true;
       }
@@ -156,13 +156,9 @@ final class MeasuredSearch {
     return false;
   }
 
-  private static TrialSimulator quick(TrialSimulator workers, Finding finding) {
-    return finding.repeatsWithKeptClasses() ? workers.keepingClasses() : workers;
-  }
-
   /** With some seeds the scenario may not reach its end, which shows neither. */
   private boolean passesWhenFixed(Scenario scenario, Finding finding) throws TrialException {
-    TrialSimulator quick = quick(ofFixed, finding);
+    TrialSimulator quick = finding.quickest(ofFixed);
     TrialPlan plan = scenario.plan();
     Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
     boolean passed = false;

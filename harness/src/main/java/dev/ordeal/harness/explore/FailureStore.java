@@ -197,7 +197,7 @@ public final class FailureStore {
       TrialSimulator simulator)
       throws TrialException {
     Scenario whole = Scenario.of(plan, result.history(), Optional.of(finding.failure().kind()));
-    Scenario shrunk = Shrinking.of(whole, attempts, enough, quick(finding, simulator));
+    Scenario shrunk = Shrinking.of(whole, attempts, enough, finding.quickest(simulator));
     // Make sure that the stored scenario fails as stated.
     SimulatedTrial last = ScenarioTrial.run(shrunk, simulator);
     if (Failure.of(last).map(Failure::kind).equals(shrunk.expected())) {
@@ -212,15 +212,11 @@ public final class FailureStore {
     return Optional.empty();
   }
 
-  private static TrialSimulator quick(Finding finding, TrialSimulator simulator) {
-    return finding.repeatsWithKeptClasses() ? simulator.keepingClasses() : simulator;
-  }
-
   /** Returns the shortest scenario that fails with new classes too. */
   private static Optional<Shrunk> shrinkWalk(
       TrialPlan plan, Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException {
-    TrialSimulator quick = quick(finding, simulator);
+    TrialSimulator quick = finding.quickest(simulator);
     SimulatedTrial failed;
     try {
       failed = quick.run(plan);

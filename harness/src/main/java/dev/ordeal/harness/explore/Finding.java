@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 
 /**
@@ -53,5 +54,10 @@ public record Finding(
     public String word() {
       return word;
     }
+  }
+
+  /** Returns the fastest view of a simulator that still repeats this failure. */
+  public TrialSimulator quickest(TrialSimulator simulator) {
+    return repeatsWithKeptClasses ? simulator.keepingClasses() : simulator;
   }
 }
