@@ -103,8 +103,9 @@ public final class Simulation implements AutoCloseable {
   }
 
   /**
-   * Does work that is no part of the simulation, such as fetching libraries. Between steps, the
-   * threads that it creates then take no ids from programs, whose random numbers depend on them.
+   * Runs work outside the simulation, such as fetching libraries. If it is called between steps,
+   * threads that the work creates get real ids. Simulated ids would shift those of later threads,
+   * and with them the random numbers of programs.
    */
   public <T, E extends Exception> T outside(Host.Loading<T, E> work) throws E {
     if (loop.current() != null) {

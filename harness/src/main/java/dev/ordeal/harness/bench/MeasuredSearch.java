@@ -137,7 +137,7 @@ final class MeasuredSearch {
   }
 
   private boolean isWanted(Failure failure) {
-    // The program's own words name a defect, whereas many defects give a wrong answer or none.
+    // A quoted exception identifies its defect, so one example is enough. Other failures do not.
     boolean quotes = !failure.isWrongAnswer() && !failure.cause().isEmpty();
     return (failure.isWrongAnswer() || !limits.onlyWrongAnswers())
         && examined.stream().filter(failure::isLike).count() < (quotes ? 1 : MOST_ALIKE);

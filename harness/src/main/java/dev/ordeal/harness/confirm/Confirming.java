@@ -53,7 +53,10 @@ public final class Confirming {
   private final Environment environment;
   private final Faults faults;
 
-  /** How the next try keeps time. Either way can miss a window, so each miss changes it. */
+  /**
+   * Whether the next try lets the clock run while a fault ends. Each miss flips it, since either
+   * choice can miss a window.
+   */
   private boolean hurries;
 
   private Confirming(

@@ -77,8 +77,8 @@ record Rehearsal(
   }
 
   /**
-   * Returns whether the replay needs the cluster's state before a move. Moves at a trap get none,
-   * because there is no time to query the nodes while a thread is blocked.
+   * Returns whether the replay needs the cluster's state before a move. A move at a trap does not:
+   * the trap blocks a thread, so the move must follow before the nodes could be queried.
    */
   private static boolean needsState(int number, Move move, List<Hold> holds) {
     if (number == 0) {

@@ -52,10 +52,10 @@ public final class FailureStore {
    */
   public record Kept(Path directory, Optional<Scenario> scenario) {}
 
-  /** Is told of a finding as soon as it is stored, by one thread at a time. */
+  /** Receives each finding as soon as it is stored. Calls never overlap. */
   @FunctionalInterface
   public interface Listener {
-    /** Receives the finding and where it is. */
+    /** Called with the finding and its stored run. */
     void kept(Finding finding, Kept kept) throws IOException;
   }
 
@@ -104,7 +104,7 @@ public final class FailureStore {
    * Stores findings, several at a time and wrong answers first.
    *
    * @param limit how long a finding may be shrunk
-   * @return what was stored, in the order of the findings
+   * @return one entry for each finding, in the same order as {@code findings}
    * @throws TrialException if the harness failed
    * @throws IOException if a file cannot be written
    */

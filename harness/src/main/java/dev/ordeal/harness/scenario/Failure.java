@@ -74,7 +74,7 @@ public record Failure(String kind, String words, String cause) {
     return of(trial.violations(), trial.verdict(), trial.history());
   }
 
-  /** The same for a trial in any environment. */
+  /** Returns the failure of a trial in any environment; empty if it passed. */
   public static Optional<Failure> of(
       List<ObservedViolation> violations, Verdict verdict, History history) {
     return of(violations, verdict).map(failure -> failure.ifLost(verdict, history));

@@ -24,8 +24,8 @@ public final class ScenarioTrial {
   public static final String STEPS = "steps.scenario";
 
   /**
-   * More than a step of a simulated thread takes. A step can jump over the time of a look, and the
-   * fault that follows its answer would then come first.
+   * How much earlier {@link #lookBefore} looks. It exceeds one step of a simulated thread, because
+   * a step could otherwise pass the requested time and let the next fault happen first.
    */
   private static final long MARGIN_NANOS = 100_000;
 

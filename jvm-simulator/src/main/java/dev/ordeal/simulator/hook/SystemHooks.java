@@ -227,8 +227,8 @@ public final class SystemHooks {
   }
 
   /**
-   * Keeps what a new weak or soft reference refers to until the process ends. The key of a thread's
-   * local variable is left alone: nobody can miss it, and locks make many such references.
+   * Keeps the referent of a new weak or soft reference alive until the process ends. {@link
+   * ThreadLocal} keys are exempt: a program cannot see them being collected, and locks create many.
    */
   public static void referred(Reference<?> reference, Object referent) {
     SimulatedProcess process = referent instanceof ThreadLocal ? null : Running.process();

@@ -15,7 +15,7 @@ public final class Limits {
   public static final int FORMS = 3_000_000;
 
   /**
-   * The lists and objects within one JSON record, each of which takes far more memory than its
+   * The maximum number of lists and objects in one JSON record. Each takes far more memory than its
    * text.
    */
   public static final int JSON_COLLECTIONS = 500_000;

@@ -54,7 +54,7 @@ public final class SuspectRanking {
    * @param exactly with its numbers, on its node
    */
   public record Suspect(LogLine line, int anywhere, int onNode, int exactly) {
-    /** Says how rare the line is in the passing runs, of which there are {@code passing}. */
+    /** Describes how often the line occurs in passing runs; {@code passing} is their number. */
     public String words(int passing) {
       if (anywhere == 0) {
         return "in no passing run";

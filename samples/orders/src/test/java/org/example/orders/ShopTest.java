@@ -33,7 +33,7 @@ class ShopTest {
     var accepted = Stream.of("a", "b", "c", "d", "e", "f").filter(id -> order(shop, id)).toList();
     world.heal();
 
-    assertThat(order(shop, "last")).isTrue(); // It is charged after all that is delivered again.
+    assertThat(order(shop, "last")).isTrue(); // Redelivered orders are charged before this one.
     world.eventually(() -> assertThat(charges(sql)).contains("last"));
     assertThat(charges(sql)).containsAll(accepted).doesNotHaveDuplicates();
   }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** The user's own servers, of which any may be the primary, or become it. */
+/** PostgreSQL servers that the user has set up. Any of them may be or become the primary. */
 record JoinedPostgres(PostgresTarget postgres) implements Target {
   @Override
   public String name() {

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** The user's own servers. They have no port for a Sentinel, so {@link RedisNode} asks them. */
+/**
+ * Redis servers that the user has set up. They have no Sentinel port, so {@link RedisNode} asks the
+ * servers which is the master.
+ */
 record JoinedRedis(RedisTarget redis) implements Target {
   @Override
   public String name() {

@@ -16,7 +16,7 @@ public interface NodeFiles {
   void collectFiles(Path nodes, boolean withData) throws IOException;
 
   /**
-   * Does so for one node whose files are on this machine.
+   * Copies the files of one node that runs on this machine.
    *
    * @param files resolves a name in the node's directory
    */

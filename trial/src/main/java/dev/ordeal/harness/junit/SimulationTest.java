@@ -49,7 +49,10 @@ public @interface SimulationTest {
   /** How many seeds to try at most. */
   int seeds() default 100;
 
-  /** The real time after the first run at which no further seed begins. Shrinking gets the same. */
+  /**
+   * The real time for starting new seeds, counted from the end of the first run. Shrinking has a
+   * budget of the same size.
+   */
   String budget() default "2m";
 
   /** The simulated time after which a run that has not ended fails. */

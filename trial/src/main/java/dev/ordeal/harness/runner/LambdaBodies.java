@@ -21,7 +21,7 @@ final class LambdaBodies {
     String name = "/" + type.getName().replace('.', '/') + ".class";
     try (InputStream file = type.getResourceAsStream(name)) {
       if (file == null) {
-        throw new IOException("there is no file " + name);
+        throw new IOException("cannot find the class file " + name);
       }
       return of(new DataInputStream(new ByteArrayInputStream(file.readAllBytes())));
     }

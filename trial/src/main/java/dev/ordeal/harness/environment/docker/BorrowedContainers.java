@@ -82,7 +82,7 @@ final class BorrowedContainers {
     return links.get();
   }
 
-  /** Starts a container; returns what was observed of its network, if anything. */
+  /** Starts a container, and returns the observed effect on its network, if there is one. */
   synchronized Optional<Effect> start(Loan loan) {
     if (isClosed) {
       throw new IllegalStateException("the cluster is closed");
