@@ -45,6 +45,22 @@ class DiskTests {
   }
 
   @Test
+  void the_data_of_a_failed_force_is_kept_if_it_is_written_again() throws Exception {
+    assertThat(
+            Script.run(
+                "start n1 Disk pages",
+                "wait 150",
+                "unable n1",
+                "wait 500",
+                "start n1 Disk rewrite",
+                "wait 100",
+                "power-off n1",
+                "start n1 Disk content",
+                "wait 100"))
+        .contains("n1: page 2: Input/output error", "n1: pages 1 2 3");
+  }
+
+  @Test
   void a_disk_can_be_slow_or_full() throws Exception {
     assertThat(Script.run("slow n1", "start n1 Disk pages", "wait 500", "full n1", "wait 900"))
         .contains("n1: page 1 forced slowly", "n1: page 3: No space left on device");

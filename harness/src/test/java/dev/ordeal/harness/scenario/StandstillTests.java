@@ -128,6 +128,29 @@ class StandstillTests {
   }
 
   @Test
+  void our_node_survives_a_power_failure_after_it_has_recovered_from_a_failed_fsync()
+      throws Exception {
+    String text =
+        """
+        target paxos simulate="program"
+        nodes 3
+        fail-fsync n1
+        write n2
+        wait 1s
+        back n1
+        read n1
+        power n1
+        back n1
+        read n1
+        """;
+    Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
+
+    SimulatedTrial run = ScenarioTrial.run(scenario, SIMULATOR.keepingClasses());
+
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+  }
+
+  @Test
   void the_steps_of_a_walk_with_faults_at_events_repeat_it_exactly() throws Exception {
     TrialSimulator quick = SIMULATOR.keepingClasses();
     int struck = 0;

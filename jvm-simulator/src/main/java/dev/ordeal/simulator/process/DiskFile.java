@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.process;
 
 import static dev.ordeal.simulator.process.FileContent.BLOCK;
+import static dev.ordeal.simulator.process.FileContent.PAGE;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,6 +41,9 @@ final class DiskFile {
   /** What it held when it could not be forced; null if it always could. */
   private FileContent failed;
 
+  /** The pages that programs have written since then. */
+  private final BitSet rewritten = new BitSet();
+
   /** What it held after one of the writes since the last force, each with the same chance. */
   private State between;
 
@@ -63,6 +67,9 @@ final class DiskFile {
 
   void wrote(long from, long to) {
     changed.set((int) (from / BLOCK), (int) ((to - 1) / BLOCK) + 1);
+    if (failed != null) {
+      rewritten.set((int) (from / PAGE), (int) ((to - 1) / PAGE) + 1);
+    }
     size = Math.max(size, to);
   }
 
@@ -116,7 +123,7 @@ final class DiskFile {
       FileContent content =
           failed == null
               ? state.content()
-              : state.content().without(failed, onDisk().orElse(FileContent.NOTHING));
+              : state.content().without(failed, rewritten, onDisk().orElse(FileContent.NOTHING));
       kept = new State(this, content, state.number());
       writes = 0;
     }
@@ -124,6 +131,7 @@ final class DiskFile {
 
   void failedToKeep(State state) {
     failed = state.content();
+    rewritten.clear();
   }
 
   Optional<FileContent> onDisk() {

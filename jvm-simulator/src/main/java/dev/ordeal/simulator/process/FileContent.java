@@ -20,7 +20,7 @@ final class FileContent {
 
   static final int BLOCK = 64 * 1024;
 
-  private static final int PAGE = 4096;
+  static final int PAGE = 4096;
   private static final int SECTOR = 512;
   private static final byte[] ZEROS = new byte[BLOCK];
 
@@ -103,9 +103,10 @@ final class FileContent {
    * it could not write as written, so they are lost unless the program writes them again.
    *
    * @param failed what the file held at the failure
+   * @param rewritten the pages that were written since, perhaps with the same bytes
    * @param old what is on the disk
    */
-  FileContent without(FileContent failed, FileContent old) {
+  FileContent without(FileContent failed, BitSet rewritten, FileContent old) {
     List<byte[]> written = new ArrayList<>(blocks);
     for (int i = 0; i < Math.min(blocks.size(), failed.blocks.size()); i++) {
       byte[] before = i < old.blocks.size() ? old.blocks.get(i) : new byte[0];
@@ -115,7 +116,8 @@ final class FileContent {
       byte[] block = blocks.get(i).clone();
       for (int from = 0; from < block.length; from += PAGE) {
         int to = Math.min(from + PAGE, block.length);
-        if (!isSame(failed.blocks.get(i), before, from, to)
+        if (!rewritten.get(i * (BLOCK / PAGE) + from / PAGE)
+            && !isSame(failed.blocks.get(i), before, from, to)
             && isSame(failed.blocks.get(i), block, from, to)) {
           System.arraycopy(Arrays.copyOf(before, to), from, block, from, to - from);
         }

@@ -49,6 +49,7 @@ public final class Disk {
       case "size" -> System.out.println("size " + Files.size(folder.resolve("file")));
       case "lock" -> lock(folder.resolve("lock"));
       case "pages" -> appendPages(folder.resolve("pages"));
+      case "rewrite" -> rewrite(folder.resolve("pages"));
       case "content" -> printPages(folder.resolve("pages"));
       case "list" -> {
         try (Stream<Path> files = Files.list(folder)) {
@@ -92,6 +93,13 @@ public final class Disk {
     }
     Files.write(replacement, new byte[2]);
     Files.move(replacement, file, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static void rewrite(Path file) throws IOException {
+    try (FileChannel channel = FileChannel.open(file, WRITE)) {
+      channel.write(ByteBuffer.wrap(Files.readAllBytes(file)), 0);
+      channel.force(true);
+    }
   }
 
   /** Appends and forces a page every 100 ms, and prints what goes wrong. */

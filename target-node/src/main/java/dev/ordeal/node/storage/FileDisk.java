@@ -91,8 +91,23 @@ public final class FileDisk implements Disk {
 
   @Override
   public void force(String name) throws IOException {
+    if (!channels.containsKey(name)) {
+      writeAgain(name);
+    }
     // With the metadata, because the length of the file has nearly always changed.
     channel(name, false).force(true);
+  }
+
+  /**
+   * After a failed force of an earlier process, Linux still serves the data from its cache but
+   * regards it as written. Only another write lets a force put it on the disk.
+   */
+  private void writeAgain(String name) throws IOException {
+    FileChannel channel = channel(name, false);
+    ByteBuffer content = ByteBuffer.wrap(read(name));
+    while (content.hasRemaining()) {
+      channel.write(content, content.position());
+    }
   }
 
   @Override
