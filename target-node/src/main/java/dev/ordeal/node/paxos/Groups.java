@@ -243,7 +243,10 @@ final class Groups {
    */
   void beginStep(Now time) {
     if (time.nanos() - now.nanos() >= guardNanos) {
-      replicas.forEach(each -> each.clockJumped(time.nanos()));
+      for (Replica each : replicas) {
+        each.clockJumped(time.nanos());
+        wakeAt[each.group()] = each.wakeAt();
+      }
       forgotAt = time.nanos();
     }
     now = time;

@@ -94,6 +94,16 @@ class HeartbeatScheduleTests {
   }
 
   @Test
+  void a_follower_sleeps_again_after_a_pause() {
+    step(new Input.Tick());
+    now += 100 * Timing.DEFAULT.guardNanos();
+
+    step(new Input.Tick());
+
+    assertThat(wakeAt()).isGreaterThan(now);
+  }
+
+  @Test
   void a_late_wake_up_does_not_shift_the_schedule() {
     leadAll();
     long due = wakeAt();
