@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * A server from Maven Central that holds a set of numbers. Each subclass is a source file among the
  * resources of this package, whose lines {@code // needs GROUP:ARTIFACT:VERSION} name its
- * libraries. So a build downloads only the servers that it runs, and their libraries never meet.
+ * libraries. So a build downloads only the servers that it runs, and their libraries never meet. A
+ * line {@code // uses NAME} names another source file, which has the program of the nodes.
  */
 public abstract class Server {
   /** The port for clients, unless {@link #ports} says otherwise. */

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ServersTests {
   private static final int MOST_LINES = 60;
+  private static final int MOST_COLUMNS = 120;
 
   private static final List<String> NIGHTLY =
       List.of(
@@ -80,7 +81,9 @@ class ServersTests {
   @ParameterizedTest
   @MethodSource("nightly")
   void a_server_returns_and_repeats(String source) throws Exception {
-    assertThat(Sources.text(source).lines()).hasSizeLessThanOrEqualTo(MOST_LINES);
+    assertThat(Sources.text(source).lines())
+        .hasSizeLessThanOrEqualTo(MOST_LINES)
+        .allMatch(line -> line.length() <= MOST_COLUMNS);
     ServerTarget target = new ServerTarget(source);
     returnsAndRepeats(
         Trial.named(target.name())

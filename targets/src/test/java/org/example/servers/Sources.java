@@ -17,6 +17,7 @@ import javax.tools.ToolProvider;
 /** Compiles the source file of a {@link Server} against its libraries, and loads it with them. */
 final class Sources {
   private static final String NEEDS = "// needs ";
+  private static final String USES = "// uses ";
 
   /** The source file compiled with every server, since nodes have no other test classes. */
   private static final String SHARED = "Items";
@@ -31,17 +32,17 @@ final class Sources {
 
   static Server load(String name) throws IOException, ReflectiveOperationException {
     String text = text(name);
-    ClassPath libraries =
-        ClassPath.maven(
-            text.lines()
-                .filter(line -> line.startsWith(NEEDS))
-                .map(line -> line.substring(NEEDS.length()))
-                .toArray(String[]::new));
+    ClassPath libraries = ClassPath.maven(named(text, NEEDS).toArray(new String[0]));
+    List<String> files = new ArrayList<>(List.of(name, SHARED));
+    files.addAll(named(text, USES));
     Path tests = libraries.withClassesOf(Sources.class).files().get(0);
-    int version = (text + text(SHARED)).hashCode();
+    int version = 0;
+    for (String each : files) {
+      version = 31 * version + text(each).hashCode();
+    }
     Path classes = tests.resolveSibling("servers").resolve(name + Integer.toHexString(version));
     if (!Files.exists(classes.resolve("servers").resolve(name + ".class"))) {
-      compile(name, libraries, classes);
+      compile(files, libraries, classes);
     }
     ClassPath all = libraries.withFiles(classes);
     Class<?> type = new Apart(all.entries()).loadClass("servers." + name);
@@ -50,20 +51,27 @@ final class Sources {
     return server;
   }
 
-  private static void compile(String name, ClassPath libraries, Path to) throws IOException {
+  private static List<String> named(String text, String prefix) {
+    return text.lines()
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .toList();
+  }
+
+  private static void compile(List<String> files, ClassPath libraries, Path to) throws IOException {
     List<String> path = new ArrayList<>();
     libraries.entries().forEach(jar -> path.add(jar.toString()));
     path.add(System.getProperty("java.class.path"));
     List<String> arguments =
         new ArrayList<>(List.of("-nowarn", "-proc:none", "-parameters", "-d", to.toString()));
     arguments.addAll(List.of("-cp", String.join(File.pathSeparator, path)));
-    for (String each : List.of(name, SHARED)) {
+    for (String each : files) {
       Path file = Files.createDirectories(to).resolve(each + ".java");
       arguments.add(Files.writeString(file, text(each)).toString());
     }
     String[] words = arguments.toArray(new String[0]);
     if (ToolProvider.getSystemJavaCompiler().run(null, null, null, words) != 0) {
-      throw new IOException("cannot compile " + name);
+      throw new IOException("cannot compile " + files);
     }
   }
 
