@@ -4,6 +4,7 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 
+import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
 import java.nio.file.DirectoryStream;
@@ -47,7 +48,10 @@ final class FolderWatcher implements WatchService {
   private final BlockingQueue<Optional<WatchKey>> signalled = new LinkedBlockingQueue<>();
 
   private final Consumer<Path> onName = this::named;
-  private Thread looker;
+
+  /** The process that watches; null until it registers a folder. */
+  private SimulatedProcess process;
+
   private boolean closed;
 
   /** Returns the key of a folder, which is the same one each time. */
@@ -58,9 +62,10 @@ final class FolderWatcher implements WatchService {
       keys.put(real, new Key(folder));
     }
     keys.get(real).kinds = List.of(kinds);
-    if (looker == null) {
-      Running.process().folderWatchers().add(onName);
-      looker = new Thread(this::look, "FileSystemWatchService");
+    if (process == null) {
+      process = Running.process();
+      process.folderWatchers().add(onName);
+      Thread looker = new Thread(this::look, "FileSystemWatchService");
       looker.setDaemon(true);
       looker.start();
     }
@@ -229,7 +234,9 @@ final class FolderWatcher implements WatchService {
   @Override
   public void close() {
     closed = true;
-    Running.process().folderWatchers().remove(onName);
+    if (process != null) {
+      process.folderWatchers().remove(onName);
+    }
     keys.clear();
     signalled.add(Optional.empty());
   }
