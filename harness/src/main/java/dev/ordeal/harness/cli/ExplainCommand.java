@@ -170,14 +170,14 @@ final class ExplainCommand implements Callable<Integer> {
       simpler = StepShrinking.of(plan, failed, enough, quick);
     }
     int best = simpler.size() - 1;
-    while (best > 0 && Failure.of(ScenarioTrial.run(simpler.get(best), simulator)).isEmpty()) {
+    while (best > 0 && !shows(ScenarioTrial.run(simpler.get(best), simulator), failure)) {
       best--;
     }
     return simpler.get(best);
   }
 
   private static boolean shows(SimulatedTrial run, Failure failure) {
-    return Failure.of(run).filter(failure::isLike).isPresent();
+    return Failure.of(run).filter(failure::isShownBy).isPresent();
   }
 
   private static void print(Suspects suspects, RunDirectory run, PrintWriter out) {

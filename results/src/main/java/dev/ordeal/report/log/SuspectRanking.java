@@ -3,10 +3,8 @@ package dev.ordeal.report.log;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +19,12 @@ public final class SuspectRanking {
 
   /** Lines that a node logs within this time count as one burst, about a single event. */
   private static final long BURST_NANOS = 50_000_000L;
+
+  /** A run that logs a line this many times less often than the failing one lacks it. */
+  private static final int RARER = 10;
+
+  /** What an error gains if all failing runs have it, and some passing run does not. */
+  private static final int ERROR_SCORE = 2;
 
   /** How closely two lines of different runs must match to count as the same. */
   private enum Likeness {
@@ -49,13 +53,20 @@ public final class SuspectRanking {
   /**
    * A line, and how many passing runs have it.
    *
+   * @param times how often the failing run has its message
    * @param anywhere with any numbers, on any node
    * @param onNode with any numbers, on its node
    * @param exactly with its numbers, on its node
    */
-  public record Suspect(LogLine line, int anywhere, int onNode, int exactly) {
+  public record Suspect(LogLine line, int times, int anywhere, int onNode, int exactly) {
     /** Describes how often the line occurs in passing runs; {@code passing} is their number. */
     public String words(int passing) {
+      return times < RARER
+          ? where(passing)
+          : "logged %d times; frequent %s".formatted(times, where(passing));
+    }
+
+    private String where(int passing) {
       if (anywhere == 0) {
         return "in no passing run";
       }
@@ -70,6 +81,7 @@ public final class SuspectRanking {
   private record Scored(LogLine line, String message, double score) {}
 
   private final List<LogLine> lines;
+  private final Map<String, Integer> times;
   private final Map<String, Integer> inFailing = new HashMap<>();
   private final Map<String, Integer> inPassing = new HashMap<>();
   private int failing;
@@ -78,6 +90,7 @@ public final class SuspectRanking {
   /** Creates a ranking of the lines that the failing run logged up to its failure. */
   public SuspectRanking(List<LogLine> lines) {
     this.lines = lines;
+    this.times = times(lines);
     addFailing(lines);
   }
 
@@ -93,15 +106,25 @@ public final class SuspectRanking {
     count(log, inPassing);
   }
 
-  private static void count(List<LogLine> log, Map<String, Integer> runs) {
-    Set<String> seen = new HashSet<>();
+  private void count(List<LogLine> log, Map<String, Integer> runs) {
+    times(log)
+        .forEach(
+            (key, count) -> {
+              if (count * RARER > times.getOrDefault(key, 0)) {
+                runs.merge(key, 1, Integer::sum);
+              }
+            });
+  }
+
+  private static Map<String, Integer> times(List<LogLine> log) {
+    Map<String, Integer> times = new HashMap<>();
     for (LogLine line : log) {
       String message = message(line);
       for (Likeness likeness : Likeness.values()) {
-        seen.add(likeness.of(line, message));
+        times.merge(likeness.of(line, message), 1, Integer::sum);
       }
     }
-    seen.forEach(each -> runs.merge(each, 1, Integer::sum));
+    return times;
   }
 
   private static String message(LogLine line) {
@@ -137,6 +160,7 @@ public final class SuspectRanking {
       best.add(
           new Suspect(
               next.line(),
+              times.get(next.message()),
               passes(Likeness.MESSAGE, next.line(), next.message()),
               passes(Likeness.NODE, next.line(), next.message()),
               passes(Likeness.NUMBERS, next.line(), next.message())));
@@ -155,6 +179,12 @@ public final class SuspectRanking {
       double misses = 1 - (double) passes(likeness, line, message) / passing;
       // Failing runs count less, since another seed may give the same roles to other nodes.
       score += likeness.weight * Math.sqrt(fails) * misses * misses;
+    }
+    // An error often needs a later fault to do harm, so most neighbours that pass have it too.
+    if (line.level() == LogLine.Level.ERROR
+        && inFailing.get(message) == failing
+        && passes(Likeness.MESSAGE, line, message) < passing) {
+      score += ERROR_SCORE;
     }
     return line.warns() ? score * 1.1 : score;
   }

@@ -2,7 +2,9 @@ package dev.ordeal.report.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.report.log.SuspectRanking.Suspect;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -40,9 +42,34 @@ class SuspectRankingTests {
 
       assertThat(best.get(0))
           .as("seed %d", seed)
-          .isEqualTo(new SuspectRanking.Suspect(planted, 0, 0, 0));
+          .isEqualTo(new SuspectRanking.Suspect(planted, 1, 0, 0, 0));
       assertThat(best).noneMatch(each -> each.line().text().equals("always the same"));
     }
+  }
+
+  @Test
+  void a_message_that_the_failure_repeats_without_end_is_a_suspect() {
+    LogLine refusal = line(1, "n1", LogLine.Level.INFO, "refuses the vote");
+    SuspectRanking ranking = new SuspectRanking(Collections.nCopies(200, refusal));
+
+    ranking.addPassing(List.of(refusal, refusal));
+
+    assertThat(ranking.best(5).get(0).words(1))
+        .isEqualTo("logged 200 times; frequent in no passing run");
+  }
+
+  @Test
+  void an_error_that_most_passing_runs_survive_comes_before_chance_differences() {
+    LogLine error = line(1, "n1", LogLine.Level.ERROR, "a thread has died");
+    LogLine chance = line(9, "n2", LogLine.Level.INFO, "a session has expired");
+    SuspectRanking ranking = new SuspectRanking(List.of(error, chance));
+
+    ranking.addPassing(List.of(chance));
+    for (int i = 0; i < 7; i++) {
+      ranking.addPassing(i < 4 ? List.of(error, chance) : List.of(error));
+    }
+
+    assertThat(ranking.best(5)).extracting(Suspect::line).containsExactly(error, chance);
   }
 
   @Test

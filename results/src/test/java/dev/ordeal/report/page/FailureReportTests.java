@@ -100,7 +100,8 @@ class FailureReportTests {
     Files.writeString(run.nodes().resolve("db/node.log"), "5.000000 goes on\n");
     LogLine rounded = new LogLine(2_999_999_100L, "db", LogLine.Level.INFO, "", "a gap", "");
     LogLine common = new LogLine(0, "app", LogLine.Level.INFO, "", "hello", "");
-    List<Suspect> lines = List.of(new Suspect(rounded, 0, 0, 0), new Suspect(common, 3, 3, 3));
+    List<Suspect> lines =
+        List.of(new Suspect(rounded, 1, 0, 0, 0), new Suspect(common, 1, 3, 3, 3));
     new Suspects("target shop", List.of(), 4, lines).write(run);
 
     HtmlReport.write(run);
