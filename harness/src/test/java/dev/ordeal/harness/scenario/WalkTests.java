@@ -110,6 +110,26 @@ class WalkTests {
         .containsAll(keys(answers, event -> !isRead(event)));
   }
 
+  @Test
+  void a_node_that_is_only_behind_at_the_end_has_lost_nothing() throws Exception {
+    Scenario scenario =
+        read(
+            """
+            target paxos reads="local"
+            nodes 3
+            workload register keys=1 ops-per-key=1
+            kill n3
+            write n2
+            write n2
+            """);
+
+    Failure failure =
+        Failure.of(SimulatedTrial.of(scenario.plan(), scenario.script())).orElseThrow();
+
+    assertThat(failure.words()).startsWith("Stale read");
+    assertThat(failure.isLoss()).isFalse();
+  }
+
   private static boolean isRead(Event event) {
     return event.operation().f().equals("read");
   }

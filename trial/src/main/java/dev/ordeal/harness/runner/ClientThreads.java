@@ -42,7 +42,7 @@ final class ClientThreads {
     private Operation current;
     private long invocation;
     private Scheduler.Timer timer;
-    private Consumer<EventType> afterwards = outcome -> {};
+    private Consumer<Completion> afterwards = outcome -> {};
 
     private Slot(int thread, String node) {
       this.thread = thread;
@@ -158,7 +158,7 @@ final class ClientThreads {
   }
 
   /** Invokes one operation in a free thread, while the generator is not running. */
-  void invoke(int thread, Operation operation, Consumer<EventType> afterwards) {
+  void invoke(int thread, Operation operation, Consumer<Completion> afterwards) {
     slots.get(thread).afterwards = afterwards;
     invoke(slots.get(thread), operation);
   }
@@ -265,9 +265,9 @@ final class ClientThreads {
     if (completion.type() == EventType.INFO) {
       renew(slot);
     }
-    Consumer<EventType> afterwards = slot.afterwards;
+    Consumer<Completion> afterwards = slot.afterwards;
     slot.afterwards = outcome -> {};
-    afterwards.accept(completion.type());
+    afterwards.accept(completion);
     pump();
   }
 

@@ -88,7 +88,7 @@ public final class Stage {
   /** Invokes an operation in a client thread that has none pending; completes with its outcome. */
   public CompletableFuture<EventType> invoke(int thread, Operation operation) {
     CompletableFuture<EventType> outcome = new CompletableFuture<>();
-    inTrial(() -> clients.invoke(thread, operation, outcome::complete));
+    inTrial(() -> clients.invoke(thread, operation, done -> outcome.complete(done.type())));
     return outcome;
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.Step;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
@@ -38,6 +39,9 @@ final class WalkClients {
 
   /** How many of the certain changes each node has been asked for. */
   private final Map<String, Integer> shown = new HashMap<>();
+
+  /** The reads of certain changes for which each node has last found nothing. */
+  private final Map<String, Set<Operation>> missing = new HashMap<>();
 
   /** The uncertain changes that came before the last certain one. */
   private List<Operation> overtaken = List.of();
@@ -78,7 +82,8 @@ final class WalkClients {
     clients.invoke(
         emit.thread(),
         emit.operation(),
-        outcome -> {
+        completion -> {
+          EventType outcome = completion.type();
           if (outcome != EventType.INFO) {
             read.ifPresent(uncertain::remove);
           }
@@ -119,6 +124,11 @@ final class WalkClients {
     return reads(certain.size(), UNCERTAIN);
   }
 
+  /** Returns reads of the certain changes that this node has lacked when it was last asked. */
+  List<Request> missingReads(String node) {
+    return missing.getOrDefault(node, Set.of()).stream().map(this::read).toList();
+  }
+
   private List<Request> reads(int ofCertain, int ofUncertain) {
     if (reading.isEmpty()) {
       // Such operations show what is stored while they change it.
@@ -135,8 +145,24 @@ final class WalkClients {
   private Request read(Operation read) {
     return (node, outcome) -> {
       OptionalInt thread = clients.freeThread(node);
-      thread.ifPresent(free -> clients.invoke(free, read, outcome));
+      Consumer<Completion> then =
+          completion -> {
+            note(node, read, completion);
+            outcome.accept(completion.type());
+          };
+      thread.ifPresent(free -> clients.invoke(free, read, then));
       return thread.isPresent();
     };
+  }
+
+  private void note(String node, Operation read, Completion completion) {
+    if (completion.type() == EventType.OK) {
+      Set<Operation> own = missing.computeIfAbsent(node, any -> new LinkedHashSet<>());
+      if (completion.value() == null && certain.contains(read)) {
+        own.add(read);
+      } else {
+        own.remove(read);
+      }
+    }
   }
 }

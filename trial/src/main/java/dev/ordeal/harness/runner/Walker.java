@@ -47,6 +47,8 @@ final class Walker implements Walk.Position {
   /** An operation that nobody waits for must reach its node before the next step changes that. */
   private static final long ARRIVAL_NANOS = 5_000_000;
 
+  private static final long CATCH_UP_NANOS = 5_000_000_000L;
+
   private final Parts trial;
   private final WalkFaults faults;
   private final WalkClients clients;
@@ -352,12 +354,39 @@ final class Walker implements Walk.Position {
             each(
                 everyNodeServes ? nodes : nodes.subList(0, 1),
                 (node, rest) -> read(node, clients.allReads(), rest),
-                done);
+                this::askAgain);
     Runnable check =
         walk.drivesClients()
             ? () -> ask(nodes, clients.change(), "write", served -> readAll.run())
             : done;
     faults.fast(() -> faults.back(nodes, check));
+  }
+
+  /** A node that lacks a write may only be behind. It has lost it if it still lacks it later. */
+  private void askAgain() {
+    List<String> lacking =
+        nodes.stream().filter(node -> !clients.missingReads(node).isEmpty()).toList();
+    if (lacking.isEmpty()) {
+      done.run();
+      return;
+    }
+    BiConsumer<String, Runnable> writeAndRead =
+        (node, rest) ->
+            ask(
+                List.of(node),
+                clients.change(),
+                "write",
+                served -> read(node, clients.missingReads(node), rest));
+    int own = turn;
+    trial
+        .scheduler()
+        .schedule(
+            trial.recorder().schedulerTime(later(CATCH_UP_NANOS)),
+            () -> {
+              if (own == turn) {
+                each(lacking, writeAndRead, done);
+              }
+            });
   }
 
   private static <T> void each(List<T> all, BiConsumer<T, Runnable> action, Runnable then) {
