@@ -58,6 +58,13 @@ public record SimulatorJvm(Path java) {
           "--sun-misc-unsafe-memory-access=allow");
 
   /**
+   * Options for a JVM that simulates for a long time. The optimizing compiler would otherwise drop
+   * the stack traces of frequent exceptions, and so change what programs log.
+   */
+  public static final List<String> OPTIMIZING =
+      List.of("-XX:TieredStopAtLevel=4", "-XX:-OmitStackTraceInFastThrow");
+
+  /**
    * Finds JDK 25: where the property or the variable says, beside the JDK that runs this, or where
    * GitHub Actions has it.
    *

@@ -128,7 +128,8 @@ final class ExploreCommand implements Callable<Integer> {
             "--shard needs --seed, the same on all machines: otherwise each begins anywhere");
       }
       if (plant == null || !(plant.equals("all") || plant.contains(","))) {
-        try (TrialSimulator simulator = new TrialSimulator()) {
+        try (TrialSimulator simulator =
+            timeLimit == null ? new TrialSimulator() : TrialSimulator.forSearchOf(timeLimit)) {
           return one(out, simulator);
         }
       }

@@ -31,10 +31,15 @@ final class SimulatorWorker implements AutoCloseable {
 
   private final Thread hook = new Thread(this::end, "ordeal-worker-end");
   private final CompletableFuture<Void> printed = new CompletableFuture<>();
+  private final List<String> options;
   private Process process;
   private SocketChannel socket;
   private WorkerChannel channel;
   private boolean usedUp;
+
+  SimulatorWorker(List<String> options) {
+    this.options = options;
+  }
 
   /**
    * Sends a request and waits for the answer.
@@ -117,6 +122,7 @@ final class SimulatorWorker implements AutoCloseable {
           SimulatorJvm.find()
               .start(
                   Stream.of(
+                          options,
                           SimulatorJvm.inheritedOptions(),
                           Debugging.options(),
                           FetchedLibraries.options())

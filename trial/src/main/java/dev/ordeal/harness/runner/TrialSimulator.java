@@ -11,10 +11,13 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.simulator.SimulatorJvm;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -24,13 +27,24 @@ import java.util.function.Supplier;
  * Workers are used again for later trials. Thread-safe.
  */
 public final class TrialSimulator implements AutoCloseable {
+  private static final Duration LONG_SEARCH = Duration.ofMinutes(15);
+
   private final WorkerPool workers;
   private final boolean keepsClasses;
   private final Inspection inspection;
 
   /** Creates a simulator that loads new classes for each process. */
   public TrialSimulator() {
-    this(new WorkerPool(), false, Inspection.NONE);
+    this(new WorkerPool(List.of()), false, Inspection.NONE);
+  }
+
+  /**
+   * Returns a simulator for a search that may take so long. The optimizing compiler makes Java
+   * programs slower for some minutes, and faster after that.
+   */
+  public static TrialSimulator forSearchOf(Duration limit) {
+    List<String> options = limit.compareTo(LONG_SEARCH) < 0 ? List.of() : SimulatorJvm.OPTIMIZING;
+    return new TrialSimulator(new WorkerPool(options), false, Inspection.NONE);
   }
 
   private TrialSimulator(WorkerPool workers, boolean keepsClasses, Inspection inspection) {

@@ -2,15 +2,22 @@ package dev.ordeal.harness.runner;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 
 /** The workers of a {@link TrialSimulator} that have nothing to do. Thread-safe. */
 final class WorkerPool implements AutoCloseable {
   private final Deque<SimulatorWorker> idle = new ArrayDeque<>();
+  private final List<String> options;
   private boolean closed;
+
+  /** Creates a pool whose JVMs get these further options. */
+  WorkerPool(List<String> options) {
+    this.options = options;
+  }
 
   /** Returns an idle worker, or a new one. */
   synchronized SimulatorWorker take() {
-    return idle.isEmpty() ? new SimulatorWorker() : idle.pop();
+    return idle.isEmpty() ? new SimulatorWorker(options) : idle.pop();
   }
 
   /** Keeps a worker for later trials, or ends it. */
