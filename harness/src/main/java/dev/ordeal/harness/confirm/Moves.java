@@ -23,7 +23,7 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
   /** The most consecutive unsuccessful operations that are kept for each node. */
   private static final int IN_VAIN_MAX = 2;
 
-  /** Reads the moves that began at or before {@code untilNanos}. */
+  /** Reads the moves that began before {@code untilNanos}. */
   static Moves of(History history, long untilNanos, int clients, Faults faults) {
     Map<Long, Event> completions = completions(history);
     List<Move> made = new ArrayList<>();
@@ -31,7 +31,7 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
     Map<String, Integer> inVain = new HashMap<>();
     Map<Integer, FaultInjection> begun = new HashMap<>();
     for (Event event : history.events()) {
-      if (event.type() != EventType.INVOKE || event.time() > untilNanos) {
+      if (event.type() != EventType.INVOKE || event.time() >= untilNanos) {
         continue;
       }
       if (event.isNemesis()) {

@@ -66,6 +66,16 @@ class MovesTests {
   }
 
   @Test
+  void the_fault_that_ends_when_the_walk_gives_up_stays_in_force() {
+    fault(1, "start", "kill", 1, "n3");
+    fault(181, "stop", "kill", 1, "n3");
+
+    Moves moves = Moves.of(new History(history), 181 * SECOND, 1, Faults.BUILT_IN);
+
+    assertThat(moves.made()).singleElement().isInstanceOf(Move.Begin.class);
+  }
+
+  @Test
   void a_request_that_was_under_way_at_a_fault_remains_although_it_failed() {
     add(1, 0, EventType.INVOKE, new Operation("write", "k", 1L));
     fault(2, "start", "kill", 1, "n2");
