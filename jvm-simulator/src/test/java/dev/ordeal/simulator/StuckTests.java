@@ -74,6 +74,12 @@ class StuckTests {
   }
 
   @Test
+  void a_thread_that_spins_for_good_uses_little_of_the_budget() throws Exception {
+    assertThat(run("budget 500000", "start n1 Stuck spin", "wait 1000000"))
+        .noneMatch(line -> line.startsWith("problem"));
+  }
+
+  @Test
   void a_simulation_stops_when_its_budget_is_used_up() throws Exception {
     assertThat(run("budget 1000", "start n1 Stuck spin", "wait 1000"))
         .singleElement()

@@ -19,6 +19,12 @@ final class Load {
   private static final long MOST_TICKS = BUSY_TICKS + MOST_DOUBLINGS * DOUBLING_TICKS;
   private static final long LONGEST_REST_NANOS = 50_000_000;
 
+  /** A thread that has only computed for so long has made some 150 million turns of loops. */
+  private static final long SPIN_NANOS = 60_000_000_000L;
+
+  /** The turn of such a thread: enough to leave its loop, should the others ever let it. */
+  private static final int SPIN_TICKS = 100;
+
   private long ticks;
   private long stoppedAt;
   private long restsUntil;
@@ -26,6 +32,15 @@ final class Load {
 
   long ticksUntilBusy() {
     return Math.max(0, BUSY_TICKS - ticks);
+  }
+
+  boolean spins() {
+    return spunNanos >= SPIN_NANOS;
+  }
+
+  /** Returns how many ticks its next turn has, of those that were drawn. */
+  int turn(int drawn) {
+    return spins() ? Math.min(drawn, SPIN_TICKS) : drawn;
   }
 
   /**
@@ -40,6 +55,9 @@ final class Load {
         ticks > BUSY_TICKS
             ? Math.min(nanos << ((ticks - BUSY_TICKS) / DOUBLING_TICKS), LONGEST_REST_NANOS)
             : 0;
+    if (spins() && onlyComputed) {
+      rest = LONGEST_REST_NANOS;
+    }
     stoppedAt = now;
     restsUntil = now + rest;
     spunNanos = onlyComputed ? spunNanos + nanos + rest : 0;

@@ -12,7 +12,6 @@ import java.util.Optional;
 public final class StuckThreads {
   private static final long SECOND = 1_000_000_000;
 
-  /** A thread that has only computed for so long has made some 150 million turns of loops. */
   private static final long GENEROUS_NANOS = 60 * SECOND;
 
   private static final int FRAMES = 3;
@@ -34,7 +33,7 @@ public final class StuckThreads {
       cycle(waiting.subList(i, waiting.size())).map(StuckThreads::deadlock).ifPresent(found::add);
     }
     for (SimulatedThread thread : threads) {
-      if (thread.load().spunNanos() >= GENEROUS_NANOS) {
+      if (thread.load().spins()) {
         found.add(spin(thread));
       }
     }

@@ -478,7 +478,7 @@ public final class ThreadLoop {
     trace.step(now, thread);
     thread.countStep();
     Identities.begin(seed, now);
-    Preemption.begin(interleaving.slice(), load.ticksUntilBusy());
+    Preemption.begin(load.turn(interleaving.slice()), load.ticksUntilBusy());
     step(thread);
     long ticks = Load.STEP_TICKS + Preemption.worked();
     load.worked(ticks, Preemption.onlyComputed(), now);

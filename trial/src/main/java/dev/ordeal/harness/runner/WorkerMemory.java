@@ -16,14 +16,22 @@ import java.util.regex.Pattern;
  */
 final class WorkerMemory {
   private static final long MOST_GROWTH = 1L << 30;
+  private static final long MOST_GARBAGE = 400L << 20;
   private static final long MOST_ABANDONED_THREADS = 50_000;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
 
   /** The least that the process needed after a request. */
   private long least = Long.MAX_VALUE;
 
+  private long usedAfterCollection;
+
   /** Measures this JVM, between two trials. */
   boolean isUsedUp() {
+    // The serial collector lets its old generation grow to the limit before it collects there.
+    if (heapUsed() - usedAfterCollection > MOST_GARBAGE) {
+      System.gc();
+      usedAfterCollection = heapUsed();
+    }
     long kept =
         ManagementFactory.getMemoryPoolMXBeans().stream()
             .map(pool -> pool.getCollectionUsage())
@@ -41,6 +49,10 @@ final class WorkerMemory {
   boolean isUsedUp(long resident, long kept, long heap) {
     least = Math.min(least, resident);
     return resident - least > MOST_GROWTH || kept > heap / 2;
+  }
+
+  private static long heapUsed() {
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
   private static long resident() {
