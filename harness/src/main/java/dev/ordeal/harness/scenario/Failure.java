@@ -111,6 +111,11 @@ public record Failure(String kind, String words, String cause) {
             LOST);
   }
 
+  /** Leaves out paths and numbers, also hexadecimal ones. */
+  static String withoutNumbers(String message) {
+    return message.replaceAll("\\S*[\\d/]\\S*|\\b[a-f]+\\b\\S*", "").replaceAll("\\s+", " ");
+  }
+
   /** Returns whether a confirmed write was still missing after all faults had ended. */
   public boolean isLoss() {
     return cause.equals(LOST);
@@ -133,10 +138,7 @@ public record Failure(String kind, String words, String cause) {
       if (ofProgram && clients.status() == Verdict.Status.INVALID) {
         return of(List.of(), clients);
       }
-      String cause =
-          QUOTING.contains(first.invariant())
-              ? first.observed().replaceAll("\\S*[\\d/]\\S*", "").replaceAll("\\s+", " ")
-              : "";
+      String cause = QUOTING.contains(first.invariant()) ? withoutNumbers(first.observed()) : "";
       return Optional.of(new Failure(first.invariant(), verdict.reason(), cause));
     }
     if (verdict instanceof Verdict.Invalid invalid) {

@@ -7,6 +7,12 @@ import org.junit.jupiter.api.Test;
 class FailureTests {
 
   @Test
+  void numbers_do_not_tell_failures_apart_even_if_they_have_only_letters() {
+    assertThat(Failure.withoutNumbers("The epoch, d, is older than 0x1f"))
+        .isEqualTo(Failure.withoutNumbers("The epoch, 6, is older than 0x30"));
+  }
+
+  @Test
   void a_stale_read_may_shrink_to_a_lost_write_but_not_the_other_way_round() {
     Failure stale = new Failure("nonlinearizable-read", "Stale read");
     Failure lost = new Failure("nonlinearizable-read", "Lost write", "lost");
