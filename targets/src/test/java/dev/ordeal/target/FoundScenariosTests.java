@@ -1,0 +1,45 @@
+package dev.ordeal.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The scenarios of the page on what Ordeal has found. A change of the simulator can spoil them. */
+@Tag("slow")
+@Tag("nightly")
+class FoundScenariosTests {
+  static List<Path> files() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("../docs/found"))) {
+      return files.sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("files")
+  void it_still_fails_as_it_expects(Path file) throws Exception {
+    Scenario scenario =
+        ScenarioReader.read(Files.readString(file), Registry.load(), new SimEnvironment());
+
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      Optional<String> kind = Failure.of(ScenarioTrial.run(scenario, simulator)).map(Failure::kind);
+
+      assertThat(kind).isPresent();
+      scenario.expected().ifPresent(expected -> assertThat(kind).contains(expected));
+    }
+  }
+}
