@@ -2,6 +2,8 @@ package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a program forced or locked on its disk. */
@@ -30,33 +32,24 @@ class DiskTests {
         .contains("n1: size 0");
   }
 
+  /** Fails the force of the second page, takes these steps, and reads the file after power loss. */
+  private static List<String> afterFailedForce(String... steps) throws Exception {
+    List<String> script =
+        new ArrayList<>(List.of("start n1 Disk pages", "wait 150", "unable n1", "wait 500"));
+    script.addAll(List.of(steps));
+    script.addAll(List.of("power-off n1", "start n1 Disk content", "wait 100"));
+    return Script.run(script.toArray(new String[0]));
+  }
+
   @Test
   void a_force_that_fails_loses_its_data_for_good() throws Exception {
-    assertThat(
-            Script.run(
-                "start n1 Disk pages",
-                "wait 150",
-                "unable n1",
-                "wait 500",
-                "power-off n1",
-                "start n1 Disk content",
-                "wait 100"))
+    assertThat(afterFailedForce())
         .contains("n1: page 2: Input/output error", "n1: page 3 forced", "n1: pages 1 0 3");
   }
 
   @Test
   void the_data_of_a_failed_force_is_kept_if_it_is_written_again() throws Exception {
-    assertThat(
-            Script.run(
-                "start n1 Disk pages",
-                "wait 150",
-                "unable n1",
-                "wait 500",
-                "start n1 Disk rewrite",
-                "wait 100",
-                "power-off n1",
-                "start n1 Disk content",
-                "wait 100"))
+    assertThat(afterFailedForce("start n1 Disk rewrite", "wait 100"))
         .contains("n1: page 2: Input/output error", "n1: pages 1 2 3");
   }
 

@@ -282,16 +282,7 @@ final class Walker implements Walk.Position {
   private void ask(List<String> some, Request request, String what, Consumer<Boolean> served) {
     if (!isServed(some)) {
       send(some, request);
-      int own = turn;
-      trial
-          .scheduler()
-          .schedule(
-              trial.scheduler().now() + ARRIVAL_NANOS,
-              () -> {
-                if (own == turn) {
-                  served.accept(false);
-                }
-              });
+      after(ARRIVAL_NANOS, () -> served.accept(false));
       return;
     }
     List<String> asked = new ArrayList<>(some.stream().filter(in()::contains).toList());
@@ -362,7 +353,7 @@ final class Walker implements Walk.Position {
     faults.fast(() -> faults.back(nodes, check));
   }
 
-  /** A node that lacks a write may only be behind. It has lost it if it still lacks it later. */
+  /** Asks nodes again for the writes that they lack, since they may only be behind. */
   private void askAgain() {
     List<String> lacking =
         nodes.stream().filter(node -> !clients.missingReads(node).isEmpty()).toList();
@@ -377,14 +368,19 @@ final class Walker implements Walk.Position {
                 clients.change(),
                 "write",
                 served -> read(node, clients.missingReads(node), rest));
+    after(CATCH_UP_NANOS, () -> each(lacking, writeAndRead, done));
+  }
+
+  /** Runs an action after a delay, unless a trap has moved the walk on by then. */
+  private void after(long nanos, Runnable action) {
     int own = turn;
     trial
         .scheduler()
         .schedule(
-            trial.recorder().schedulerTime(later(CATCH_UP_NANOS)),
+            trial.scheduler().now() + nanos,
             () -> {
               if (own == turn) {
-                each(lacking, writeAndRead, done);
+                action.run();
               }
             });
   }
