@@ -22,7 +22,7 @@ final class Load {
   /** A thread that has only computed for so long has made some 150 million turns of loops. */
   private static final long SPIN_NANOS = 60_000_000_000L;
 
-  /** The turn of such a thread: enough to leave its loop, should the others ever let it. */
+  /** A spinning thread gets turns of this length, so it still notices if its loop can end. */
   private static final int SPIN_TICKS = 100;
 
   private long ticks;

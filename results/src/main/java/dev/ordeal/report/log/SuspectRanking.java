@@ -20,7 +20,7 @@ public final class SuspectRanking {
   /** Lines that a node logs within this time count as one burst, about a single event. */
   private static final long BURST_NANOS = 50_000_000L;
 
-  /** A run that logs a line this many times less often than the failing one lacks it. */
+  /** A line counts as absent from a run that logs it this many times less often. */
   private static final int RARER = 10;
 
   /** What an error gains if all failing runs have it, and some passing run does not. */

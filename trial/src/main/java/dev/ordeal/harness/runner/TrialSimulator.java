@@ -39,8 +39,8 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   /**
-   * Returns a simulator for a search that may take so long. The optimizing compiler makes Java
-   * programs slower for some minutes, and faster after that.
+   * Returns a simulator for a search with this time limit. A long search uses the optimizing
+   * compiler, which makes Java programs slower for some minutes and faster after that.
    */
   public static TrialSimulator forSearchOf(Duration limit) {
     List<String> options = limit.compareTo(LONG_SEARCH) < 0 ? List.of() : SimulatorJvm.OPTIMIZING;

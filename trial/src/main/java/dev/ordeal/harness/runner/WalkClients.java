@@ -40,7 +40,7 @@ final class WalkClients {
   /** How many of the certain changes each node has been asked for. */
   private final Map<String, Integer> shown = new HashMap<>();
 
-  /** The reads of certain changes for which each node has last found nothing. */
+  /** For each node, the reads of acknowledged changes whose latest answer was empty. */
   private final Map<String, Set<Operation>> missing = new HashMap<>();
 
   /** The uncertain changes that came before the last certain one. */
@@ -124,7 +124,7 @@ final class WalkClients {
     return reads(certain.size(), UNCERTAIN);
   }
 
-  /** Returns reads of the certain changes that this node has lacked when it was last asked. */
+  /** Returns reads of the acknowledged changes that this node lacked when it was last asked. */
   List<Request> missingReads(String node) {
     return missing.getOrDefault(node, Set.of()).stream().map(this::read).toList();
   }
