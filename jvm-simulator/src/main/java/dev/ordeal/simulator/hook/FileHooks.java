@@ -21,6 +21,8 @@ import java.util.Set;
 
 /** Files: a process keeps no locks after its end, and a host knows what was forced to its disk. */
 public final class FileHooks {
+  private static final long PAGE = 4096;
+
   /** The flag of {@link RandomAccessFile} for files that are written. */
   static final int READ_WRITE = 2;
 
@@ -62,7 +64,7 @@ public final class FileHooks {
       FileDescriptor unused, long address, boolean isSync, long index, long length)
       throws IOException {
     SimulatedProcess process = Running.process();
-    Path file = process == null ? null : mappedAt(address + index);
+    Path file = process == null ? null : mappedAt(address + index, length);
     if (file == null) {
       return false;
     }
@@ -72,7 +74,14 @@ public final class FileHooks {
   }
 
   /** Returns the file that is mapped at an address; null if there is none. */
-  private static Path mappedAt(long address) throws IOException {
+  private static Path mappedAt(long address, long length) throws IOException {
+    // The list of all mappings is slow to read, but a whole mapping has a link of its own.
+    String pages =
+        Long.toHexString(address & -PAGE) + "-" + Long.toHexString((address + length + PAGE - 1) & -PAGE);
+    Path link = Path.of("/proc/self/map_files", pages);
+    if (Files.isSymbolicLink(link)) {
+      return Files.readSymbolicLink(link);
+    }
     for (String line : Files.readAllLines(Path.of("/proc/self/maps"))) {
       // from-to permissions offset device inode path
       String[] words = line.split(" +", 6);
