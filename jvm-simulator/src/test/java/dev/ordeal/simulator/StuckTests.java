@@ -57,6 +57,14 @@ class StuckTests {
   }
 
   @Test
+  void a_busy_loop_that_does_much_in_each_turn_needs_few_turns() throws Exception {
+    assertThat(run("start n1 Stuck create", "wait 21000"))
+        .singleElement()
+        .asString()
+        .matches("n1: \\d million objects");
+  }
+
+  @Test
   void only_a_thread_that_has_done_nothing_but_compute_for_a_minute_spins() throws Exception {
     List<String> lines =
         run(

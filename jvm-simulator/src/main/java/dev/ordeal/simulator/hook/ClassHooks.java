@@ -6,6 +6,7 @@ import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
 import dev.ordeal.simulator.kept.LateHashes;
 import dev.ordeal.simulator.thread.Identities;
+import dev.ordeal.simulator.thread.Preemption;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -38,9 +39,10 @@ public final class ClassHooks {
     return type;
   }
 
-  /** Gives an object that a program has just created a hash code from the seed. */
+  /** Gives an object that a program has just created a hash code from the seed, and counts it. */
   public static void identify(Object fresh) {
     ClassHeaders.identify(fresh, Identities.next());
+    Preemption.create();
   }
 
   /** {@link System#identityHashCode}, which is from the seed for the JDK's data too. */

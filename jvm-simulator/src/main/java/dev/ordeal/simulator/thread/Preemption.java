@@ -14,6 +14,9 @@ public final class Preemption {
   /** That of a busy thread does, by so many. */
   private static final int TICKS_PER_BUSY_CALL = 4_000;
 
+  /** A new object counts as so many, since it shows that a loop does much in each turn. */
+  private static final int TICKS_PER_OBJECT = 10;
+
   /** After so many backward jumps a thread that cannot be interrupted works without end. */
   private static final long MOST_ALONE = 1_000_000_000;
 
@@ -30,10 +33,11 @@ public final class Preemption {
   private static long alone;
   private static int spins;
 
-  /** How many system calls the thread has made in this step, and may make before it is busy. */
-  private static long calls;
+  /** What the calls and objects of this step count, and may count before the thread is busy. */
+  private static long counted;
 
-  private static long freeCalls;
+  private static long free;
+  private static boolean called;
   private static boolean interrupted;
 
   private Preemption() {}
@@ -43,26 +47,39 @@ public final class Preemption {
     left = ticks;
     alone = 0;
     spins = 0;
-    freeCalls = ticksUntilBusy / TICKS_PER_CALL;
-    calls = 0;
+    free = ticksUntilBusy;
+    counted = 0;
+    called = false;
     interrupted = false;
   }
 
   /** Counts a system call of the running thread. */
   public static void call() {
-    if (++calls > freeCalls && left >= 0) {
-      left -= TICKS_PER_BUSY_CALL;
+    called = true;
+    count(TICKS_PER_CALL, TICKS_PER_BUSY_CALL);
+  }
+
+  /** Counts an object that the running thread has created. */
+  public static void create() {
+    count(TICKS_PER_OBJECT, TICKS_PER_OBJECT);
+  }
+
+  private static void count(int ticks, int ticksIfBusy) {
+    if (counted + ticks <= free) {
+      counted += ticks;
+    } else if (left >= 0) {
+      left -= ticksIfBusy;
     }
   }
 
   /** Returns how much the thread has worked in this step, in ticks. */
   static long worked() {
-    return alone + slice - left + Math.min(calls, freeCalls) * TICKS_PER_CALL;
+    return alone + slice - left + counted;
   }
 
   /** Returns whether it has made no system call in this step, and would have gone on. */
   static boolean onlyComputed() {
-    return interrupted && calls == 0;
+    return interrupted && !called;
   }
 
   /**

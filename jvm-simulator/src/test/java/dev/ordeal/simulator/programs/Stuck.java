@@ -39,6 +39,7 @@ public final class Stuck {
       case "yield" -> busy(Thread::onSpinWait);
       case "park" -> busy(() -> LockSupport.parkNanos(1));
       case "list" -> busy(() -> Objects.requireNonNull(new File(arguments[1]).list()));
+      case "create" -> create();
       case "assert" -> check(arguments.length);
       case "fail" -> throw new IllegalStateException("cannot\nstart", new IOException("no epoch"));
       case "log" -> {
@@ -124,6 +125,34 @@ public final class Stuck {
         });
     while (!done) {
       turn.run();
+    }
+  }
+
+  /** Loops until another thread has slept for 20 s, with many new objects in each turn. */
+  private static void create() {
+    start(
+        "sleeper",
+        () -> {
+          Thread.sleep(20_000);
+          done = true;
+          return true;
+        });
+    long objects = 0;
+    while (!done) {
+      objects += new Chain(100).length();
+    }
+    System.out.println(objects / 1_000_000 + " million objects");
+  }
+
+  private static final class Chain {
+    private final int length;
+
+    Chain(int links) {
+      length = links == 1 ? 1 : new Chain(links - 1).length() + 1;
+    }
+
+    int length() {
+      return length;
     }
   }
 
