@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.Frame;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeFiles;
+import dev.ordeal.harness.environment.real.LastLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 /** Reads the logs of nodes: standard output and error, and log files in their containers. */
 final class NodeLogs {
   private static final int LIMIT_SECONDS = 60;
+  private static final int TRACE_LINES = 100;
 
   private final DockerClient client;
   private final Instant since;
@@ -39,13 +41,9 @@ final class NodeLogs {
     this.since = since;
   }
 
-  /** Returns the last line of the container's output, or a note that it is empty. */
+  /** Returns the {@link LastLine} of the container's output. */
   String lastLine(String container) {
-    return tail(container, 5)
-        .lines()
-        .filter(line -> !line.isBlank())
-        .reduce((a, b) -> b)
-        .orElse("(no output)");
+    return LastLine.of(tail(container, TRACE_LINES).lines().toList());
   }
 
   /** Returns the last lines of the container's output, or a note why they cannot be read. */

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.local;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.real.LastLine;
 import dev.ordeal.harness.log.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 
 /** The log file of a node: its standard output and error, across restarts. */
 final class NodeLog {
@@ -23,8 +25,8 @@ final class NodeLog {
   /** The prefix of the line that marks a start; lines before it belong to an earlier process. */
   private static final String START = "start of ";
 
-  /** Enough for the last line of most logs. */
-  private static final int TAIL_BYTES = 8 * 1024;
+  /** Enough for the last stack trace of most logs. */
+  private static final int TAIL_BYTES = 16 * 1024;
 
   private final Path file;
 
@@ -51,7 +53,7 @@ final class NodeLog {
     mark(START + node);
   }
 
-  /** Returns the last line that the node wrote since its start, or a note that there is none. */
+  /** Returns the {@link LastLine} of what the node wrote since its start. */
   String lastLine() {
     try (SeekableByteChannel channel = Files.newByteChannel(file)) {
       long from = Math.max(0, channel.size() - TAIL_BYTES);
@@ -60,15 +62,12 @@ final class NodeLog {
       while (tail.hasRemaining() && channel.read(tail) >= 0) {
         // Keep reading until the end.
       }
-      String[] lines = new String(tail.array(), 0, tail.position(), UTF_8).split("\n", -1);
-      for (int i = lines.length - 1; i >= 0 && !lines[i].startsWith(MARK + START); i--) {
-        if (!lines[i].isBlank() && !lines[i].startsWith(MARK)) {
-          return lines[i].strip();
-        }
-      }
+      String text = new String(tail.array(), 0, tail.position(), UTF_8);
+      String own = text.substring(Math.max(0, text.lastIndexOf(MARK + START)));
+      return LastLine.of(own.lines().filter(line -> !line.startsWith(MARK)).toList());
     } catch (IOException e) {
       LOG.warn("cannot read the log {}", file, e);
+      return LastLine.of(List.of());
     }
-    return "(no output)";
   }
 }

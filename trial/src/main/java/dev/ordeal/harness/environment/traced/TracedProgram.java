@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.real.LastLine;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -318,9 +319,7 @@ final class TracedProgram implements NodeProgram {
 
   private String lastWords() {
     try {
-      List<String> lines = Files.readAllLines(directory.resolve(Deployment.NODE_LOG));
-      lines.removeIf(String::isBlank);
-      return lines.isEmpty() ? "(no output)" : lines.get(lines.size() - 1).strip();
+      return LastLine.of(Files.readAllLines(directory.resolve(Deployment.NODE_LOG)));
     } catch (IOException e) {
       return "(no output)";
     }
