@@ -29,7 +29,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -197,9 +199,8 @@ final class ExploreCommand implements Callable<Integer> {
     }
     Function<Finding, Duration> most =
         finding ->
-            space.target().simulated().isEmpty() && !finding.path().walks()
-                ? SHRINK_PROGRAM
-                : SHRINK;
+            shrinkLimit(
+                bounds.time(), space.target().simulated().isEmpty() && !finding.path().walks());
     for (Finding finding : progress.findings()) {
       say(
           out,
@@ -305,6 +306,12 @@ final class ExploreCommand implements Callable<Integer> {
   }
 
   /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
+  /** The trials of a large system are slow, so a long search also gets more time for shrinking. */
+  static Duration shrinkLimit(Duration search, boolean isScheduleOfProgram) {
+    Duration least = isScheduleOfProgram ? SHRINK_PROGRAM : SHRINK;
+    return Collections.max(List.of(least, search.dividedBy(5).truncatedTo(ChronoUnit.SECONDS)));
+  }
+
   private void explain(Path run, Scenario shrunk, TrialSimulator simulator) {
     try {
       if (shrunk.length() <= Explainer.LINES_MAX) {

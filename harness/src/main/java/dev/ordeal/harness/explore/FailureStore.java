@@ -169,9 +169,16 @@ public final class FailureStore {
           }
         };
     try {
-      Optional<Shrunk> shrunk =
-          finding.path().walks() ? shrinkWalk(plan, finding, enough, simulator) : Optional.empty();
-      TrialResult result = simulator.store(plan, directory);
+      Optional<SimulatedTrial> walk =
+          finding.path().walks() ? walkAgain(plan, finding, simulator) : Optional.empty();
+      Optional<Shrunk> shrunk = Optional.empty();
+      TrialResult result;
+      if (walk.isPresent()) {
+        shrunk = shrinkWalk(plan, walk.get(), finding, enough, simulator);
+        result = simulator.storeAgain(plan, directory, walk.get().trace());
+      } else {
+        result = simulator.store(plan, directory);
+      }
       if (!finding.path().walks()) {
         shrunk =
             shrink(plan, result, finding, enough, simulator)
@@ -212,24 +219,29 @@ public final class FailureStore {
     return Optional.empty();
   }
 
-  /** Returns the shortest scenario that fails with new classes too. */
-  private static Optional<Shrunk> shrinkWalk(
-      TrialPlan plan, Finding finding, BooleanSupplier enough, TrialSimulator simulator)
-      throws TrialException {
-    TrialSimulator quick = finding.quickest(simulator);
-    SimulatedTrial failed;
+  /** Runs a walk again; empty if that does not give a history with its failure. */
+  private static Optional<SimulatedTrial> walkAgain(
+      TrialPlan plan, Finding finding, TrialSimulator simulator) throws TrialException {
     try {
-      failed = quick.run(plan);
+      return Optional.of(finding.quickest(simulator).run(plan))
+          .filter(run -> shown(run, finding).isPresent());
     } catch (TrialException e) {
       if (e.kind() != TrialException.Kind.NEVER_READY) {
         throw e;
       }
       return Optional.empty();
     }
-    if (shown(failed, finding).isEmpty()) {
-      return Optional.empty();
-    }
-    List<Scenario> failing = StepShrinking.of(plan, failed, enough, quick);
+  }
+
+  /** Returns the shortest scenario that fails with new classes too. */
+  private static Optional<Shrunk> shrinkWalk(
+      TrialPlan plan,
+      SimulatedTrial failed,
+      Finding finding,
+      BooleanSupplier enough,
+      TrialSimulator simulator)
+      throws TrialException {
+    List<Scenario> failing = StepShrinking.of(plan, failed, enough, finding.quickest(simulator));
     for (int i = failing.size() - 1; i >= 0; i--) {
       Optional<Failure> failure = shown(ScenarioTrial.run(failing.get(i), simulator), finding);
       if (failure.isPresent()) {

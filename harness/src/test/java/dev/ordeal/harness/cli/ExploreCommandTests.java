@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -75,6 +76,13 @@ class ExploreCommandTests {
             """);
     assertThat(result.exitCode()).isZero();
     assertThat(store).isEmptyDirectory();
+  }
+
+  @Test
+  void a_long_search_gets_more_time_for_shrinking() {
+    assertThat(ExploreCommand.shrinkLimit(Duration.ofSeconds(20), false)).hasMinutes(1);
+    assertThat(ExploreCommand.shrinkLimit(Duration.ofMinutes(10), true)).hasMinutes(5);
+    assertThat(ExploreCommand.shrinkLimit(Duration.ofHours(1), false)).hasMinutes(12);
   }
 
   @Test

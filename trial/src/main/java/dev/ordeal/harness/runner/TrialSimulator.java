@@ -172,6 +172,13 @@ public final class TrialSimulator implements AutoCloseable {
     return store(trial, reader, text, listener, Optional.of(earlier));
   }
 
+  /** The same for a plan with the operations and faults that its seed draws. */
+  public TrialResult storeAgain(TrialPlan plan, TrialListener listener, Trace earlier)
+      throws TrialException {
+    Scripted trial = new Scripted(plan, TrialScript.of(plan));
+    return storeAgain(trial, PlanReader.class, () -> json(plan), listener, earlier);
+  }
+
   private TrialResult store(
       Scripted trial,
       Class<? extends Reader> reader,
