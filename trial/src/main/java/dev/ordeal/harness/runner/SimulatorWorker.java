@@ -129,7 +129,7 @@ final class SimulatorWorker implements AutoCloseable {
                       .flatMap(List::stream)
                       .toList(),
                   WorkerMain.class,
-                  List.of(address.toString()),
+                  List.of(address.toString(), Long.toString(WorkerMemory.mostGrowth())),
                   streams -> streams.redirectErrorStream(true));
     } catch (IllegalStateException noJdk) {
       throw new TrialException(TrialException.Kind.FAILED, noJdk.getMessage(), noJdk);

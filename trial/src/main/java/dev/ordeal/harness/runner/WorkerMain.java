@@ -37,7 +37,11 @@ final class WorkerMain implements TrialListener {
     this.channel = channel;
   }
 
-  /** Connects to the socket at the given path, and answers requests until it is closed. */
+  /**
+   * Answers requests until its socket is closed.
+   *
+   * @param arguments the path of the socket, and by how many bytes this JVM may grow
+   */
   public static void main(String[] arguments) {
     // The caller has shown SLF4J's warnings already. Simulated programs must not see the property.
     System.setProperty(SLF4J_VERBOSITY, "ERROR");
@@ -45,7 +49,7 @@ final class WorkerMain implements TrialListener {
     System.clearProperty(SLF4J_VERBOSITY);
     try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(arguments[0]))) {
       WorkerMain worker = new WorkerMain(new WorkerChannel(socket));
-      WorkerMemory memory = new WorkerMemory();
+      WorkerMemory memory = new WorkerMemory(Long.parseLong(arguments[1]));
       while (true) {
         Message answer = worker.answer(worker.channel.receive());
         if (!(answer instanceof Failed failed && failed.broken()) && memory.isUsedUp()) {

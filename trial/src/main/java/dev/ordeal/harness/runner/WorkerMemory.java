@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.simulator.thread.SimulatedThread;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -15,15 +16,37 @@ import java.util.regex.Pattern;
  * libraries; but a new worker loads and compiles everything again.
  */
 final class WorkerMemory {
-  private static final long MOST_GROWTH = 1L << 30;
+  private static final long GIB = 1L << 30;
   private static final long MOST_GARBAGE = 400L << 20;
   private static final long MOST_ABANDONED_THREADS = 50_000;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
+
+  private final long mostGrowth;
 
   /** The least that the process needed after a request. */
   private long least = Long.MAX_VALUE;
 
   private long usedAfterCollection;
+
+  /** Watches a worker that may grow by so many bytes. */
+  WorkerMemory(long mostGrowth) {
+    this.mostGrowth = mostGrowth;
+  }
+
+  /** Returns by how many bytes a worker may grow. A worker cannot tell, since it sees two cores. */
+  static long mostGrowth() {
+    long memory =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return mostGrowth(memory, Runtime.getRuntime().availableProcessors());
+  }
+
+  /**
+   * A search has a worker for each core. The classes and compiled code of five large servers alone
+   * take over a gibibyte more than a first trial of three.
+   */
+  static long mostGrowth(long memory, int cores) {
+    return Math.max(GIB, Math.min(memory / cores / 2, 3 * GIB));
+  }
 
   /** Measures this JVM, between two trials. */
   boolean isUsedUp() {
@@ -48,7 +71,7 @@ final class WorkerMemory {
    */
   boolean isUsedUp(long resident, long kept, long heap) {
     least = Math.min(least, resident);
-    return resident - least > MOST_GROWTH || kept > heap / 2;
+    return resident - least > mostGrowth || kept > heap / 2;
   }
 
   private static long heapUsed() {
