@@ -182,7 +182,12 @@ final class ReplayCommand implements Callable<Integer> {
       out.flush();
       return ExitCode.of(result.verdict().status());
     } catch (TrialException e) {
-      throw new CommandFailure(ExitCode.of(e.kind()), e.getMessage(), e);
+      String plain =
+          unconfirmed
+              .filter(why -> !why.contains(e.getMessage()))
+              .map(why -> "; this was one plain trial, since " + why)
+              .orElse("");
+      throw new CommandFailure(ExitCode.of(e.kind()), e.getMessage() + plain, e);
     } catch (IOException | ScenarioException | IllegalArgumentException e) {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, "cannot replay " + what + ": " + e.getMessage(), e);

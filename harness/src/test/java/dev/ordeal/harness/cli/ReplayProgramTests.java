@@ -26,6 +26,25 @@ class ReplayProgramTests {
   }
 
   @Test
+  void a_trap_is_refused_on_real_nodes_if_the_simulation_passes() throws Exception {
+    Path scenario = store.resolve("passes.scenario");
+    Files.writeString(
+        scenario,
+        """
+        target paxos simulate="program"
+        nodes 3
+        clients 3
+        before n1 fsync "*" #1: kill n1
+        write n2
+        """);
+
+    Result result = run("replay " + scenario + " --on local");
+
+    assertThat(result.err()).contains("since the simulation has no failure to confirm");
+    assertThat(result.exitCode()).isEqualTo(254);
+  }
+
+  @Test
   void the_recorded_faults_of_real_nodes_reach_the_worker() throws Exception {
     Result first =
         run(

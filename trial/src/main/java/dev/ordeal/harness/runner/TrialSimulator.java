@@ -29,25 +29,36 @@ import java.util.function.Supplier;
 public final class TrialSimulator implements AutoCloseable {
   private static final Duration LONG_SEARCH = Duration.ofMinutes(15);
 
-  private final WorkerPool workers;
+  /** The workers for trials with new classes, and those for kept ones; often the same. */
+  private record Pools(WorkerPool fresh, WorkerPool keeping) {
+    Pools(WorkerPool both) {
+      this(both, both);
+    }
+  }
+
+  private final Pools workers;
   private final boolean keepsClasses;
   private final Inspection inspection;
 
   /** Creates a simulator that loads new classes for each process. */
   public TrialSimulator() {
-    this(new WorkerPool(List.of()), false, Inspection.NONE);
+    this(new Pools(new WorkerPool(List.of())), false, Inspection.NONE);
   }
 
   /**
-   * Returns a simulator for a search with this time limit. A long search uses the optimizing
-   * compiler, which makes Java programs slower for some minutes and faster after that.
+   * Returns a simulator for a search with this time limit. In a long search, kept classes have
+   * workers of their own with the optimizing compiler, which pays after some minutes. New classes
+   * gain nothing from it, and their memory would get such a worker replaced.
    */
   public static TrialSimulator forSearchOf(Duration limit) {
-    List<String> options = limit.compareTo(LONG_SEARCH) < 0 ? List.of() : SimulatorJvm.OPTIMIZING;
-    return new TrialSimulator(new WorkerPool(options), false, Inspection.NONE);
+    if (limit.compareTo(LONG_SEARCH) < 0) {
+      return new TrialSimulator();
+    }
+    Pools pools = new Pools(new WorkerPool(List.of()), new WorkerPool(SimulatorJvm.OPTIMIZING));
+    return new TrialSimulator(pools, false, Inspection.NONE);
   }
 
-  private TrialSimulator(WorkerPool workers, boolean keepsClasses, Inspection inspection) {
+  private TrialSimulator(Pools workers, boolean keepsClasses, Inspection inspection) {
     this.inspection = inspection;
     this.workers = workers;
     this.keepsClasses = keepsClasses;
@@ -229,19 +240,21 @@ public final class TrialSimulator implements AutoCloseable {
 
   /** Lends an idle worker, or a new one. */
   <T> T withWorker(Work<T> work) throws TrialException {
-    SimulatorWorker worker = workers.take();
+    WorkerPool pool = keepsClasses ? workers.keeping() : workers.fresh();
+    SimulatorWorker worker = pool.take();
     try {
       return work.with(worker);
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     } finally {
-      workers.giveBack(worker);
+      pool.giveBack(worker);
     }
   }
 
   /** Ends the other JVMs; those that run a trial end after it. */
   @Override
   public void close() {
-    workers.close();
+    workers.fresh().close();
+    workers.keeping().close();
   }
 }
