@@ -23,6 +23,12 @@ class LinkTests {
     assertThat(seen).containsSubsequence("n2: connected", "n2: Connect timed out", "n2: connected");
   }
 
+  @Test
+  void a_storm_of_connections_is_slowed_until_it_pauses() throws Exception {
+    assertThat(Script.run("start n1 Disk list", "start n2 Sockets storm n1", "wait 30000"))
+        .containsSubsequence("n2: 0 ms each", "n2: 20 ms each", "n2: 0 ms each");
+  }
+
   /** Netty begins to read from a channel when this changes. */
   @Test
   void a_channel_is_not_connected_before_the_program_has_finished_that() throws Exception {

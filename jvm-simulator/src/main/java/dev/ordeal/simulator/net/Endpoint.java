@@ -127,7 +127,7 @@ final class Endpoint extends Waiters implements Awaited {
     state = State.CONNECTING;
     unfinished = true;
     host.opened(this);
-    send(this::arrive);
+    lastArrival = host.to(remoteHost).connect(this::arrive);
   }
 
   /** Runs at the other host when the request to connect arrives. */

@@ -25,6 +25,7 @@ final class Link {
   private final SplittableRandom random;
   private final boolean toItself;
   private final Deque<Runnable> held = new ArrayDeque<>();
+  private final Storm storm = new Storm();
   private boolean cut;
   private boolean down;
   private int changes;
@@ -64,6 +65,11 @@ final class Link {
           }
         });
     return at;
+  }
+
+  /** Sends the first packet of a connection, and returns when it arrives. */
+  long connect(Runnable arrive) {
+    return send(loop.now() + storm.connect(loop.now()), arrive);
   }
 
   /** Returns how many of at least two bytes travel in the first packet; mostly all. */

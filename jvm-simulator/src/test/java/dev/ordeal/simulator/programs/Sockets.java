@@ -38,6 +38,7 @@ public final class Sockets {
       case "family" -> SocketChannel.open(StandardProtocolFamily.INET).close();
       case "virtual" -> interruptVirtual();
       case "finish" -> finishConnecting();
+      case "storm" -> storm(arguments[1]);
       case "greet" -> greet();
       case "hasty" -> leaveAtOnce(arguments[1]);
       case "half" -> closeHalf(arguments[1]);
@@ -55,6 +56,22 @@ public final class Sockets {
         endRead(false);
       }
       default -> throw new IllegalArgumentException(arguments[0]);
+    }
+  }
+
+  /** Says how long refused connections take: at first, in a storm, and after a pause. */
+  private static void storm(String host) throws InterruptedException {
+    for (int attempts : new int[] {1_000, 1_000, 10}) {
+      long began = System.nanoTime();
+      for (int i = 0; i < attempts; i++) {
+        try {
+          new Socket(host, PORT).close();
+        } catch (IOException refused) {
+          // Nobody listens.
+        }
+      }
+      System.out.println((System.nanoTime() - began) / attempts / 10_000_000 * 10 + " ms each");
+      Thread.sleep(System.nanoTime() - began > 10_000_000_000L ? 2_000 : 0);
     }
   }
 
