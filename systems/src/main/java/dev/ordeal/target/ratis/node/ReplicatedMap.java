@@ -95,6 +95,13 @@ final class ReplicatedMap extends BaseStateMachine {
     return last.getIndex();
   }
 
+  /** The library leaves this to its user: a leader whose log has failed would go on leading. */
+  @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    cause.printStackTrace();
+    Runtime.getRuntime().halt(1);
+  }
+
   /** Answers a read that the library has found to be due. */
   @Override
   public CompletableFuture<Message> query(Message request) {
