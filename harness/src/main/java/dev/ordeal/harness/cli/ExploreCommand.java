@@ -305,13 +305,13 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
   /** The trials of a large system are slow, so a long search also gets more time for shrinking. */
   static Duration shrinkLimit(Duration search, boolean isScheduleOfProgram) {
     Duration least = isScheduleOfProgram ? SHRINK_PROGRAM : SHRINK;
     return Collections.max(List.of(least, search.dividedBy(5).truncatedTo(ChronoUnit.SECONDS)));
   }
 
+  /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
   private void explain(Path run, Scenario shrunk, TrialSimulator simulator) {
     try {
       if (shrunk.length() <= Explainer.LINES_MAX) {

@@ -76,9 +76,9 @@ public final class FileHooks {
   /** Returns the file that is mapped at an address; null if there is none. */
   private static Path mappedAt(long address, long length) throws IOException {
     // The list of all mappings is slow to read, but a whole mapping has a link of its own.
-    String pages =
-        Long.toHexString(address & -PAGE) + "-" + Long.toHexString((address + length + PAGE - 1) & -PAGE);
-    Path link = Path.of("/proc/self/map_files", pages);
+    String first = Long.toHexString(address & -PAGE);
+    String end = Long.toHexString((address + length + PAGE - 1) & -PAGE);
+    Path link = Path.of("/proc/self/map_files", first + "-" + end);
     if (Files.isSymbolicLink(link)) {
       return Files.readSymbolicLink(link);
     }
