@@ -26,6 +26,7 @@ class ReplayProgramTests {
   }
 
   @Test
+  @Tag("nightly")
   void a_trap_is_refused_on_real_nodes_if_the_simulation_passes() throws Exception {
     Path scenario = store.resolve("passes.scenario");
     Files.writeString(

@@ -265,6 +265,7 @@ class LocalEnvironmentTests {
   void links_to_a_port_refuse_connections_while_a_running_node_does_not_listen() throws Exception {
     try (TinyTrial trial = new TinyTrial("t-port", THREE)) {
       assertThat(trial.say("n2", "connect n1")).isEqualTo("connected");
+      Await.until("n1 hears both", () -> trial.heardBy("n1").equals(List.of("n2", "n3")));
 
       trial.say("n1", "close");
       Await.until("refused", () -> trial.say("n2", "connect n1").contains("refused"));
