@@ -94,7 +94,8 @@ final class RedisNode implements AutoCloseable {
   }
 
   /**
-   * Returns whether the server is the master or its replica, and in touch with it.
+   * Returns whether the server is the master or its replica and in touch with it, and whether its
+   * Sentinel could replace the master.
    *
    * @throws IOException if not, with the reason
    */
@@ -114,7 +115,18 @@ final class RedisNode implements AutoCloseable {
     if (!ready) {
       throw new IOException("the master is " + master + ", but the replication is not complete");
     }
+    if (sentinel.isPresent() && !knowsAllNodes(sentinel.get())) {
+      throw new IOException("its Sentinel does not know all replicas and other Sentinels yet");
+    }
     return true;
+  }
+
+  /** A Sentinel asks the master for its replicas only every ten seconds. */
+  private boolean knowsAllNodes(Jedis asked) {
+    Map<String, String> known = asked.sentinelMaster(RedisTarget.MASTER);
+    int others = view.nodes().size() - 1;
+    return Integer.parseInt(known.get("num-slaves")) >= others
+        && Integer.parseInt(known.get("num-other-sentinels")) >= others;
   }
 
   String version() {

@@ -171,8 +171,9 @@ public record RedisTarget(Settings settings) implements JoiningTarget {
                 Map.of(
                     "workload", "set",
                     "nodes", "3",
-                    "nemesis", "partition:leader@5s+8s",
-                    "time-limit", "16s"))),
+                    // Sentinels whose votes split try again after 10 s.
+                    "nemesis", "partition:leader@2s+14s",
+                    "time-limit", "18s"))),
         new PublishedFinding(
             "redis-lock",
             "a lock ends too early if the master's clock jumps ahead",
