@@ -49,8 +49,9 @@ class TrialTests {
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "local nodes need Linux's loopback block")
   void five_real_nodes_under_every_fault_stay_linearizable() throws Exception {
-    TrialResult result =
-        Trial.run(plan(new LocalEnvironment(), "partition,kill,pause", 15), TrialListener.NONE);
+    // The kill comes last, since a restart on a busy machine can take the rest of the time.
+    String faults = "partition@1s+1s,pause@3s+1s,kill@5s+1s";
+    TrialResult result = Trial.run(plan(new LocalEnvironment(), faults, 15), TrialListener.NONE);
 
     assertThat(result.verdict().status())
         .as(result.verdict().reason())
@@ -74,8 +75,9 @@ class TrialTests {
 
     List<Event> events = result.history().events();
     assertThat(Availability.of(result.history()).faults())
-        .hasSizeGreaterThanOrEqualTo(3)
-        .allSatisfy(fault -> assertThat(fault.fault().healed()).isTrue());
+        .allSatisfy(fault -> assertThat(fault.fault().healed()).isTrue())
+        .extracting(fault -> fault.fault().fault())
+        .containsExactly("partition", "pause", "kill");
     Event last = events.get(events.size() - 1);
     assertThat(last.operation().f()).isEqualTo("read");
     assertThat(events)
