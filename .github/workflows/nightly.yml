@@ -98,6 +98,9 @@ jobs:
       - name: Install it as the README says
         if: ${{ !cancelled() }}
         run: .ci/install
+      - name: Run the samples from the artifacts of a release
+        if: ${{ !cancelled() }}
+        run: sudo --preserve-env env "PATH=$PATH" .ci/sample nightly
 
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:

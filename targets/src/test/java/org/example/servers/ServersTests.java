@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The table of servers in the manual: each runs as published, is killed and serves again, and gives
@@ -35,6 +35,8 @@ class ServersTests {
   private static final List<String> NIGHTLY =
       List.of(
           // One per line.
+          "Tomcat",
+          "Netty",
           "Curator",
           "SpringBoot",
           "Jetty",
@@ -71,10 +73,9 @@ class ServersTests {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"Tomcat", "Netty", "H2"})
-  void a_small_server_returns_and_repeats(String source) throws Exception {
-    a_server_returns_and_repeats(source);
+  @Test
+  void a_small_server_returns_and_repeats() throws Exception {
+    a_server_returns_and_repeats("H2");
   }
 
   @Tag("nightly")

@@ -351,6 +351,7 @@ class NightlyCommandTests {
     assertThat(latest("nightly").resolve("night.json")).content().contains("\"ended\" : false");
   }
 
+  @Tag("nightly")
   @Test
   void shards_are_put_together_as_if_one_machine_had_run_all_and_a_lost_one_has_not_passed()
       throws Exception {

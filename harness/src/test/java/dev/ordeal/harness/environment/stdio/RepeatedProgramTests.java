@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * random numbers and the order of maps. The property {@code ordeal.repetitions} sets how often.
  */
 @Tag("slow")
+@Tag("nightly")
 class RepeatedProgramTests {
   private static final int REPETITIONS = Integer.getInteger("ordeal.repetitions", Rounds.of(2, 3));
 
