@@ -32,9 +32,11 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -182,7 +184,7 @@ final class ExploreCommand implements Callable<Integer> {
         new Corpus(bounds.firstSeed() + share.number() - 1, share.count(), share.of(earlier));
     FailureStore failures = new FailureStore(space, store.path(), SHRINK_ATTEMPTS);
     ExploreLine line = ExploreLine.on(out);
-    List<Finding> told = new ArrayList<>();
+    Set<SeedPath> told = new HashSet<>();
     Explorer explorer = new Explorer(space, bounds, trials, simulator);
     ExplorationProgress progress =
         (seeksBoth ? explorer.untilBothKinds() : explorer)
@@ -409,14 +411,19 @@ final class ExploreCommand implements Callable<Integer> {
       PrintWriter out,
       ExploreLine line,
       ExplorationProgress progress,
-      List<Finding> told,
+      Set<SeedPath> told,
       FailureStore failures) {
     for (Finding finding : progress.findings()) {
-      if (!told.contains(finding)) {
-        told.add(finding);
+      if (told.add(finding.path())) {
         line.clear();
         say(out, finding.failure().kind() + ": " + finding.failure().words());
         say(out, "again:  " + failures.command(finding.path()));
+      }
+    }
+    for (SeedPath path : progress.coverage().firstUndecided()) {
+      if (told.add(path)) {
+        line.clear();
+        say(out, "no verdict: " + failures.command(path));
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.ScenarioResult;
+import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.nemesis.TimedSchedule;
 import java.util.LinkedHashMap;
@@ -128,6 +129,9 @@ final class ExploreTable {
     json.put("failed", progress.failed());
     json.put("walks", progress.coverage().walks());
     json.put("undecided", progress.coverage().undecided());
+    json.put(
+        "firstUndecided",
+        progress.coverage().firstUndecided().stream().map(SeedPath::toString).toList());
     json.put("eventsWithFault", progress.coverage().struck());
     json.put("eventsWithoutFault", progress.coverage().spared());
     progress.newClassesSince().ifPresent(path -> json.put("newClassesSince", path.toString()));

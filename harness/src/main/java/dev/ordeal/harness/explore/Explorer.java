@@ -231,7 +231,7 @@ public final class Explorer {
     simulatedNanos += run.endedAtNanos();
     coverage = path.walks() ? coverage.with(run.course()) : coverage;
     if (run.verdict().status() == Verdict.Status.UNKNOWN) {
-      coverage = coverage.withUndecided();
+      coverage = coverage.withUndecided(path);
     }
     Failure.of(run).ifPresent(failure -> found(path, failure, Finding.Catcher.of(run)));
   }

@@ -59,7 +59,9 @@ class ExploreCommandTests {
             "--seed=1",
             "--seeds=1");
 
-    assertThat(result.out()).contains("1 without a verdict");
+    assertThat(result.out())
+        .contains("1 without a verdict")
+        .containsPattern("no verdict: .* replay .* 1\\R");
     assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
   }
 
