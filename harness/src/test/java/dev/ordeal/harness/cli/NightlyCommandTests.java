@@ -535,6 +535,7 @@ class NightlyCommandTests {
     assertThat(without.exitCode()).isEqualTo(1);
   }
 
+  @Tag("nightly")
   @Test
   void cells_that_no_earlier_night_had_are_not_said_to_be_compared() throws Exception {
     String one =

@@ -45,6 +45,7 @@ class ReplayProgramTests {
     assertThat(result.exitCode()).isEqualTo(254);
   }
 
+  @Tag("nightly")
   @Test
   void the_recorded_faults_of_real_nodes_reach_the_worker() throws Exception {
     Result first =

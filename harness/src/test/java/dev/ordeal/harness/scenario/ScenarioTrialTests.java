@@ -54,6 +54,7 @@ class ScenarioTrialTests {
     }
   }
 
+  @Tag("nightly")
   @Test
   void a_trial_and_its_scenario_have_the_same_course_in_another_jvm() throws Exception {
     try (TrialSimulator simulator = new TrialSimulator()) {

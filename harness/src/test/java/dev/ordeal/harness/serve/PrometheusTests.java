@@ -67,6 +67,7 @@ class PrometheusTests {
     assertThat(Await.exitCode(promtool)).as(output("promtool")).isZero();
   }
 
+  @Tag("nightly")
   @Test
   void a_trial_answers_every_query_of_the_dashboard_and_its_fault_raises_alerts() throws Exception {
     List<String> queries = new ArrayList<>(dashboardQueries());
