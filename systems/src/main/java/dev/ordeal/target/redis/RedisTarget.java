@@ -171,7 +171,7 @@ public record RedisTarget(Settings settings) implements JoiningTarget {
                 Map.of(
                     "workload", "set",
                     "nodes", "3",
-                    // Sentinels whose votes split try again after 10 s.
+                    // The partition outlasts a split vote, which Sentinels retry after 10 s.
                     "nemesis", "partition:leader@2s+14s",
                     "time-limit", "18s"))),
         new PublishedFinding(
