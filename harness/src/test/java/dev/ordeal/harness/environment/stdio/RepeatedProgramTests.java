@@ -8,7 +8,6 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.stdio.StdioTarget;
-import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("nightly")
 class RepeatedProgramTests {
-  private static final int REPETITIONS = Integer.getInteger("ordeal.repetitions", Rounds.of(2, 3));
+  private static final int REPETITIONS = Integer.getInteger("ordeal.repetitions", 3);
 
   /** More than there are processors, so that the trials disturb each other. */
   private static final int AT_ONCE = 2 * Runtime.getRuntime().availableProcessors();
