@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 
 /**
  * Runs a timer and a thread pool, which the JDK would stop once they are unreachable. Also installs
- * a signal handler, which the JVM would keep in memory.
+ * a signal handler and refers to a public method; the JVM would keep both in memory.
  */
 public final class Background {
   private static final int PERIOD_MILLIS = 10;
@@ -22,6 +22,11 @@ public final class Background {
   public static void main(String[] arguments) throws ReflectiveOperationException {
     handleSignal();
     new Background().begin();
+  }
+
+  /** Is public, since the JDK caches references only to such methods. */
+  public static void work() {
+    System.out.println("working");
   }
 
   /** Does it as Kafka does, since compilers warn of these classes. */
@@ -45,7 +50,7 @@ public final class Background {
         new TimerTask() {
           @Override
           public void run() {
-            pool.execute(() -> System.out.println("working"));
+            pool.execute(Background::work);
           }
         },
         PERIOD_MILLIS,
