@@ -21,7 +21,7 @@ public final class FragileServer {
   /** Takes a port, a folder and an address. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path file = Path.of(arguments[1], "starts");
-    int starts = 1 + (Files.exists(file) ? Integer.parseInt(Files.readString(file)) : 0);
+    int starts = 1 + (Files.exists(file) ? count(file) : 0);
     Files.writeString(file, Integer.toString(starts));
     if (starts >= 3) {
       Thread.sleep(Long.MAX_VALUE);
@@ -32,6 +32,14 @@ public final class FragileServer {
         Socket client = server.accept();
         new Thread(() -> echo(client)).start();
       }
+    }
+  }
+
+  private static int count(Path file) throws IOException {
+    try {
+      return Integer.parseInt(Files.readString(file));
+    } catch (NumberFormatException e) {
+      throw new IOException("cannot read " + file, e);
     }
   }
 

@@ -55,7 +55,8 @@ class StandstillTests {
         failure("kill n1", "after n1 truncate \"st*\": kill n1", "back n1", "read n1");
 
     assertThat(failure.kind()).isEqualTo("cannot-start");
-    assertThat(failure.words()).contains("n1 exited again", "NumberFormatException");
+    assertThat(failure.words())
+        .contains("n1 exited again", "cannot read n1/data/starts", "NumberFormatException");
   }
 
   @Test

@@ -130,7 +130,8 @@ final class JvmMachine implements Machine {
 
   /** Returns the last exception of the present or last process, in one line. */
   Optional<String> lastException() {
-    return host.lastException();
+    String temporary = directory.getParent() + "/";
+    return host.lastException().map(line -> line.replace(temporary, ""));
   }
 
   /** Says whose fault it is that the node does not serve, and quotes its last exception. */
