@@ -280,7 +280,8 @@ jobs:
       fail-fast: false
       matrix:
         rows:
-          - zookeeper
+          - zookeeper 3\.[45]
+          - zookeeper 3\.[69]
           - jgroups-raft|microraft|sofa-jraft
           - ratis|kafka
           - paxos (F|M[01])

@@ -27,7 +27,9 @@ public record StaleReads(Settings settings) implements RaftTarget, SearchableTar
 
   @Override
   public List<FixedBug> fixedBugs() {
-    return List.of(new FixedBug("mended", "1", "3"), new FixedBug("still-there", "1", "2"));
+    return List.of(
+        new FixedBug("mended", "1", "3", FixedBug.Symptom.WRONG_ANSWER),
+        new FixedBug("still-there", "1", "2"));
   }
 
   @Override

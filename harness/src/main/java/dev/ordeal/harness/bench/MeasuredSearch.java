@@ -1,5 +1,10 @@
 package dev.ordeal.harness.bench;
 
+import static dev.ordeal.harness.bench.FixCheck.Outcome.OTHER_FAILURE;
+import static dev.ordeal.harness.bench.FixCheck.Outcome.SAME_FAILURE;
+import static dev.ordeal.harness.bench.FixCheck.Outcome.UNKNOWN;
+import static dev.ordeal.harness.bench.FixCheck.Outcome.VALID;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
@@ -10,18 +15,19 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,10 +38,9 @@ import java.util.Optional;
  */
 final class MeasuredSearch {
   private static final int SHRINK_ATTEMPTS = 50_000;
-  private static final int SEEDS = 3;
 
   /** After so many like failures that did not count, further ones are not examined. */
-  private static final int MOST_ALIKE = 3;
+  private static final int MOST_ALIKE = 10;
 
   private final CpuClock clock = new CpuClock();
 
@@ -50,6 +55,7 @@ final class MeasuredSearch {
   private final SearchLimits limits;
   private final FailureStore store;
   private final List<Failure> examined = new ArrayList<>();
+  private final Map<SeedPath, Boolean> failsWhenFixed = new HashMap<>();
 
   /** The processor time that went into examining failures. */
   private Duration aside = Duration.ZERO;
@@ -104,10 +110,7 @@ final class MeasuredSearch {
         Duration until = clock.read().plus(limits.shrinking());
         FailureStore.Kept kept =
             store.keep(fresh.get(), () -> clock.read().compareTo(until) > 0, simulator);
-        counts =
-            kept.scenario().isPresent()
-                && passesWhenFixed(kept.scenario().get(), fresh.get())
-                && failsWithAnotherSeed(kept.scenario().get(), fresh.get());
+        counts = kept.scenario().isPresent() && isFixed(kept.scenario().get(), fresh.get());
         failures.add(
             new SearchResult.Found(
                 fresh.get().failure().kind(), seconds(), counts, kept.directory().toString()));
@@ -136,47 +139,62 @@ final class MeasuredSearch {
     return progress.findings().stream().findFirst();
   }
 
-  private boolean isWanted(Failure failure) {
-    // A quoted exception identifies its defect, so one example is enough. Other failures do not.
+  /**
+   * The first failure of its sort is the one that {@code explore} prints. Later ones may have other
+   * causes, unless they quote the same exception.
+   */
+  private boolean isWanted(SeedPath path, Failure failure) {
+    long alike = examined.stream().filter(failure::isLike).count();
     boolean quotes = !failure.isWrongAnswer() && !failure.cause().isEmpty();
-    return (failure.isWrongAnswer() || !limits.onlyWrongAnswers())
-        && examined.stream().filter(failure::isLike).count() < (quotes ? 1 : MOST_ALIKE);
+    return row.mayShowAs(failure)
+        && (alike == 0
+            || (!quotes
+                && alike < MOST_ALIKE
+                && !failsWhenFixed.computeIfAbsent(path, each -> repeatsWhenFixed(each, failure))));
   }
 
-  /** A scenario that needs its own seed would pass on any version whose timing differs. */
-  private boolean failsWithAnotherSeed(Scenario scenario, Finding finding) throws TrialException {
-    TrialPlan plan = scenario.plan();
-    for (int i = 1; i <= SEEDS; i++) {
-      Scenario other = scenario.with(plan.change().seed(plan.seed() + i).plan());
-      Optional<Failure> failure = Failure.of(ScenarioTrial.run(other, finding.quickest(simulator)));
-      if (failure.filter(finding.failure()::isShownBy).isPresent()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** With some seeds the scenario may not reach its end, which shows neither. */
-  private boolean passesWhenFixed(Scenario scenario, Finding finding) throws TrialException {
-    TrialSimulator quick = finding.quickest(ofFixed);
-    TrialPlan plan = scenario.plan();
-    Target fixed = plan.target().with(Map.of(row.setting(), row.fixed()));
-    boolean passed = false;
+  /** Neighbouring versions mostly take the same course, so this spares most of the shrinking. */
+  private boolean repeatsWhenFixed(SeedPath path, Failure failure) {
+    Duration before = clock.read();
     try {
-      for (int i = 0; i < SEEDS; i++) {
-        TrialPlan other = plan.change().target(fixed).seed(plan.seed() + i).plan();
-        SimulatedTrial run = ScenarioTrial.run(scenario.with(other), quick);
-        if (Failure.of(run).isPresent()) {
-          return false;
-        }
-        passed |= run.verdict().status() == Verdict.Status.VALID;
+      return Failure.of(ofFixed.keepingClasses().run(fixed(store.plan(path))))
+          .filter(other -> other.kind().equals(failure.kind()))
+          .isPresent();
+    } catch (TrialException e) {
+      // Examining the failure will show this again.
+      return false;
+    } finally {
+      aside = aside.plus(clock.read().minus(before));
+    }
+  }
+
+  private boolean isFixed(Scenario scenario, Finding finding) throws TrialException {
+    Scenario mended = scenario.with(fixed(scenario.plan()));
+    return FixCheck.isFixed(
+        offset -> outcome(scenario, offset, finding, simulator),
+        offset -> outcome(mended, offset, finding, ofFixed));
+  }
+
+  private TrialPlan fixed(TrialPlan plan) {
+    return plan.with(plan.target().with(Map.of(row.setting(), row.fixed())));
+  }
+
+  private static FixCheck.Outcome outcome(
+      Scenario scenario, int offset, Finding finding, TrialSimulator simulator)
+      throws TrialException {
+    TrialPlan plan = scenario.plan().change().seed(scenario.plan().seed() + offset).plan();
+    try {
+      SimulatedTrial run = ScenarioTrial.run(scenario.with(plan), finding.quickest(simulator));
+      Optional<Failure> failure = Failure.of(run);
+      if (failure.isEmpty()) {
+        return run.verdict().status() == Verdict.Status.VALID ? VALID : UNKNOWN;
       }
+      return finding.failure().isShownBy(failure.get()) ? SAME_FAILURE : OTHER_FAILURE;
     } catch (TrialException e) {
       if (Failure.of(e).isEmpty()) {
         throw e;
       }
-      return false;
+      return OTHER_FAILURE;
     }
-    return passed;
   }
 }

@@ -4,22 +4,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What each search of the benchmark may spend, and on what.
+ * What each search of the benchmark may spend.
  *
  * @param search the processor time after which it gives up
  * @param shrinking the processor time for shrinking one failure
- * @param onlyWrongAnswers whether it passes over clusters that stop for good
  */
-public record SearchLimits(Duration search, Duration shrinking, boolean onlyWrongAnswers) {
+public record SearchLimits(Duration search, Duration shrinking) {
 
   List<String> asArguments() {
-    return List.of(search.toString(), shrinking.toString(), Boolean.toString(onlyWrongAnswers));
+    return List.of(search.toString(), shrinking.toString());
   }
 
   static SearchLimits of(List<String> arguments) {
-    return new SearchLimits(
-        Duration.parse(arguments.get(0)),
-        Duration.parse(arguments.get(1)),
-        Boolean.parseBoolean(arguments.get(2)));
+    return new SearchLimits(Duration.parse(arguments.get(0)), Duration.parse(arguments.get(1)));
   }
 }

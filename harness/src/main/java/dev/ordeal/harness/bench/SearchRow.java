@@ -2,7 +2,10 @@ package dev.ordeal.harness.bench;
 
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
@@ -11,22 +14,28 @@ import dev.ordeal.workload.SetWorkload;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * A row of the benchmark of the search: a target with known bugs, and the value of a setting that
- * removes them. A search cannot tell the bugs of one pair of versions apart, so they share a row.
+ * removes them. Bugs with the same versions and symptom cannot be told apart, so they share a row.
  *
  * @param target has the bugs
  * @param setting {@code version} or {@code plant}
  * @param bugs the names of the published bugs; empty for a planted one
  */
 public record SearchRow(
-    Target target, String setting, String fails, String fixed, List<String> bugs) {
+    Target target, String setting, String fails, String fixed, Symptom symptom, List<String> bugs) {
   private static final String VERSION = "version";
   private static final String PLANT = "plant";
   private static final String SIMULATE = "simulate";
+  private static final List<String> STANDSTILLS =
+      List.of(Standstill.NO_ANSWER, Standstill.LEFT_BEHIND, "deadlock", "spin");
+
+  /** What the bugs of one row have in common. */
+  private record Key(String fails, String fixed, Symptom symptom) {}
 
   /** Copies the list. */
   public SearchRow {
@@ -45,20 +54,22 @@ public record SearchRow(
     Stream<FixedBug> withScenario =
         target.findings().stream()
             .filter(each -> each.setting().equals(VERSION) && target instanceof SearchableTarget)
-            .map(each -> new FixedBug(each.id(), each.fails(), each.passes()));
+            .map(
+                each -> new FixedBug(each.id(), each.fails(), each.passes(), Symptom.WRONG_ANSWER));
     List<FixedBug> others =
         target instanceof SearchableTarget searchable ? searchable.fixedBugs() : List.of();
-    Map<List<String>, List<String>> byVersions = new LinkedHashMap<>();
+    Map<Key, List<String>> byKey = new LinkedHashMap<>();
     for (FixedBug bug : Stream.concat(withScenario, others.stream()).toList()) {
-      byVersions
-          .computeIfAbsent(List.of(bug.fails(), bug.fixed()), versions -> new ArrayList<>())
+      byKey
+          .computeIfAbsent(
+              new Key(bug.fails(), bug.fixed(), bug.symptom()), key -> new ArrayList<>())
           .add(bug.id());
     }
     List<SearchRow> rows = new ArrayList<>();
-    byVersions.forEach(
-        (versions, bugs) -> {
-          Target old = target.with(Map.of(VERSION, versions.get(0)));
-          rows.add(new SearchRow(old, VERSION, versions.get(0), versions.get(1), bugs));
+    byKey.forEach(
+        (key, bugs) -> {
+          Target old = target.with(Map.of(VERSION, key.fails()));
+          rows.add(new SearchRow(old, VERSION, key.fails(), key.fixed(), key.symptom(), bugs));
         });
     return rows;
   }
@@ -71,14 +82,29 @@ public record SearchRow(
     List<SearchRow> rows = new ArrayList<>();
     for (PlantedBug bug : target.plants()) {
       Target program = target.with(Map.of(SIMULATE, "program")).planted(bug.id());
-      rows.add(new SearchRow(program, PLANT, bug.id(), "none", List.of()));
+      rows.add(new SearchRow(program, PLANT, bug.id(), "none", Symptom.ANY, List.of()));
     }
     return rows;
   }
 
-  /** Returns its name, such as {@code zookeeper 3.9.3 3.9.4}. */
+  /** Returns its name, such as {@code zookeeper 3.9.3 3.9.4 wrong-answer}. */
   public String name() {
-    return target.name() + " " + fails + " " + fixed;
+    return target.name() + " " + fails + " " + fixed + " " + shows();
+  }
+
+  /** Returns the word for its symptom. */
+  public String shows() {
+    return symptom.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  boolean mayShowAs(Failure failure) {
+    String kind = failure.kind();
+    return switch (symptom) {
+      case WRONG_ANSWER -> failure.isWrongAnswer();
+      case CANNOT_START -> kind.equals(Standstill.CANNOT_START);
+      case STANDSTILL -> STANDSTILLS.contains(kind);
+      case ANY -> true;
+    };
   }
 
   /** Returns what {@code ordeal explore} searches if it gets nothing but the target. */

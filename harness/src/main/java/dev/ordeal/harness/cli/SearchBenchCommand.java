@@ -28,9 +28,9 @@ import picocli.CommandLine.Parameters;
     description = "Measure how soon explore finds published and planted bugs without a hint.",
     footer = {
       "",
-      "A failure counts if its shrunk scenario fails with another seed too, and passes on the"
-          + " fixed version; otherwise the search"
-          + " goes on. Times are medians of the processor time of one search thread with its"
+      "A failure counts if it has the row's symptom, and its shrunk scenario fails with seven other"
+          + " seeds but with none on the fixed version; otherwise the search goes on. Times are"
+          + " medians of the processor time of one search thread with its"
           + " workers, start included and shrinking left out. '-' means that half of the searches"
           + " or more found nothing.",
       "",
@@ -50,7 +50,7 @@ final class SearchBenchCommand implements Callable<Integer> {
       paramLabel = "PATTERN",
       defaultValue = "",
       description =
-          "Select rows whose target, versions or bugs contain a match of this regular expression,"
+          "Select rows whose target, versions, symptom or bugs contain a match of this regular expression,"
               + " in upper or lower case.")
   private Pattern pattern;
 
@@ -80,11 +80,6 @@ final class SearchBenchCommand implements Callable<Integer> {
       description = "Processor time for shrinking one failure (${DEFAULT-VALUE}).")
   private Duration shrinkLimit;
 
-  @Option(
-      names = "--wrong-answers",
-      description = "Look only for wrong answers, such as lost writes; pass over other failures.")
-  private boolean onlyWrongAnswers;
-
   @Mixin private StoreOption store;
 
   @Mixin private ClassPathOption classPath;
@@ -99,8 +94,9 @@ final class SearchBenchCommand implements Callable<Integer> {
     }
     List<SearchRow> rows = selected();
     if (list) {
-      TextTable table = new TextTable("<target", "<fails", "<fixed", "<bugs");
-      rows.forEach(row -> table.row(row.target().name(), row.fails(), row.fixed(), bugs(row)));
+      TextTable table = new TextTable("<target", "<fails", "<fixed", "<symptom", "<bugs");
+      rows.forEach(
+          row -> table.row(row.target().name(), row.fails(), row.fixed(), row.shows(), bugs(row)));
       say(table.toString().stripTrailing());
       return ExitCode.VALID;
     }
@@ -131,7 +127,14 @@ final class SearchBenchCommand implements Callable<Integer> {
     say("on " + Machine.here().words());
     TextTable table =
         new TextTable(
-            "<target", "<fails", "<fixed", ">found", ">counts after", ">any after", "<bugs");
+            "<target",
+            "<fails",
+            "<fixed",
+            "<symptom",
+            ">found",
+            ">counts after",
+            ">any after",
+            "<bugs");
     boolean isComplete = true;
     for (SearchRow row : rows) {
       try {
@@ -139,7 +142,15 @@ final class SearchBenchCommand implements Callable<Integer> {
       } catch (IOException e) {
         isComplete = false;
         spec.commandLine().getErr().println("ordeal: " + row.name() + ": " + Reason.of(e));
-        table.row(row.target().name(), row.fails(), row.fixed(), "broke off", "", "", bugs(row));
+        table.row(
+            row.target().name(),
+            row.fails(),
+            row.fixed(),
+            row.shows(),
+            "broke off",
+            "",
+            "",
+            bugs(row));
       }
     }
     say("\n" + table.toString().stripTrailing());
@@ -148,19 +159,14 @@ final class SearchBenchCommand implements Callable<Integer> {
 
   private List<SearchResult> searches(SearchRow row, BenchmarkProcess process)
       throws IOException, InterruptedException {
-    SearchLimits limits = new SearchLimits(limit, shrinkLimit, onlyWrongAnswers);
+    SearchLimits limits = new SearchLimits(limit, shrinkLimit);
     List<SearchResult> searches = new ArrayList<>();
     for (int i = 0; i < seeds; i++) {
       SearchResult result = process.search(row, 1 + i * SEED_DISTANCE, limits, store.path());
       searches.add(result);
       say(
-          "%s %s from seed %d: %d trials in %s"
-              .formatted(
-                  row.target().name(),
-                  row.fails(),
-                  result.seed(),
-                  result.trials(),
-                  seconds(result.cpuSeconds())));
+          "%s from seed %d: %d trials in %s"
+              .formatted(row.name(), result.seed(), result.trials(), seconds(result.cpuSeconds())));
       for (SearchResult.Found each : result.failures()) {
         String counts = each.counts() ? "counts" : "does not count";
         say(
@@ -176,6 +182,7 @@ final class SearchBenchCommand implements Callable<Integer> {
         row.target().name(),
         row.fails(),
         row.fixed(),
+        row.shows(),
         searches.stream().filter(SearchResult::counts).count() + " of " + searches.size(),
         seconds(SearchResult.median(searches, SearchResult.Found::counts)),
         seconds(SearchResult.median(searches, any -> true)),

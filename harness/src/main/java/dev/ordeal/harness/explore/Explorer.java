@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -56,7 +57,7 @@ public final class Explorer {
   private Coverage coverage = Coverage.NONE;
   private final AtomicLong chosen = new AtomicLong();
   private Predicate<ExplorationProgress> isEnough = progress -> false;
-  private Predicate<Failure> isWanted = failure -> true;
+  private BiPredicate<SeedPath, Failure> isWanted = (path, failure) -> true;
   private boolean isCutOff;
   private long started;
   private long finished;
@@ -127,7 +128,7 @@ public final class Explorer {
   }
 
   /** Reports only failures that match {@code wanted} as findings. */
-  public Explorer onlyFor(Predicate<Failure> wanted) {
+  public Explorer onlyFor(BiPredicate<SeedPath, Failure> wanted) {
     isWanted = wanted;
     return this;
   }
@@ -205,7 +206,7 @@ public final class Explorer {
 
   private void explore(SeedPath path) {
     try {
-      SimulatedTrial run = simulator.run(path, path.plan(space), this::isNew);
+      SimulatedTrial run = simulator.run(path, path.plan(space), failure -> isNew(path, failure));
       corpus.add(path, run.footprint());
       done(path, run);
     } catch (TrialException e) {
@@ -256,15 +257,15 @@ public final class Explorer {
 
   private void found(SeedPath path, Failure failure, Finding.Catcher catcher) {
     failed++;
-    if (isNew(failure)) {
+    if (isNew(path, failure)) {
       long nanos = System.nanoTime() - startNanos;
       findings.add(
           new Finding(path, failure, catcher, finished, nanos, simulator.givenUpAt().isEmpty()));
     }
   }
 
-  private synchronized boolean isNew(Failure failure) {
-    return isWanted.test(failure)
+  private synchronized boolean isNew(SeedPath path, Failure failure) {
+    return isWanted.test(path, failure)
         && findings.stream().map(Finding::failure).noneMatch(failure::isLike);
   }
 

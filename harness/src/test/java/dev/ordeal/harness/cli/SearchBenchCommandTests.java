@@ -11,7 +11,8 @@ class SearchBenchCommandTests {
     Result result = Result.of("bench", "search", "--list", "paxos m0[19]");
 
     assertThat(result.out().lines().map(line -> line.replaceAll(" +", " ")))
-        .containsExactly("target fails fixed bugs", "paxos M01 none", "paxos M09 none");
+        .containsExactly(
+            "target fails fixed symptom bugs", "paxos M01 none any", "paxos M09 none any");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.ordeal.target.jgroups;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -130,8 +131,8 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
   @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
-        new FixedBug("jgroups-raft-259", "1.0.12.Final", "1.0.13.Final"),
-        new FixedBug("jgroups-raft-280", "1.0.13.Final", "1.0.14.Final"));
+        new FixedBug("jgroups-raft-259", "1.0.12.Final", "1.0.13.Final", Symptom.STANDSTILL),
+        new FixedBug("jgroups-raft-280", "1.0.13.Final", "1.0.14.Final", Symptom.STANDSTILL));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.ordeal.target.jraft;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -117,7 +118,7 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
 
   @Override
   public List<FixedBug> fixedBugs() {
-    return List.of(new FixedBug("sofa-jraft-1241", "1.4.0", "1.4.1"));
+    return List.of(new FixedBug("sofa-jraft-1241", "1.4.0", "1.4.1", Symptom.WRONG_ANSWER));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
@@ -119,8 +120,8 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
   @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
-        new FixedBug("KAFKA-18723", "4.0.0", "4.0.1"),
-        new FixedBug("KAFKA-18991", "4.0.0", "4.0.1"));
+        new FixedBug("KAFKA-18723", "4.0.0", "4.0.1", Symptom.WRONG_ANSWER),
+        new FixedBug("KAFKA-18991", "4.0.0", "4.0.1", Symptom.WRONG_ANSWER));
   }
 
   @Override

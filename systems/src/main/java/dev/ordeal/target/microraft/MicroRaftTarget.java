@@ -2,6 +2,7 @@ package dev.ordeal.target.microraft;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PublishedFinding;
@@ -98,7 +99,7 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
 
   @Override
   public List<FixedBug> fixedBugs() {
-    return List.of(new FixedBug("microraft-54", "0.7", "0.9"));
+    return List.of(new FixedBug("microraft-54", "0.7", "0.9", Symptom.STANDSTILL));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.ordeal.target.ratis;
 
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -109,10 +110,10 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
   @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
-        new FixedBug("RATIS-2136", "3.1.0", "3.1.1"),
-        new FixedBug("RATIS-2162", "3.1.1", "3.1.2"),
-        new FixedBug("RATIS-2177", "3.1.2", "3.1.3"),
-        new FixedBug("RATIS-2345", "3.2.0", "3.2.1"));
+        new FixedBug("RATIS-2136", "3.1.0", "3.1.1", Symptom.CANNOT_START),
+        new FixedBug("RATIS-2162", "3.1.1", "3.1.2", Symptom.STANDSTILL),
+        new FixedBug("RATIS-2177", "3.1.2", "3.1.3", Symptom.CANNOT_START),
+        new FixedBug("RATIS-2345", "3.2.0", "3.2.1", Symptom.STANDSTILL));
   }
 
   @Override

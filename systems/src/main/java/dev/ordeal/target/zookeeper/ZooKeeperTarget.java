@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
+import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
@@ -149,14 +150,14 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
-        new FixedBug("ZOOKEEPER-2201", "3.4.6", "3.4.7"),
-        new FixedBug("ZOOKEEPER-2247", "3.4.8", "3.4.9"),
-        new FixedBug("ZOOKEEPER-2355", "3.4.10", "3.4.11"),
-        new FixedBug("ZOOKEEPER-3701", "3.5.6", "3.5.7"),
-        new FixedBug("ZOOKEEPER-2418", "3.5.10", "3.6.0"),
-        new FixedBug("ZOOKEEPER-3642", "3.6.2", "3.6.3"),
-        new FixedBug("ZOOKEEPER-4269", "3.6.2", "3.6.3"),
-        new FixedBug("ZOOKEEPER-2332", "3.9.2", "3.9.3"));
+        new FixedBug("ZOOKEEPER-2201", "3.4.6", "3.4.7", Symptom.STANDSTILL),
+        new FixedBug("ZOOKEEPER-2247", "3.4.8", "3.4.9", Symptom.STANDSTILL),
+        new FixedBug("ZOOKEEPER-2355", "3.4.10", "3.4.11", Symptom.WRONG_ANSWER),
+        new FixedBug("ZOOKEEPER-3701", "3.5.6", "3.5.7", Symptom.WRONG_ANSWER),
+        new FixedBug("ZOOKEEPER-2418", "3.5.10", "3.6.0", Symptom.WRONG_ANSWER),
+        new FixedBug("ZOOKEEPER-3642", "3.6.2", "3.6.3", Symptom.WRONG_ANSWER),
+        new FixedBug("ZOOKEEPER-4269", "3.6.2", "3.6.3", Symptom.CANNOT_START),
+        new FixedBug("ZOOKEEPER-2332", "3.9.2", "3.9.3", Symptom.CANNOT_START));
   }
 
   @Override

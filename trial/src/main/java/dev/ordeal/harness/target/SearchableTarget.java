@@ -39,7 +39,10 @@ public interface SearchableTarget extends Target {
     return Optional.empty();
   }
 
-  /** Returns the bugs of earlier versions that have no scenario among the {@link #findings}. */
+  /**
+   * Returns the bugs of earlier versions that have no scenario among the {@link #findings}. The
+   * benchmark takes those findings too, and expects wrong answers of them.
+   */
   default List<FixedBug> fixedBugs() {
     return List.of();
   }
