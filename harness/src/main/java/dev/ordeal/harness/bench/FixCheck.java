@@ -5,21 +5,24 @@ import dev.ordeal.harness.TrialException;
 /**
  * Decides whether a version fixes the failure of a scenario. A scenario may fail with only some
  * seeds, so a few passes on the fixed version prove nothing. This is a sign test: if both versions
- * fail equally often, it errs less than once in 2^7 times.
+ * fail equally often, it wrongly reports a fix in fewer than 1 of 128 cases.
  */
 final class FixCheck {
   private static final int FAILURES = 7;
 
-  /** A scenario that needs a certain leader of five still fails within so many seeds. */
+  /**
+   * Gives up after this many passes in a row. A bug that needs one particular leader of five rarely
+   * passes that often.
+   */
   private static final int MOST_PASSES_IN_A_ROW = 20;
 
   /** The outcome of one run. */
   enum Outcome {
     VALID,
-    /** The failure in question. */
+    /** The failure that is being checked. */
     SAME_FAILURE,
     OTHER_FAILURE,
-    /** For example because the event of a trap never came. */
+    /** No verdict, for example because a trap's event never occurred. */
     UNKNOWN;
 
     boolean isFailure() {
@@ -40,7 +43,7 @@ final class FixCheck {
     if (fixed.run(0).isFailure()) {
       return false;
     }
-    // The scenario's own seed was chosen because it fails, so it is no evidence.
+    // Start at offset 1: shrinking picked the original seed for failing, so it would bias the test.
     int seeds = 0;
     int lastFailed = 0;
     for (int failures = 0; failures < FAILURES; ) {

@@ -139,21 +139,26 @@ final class MeasuredSearch {
     return progress.findings().stream().findFirst();
   }
 
-  /**
-   * The first failure of its sort is the one that {@code explore} prints. Later ones may have other
-   * causes, unless they quote the same exception.
-   */
   private boolean isWanted(SeedPath path, Failure failure) {
+    if (!row.mayShowAs(failure)) {
+      return false;
+    }
     long alike = examined.stream().filter(failure::isLike).count();
+    // The first failure of each kind is always examined, because explore prints that one.
+    if (alike == 0) {
+      return true;
+    }
+    // A quoted exception identifies its defect, so one example is enough.
     boolean quotes = !failure.isWrongAnswer() && !failure.cause().isEmpty();
-    return row.mayShowAs(failure)
-        && (alike == 0
-            || (!quotes
-                && alike < MOST_ALIKE
-                && !failsWhenFixed.computeIfAbsent(path, each -> repeatsWhenFixed(each, failure))));
+    return !quotes
+        && alike < MOST_ALIKE
+        && !failsWhenFixed.computeIfAbsent(path, each -> repeatsWhenFixed(each, failure));
   }
 
-  /** Neighbouring versions mostly take the same course, so this spares most of the shrinking. */
+  /**
+   * Returns whether the trial fails in the same way on the fixed version. One run is much cheaper
+   * than shrinking it.
+   */
   private boolean repeatsWhenFixed(SeedPath path, Failure failure) {
     Duration before = clock.read();
     try {
@@ -161,7 +166,7 @@ final class MeasuredSearch {
           .filter(other -> other.kind().equals(failure.kind()))
           .isPresent();
     } catch (TrialException e) {
-      // Examining the failure will show this again.
+      // The trial gave no answer, so the failure is examined in full.
       return false;
     } finally {
       aside = aside.plus(clock.read().minus(before));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Telling a fix from luck with the seeds. */
+/** The check must not mistake lucky seeds for a fix. */
 class FixCheckTests {
   private static final int TRIES = 2_000;
 

@@ -182,7 +182,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           at(SYSTEM, "clearProperty", "props", PASS_RESULT, "SystemHooks.properties"),
           first(SYSTEM, "setProperties", RETURN_IF_TRUE, "SystemHooks.setProperties"),
           first(LOADER, "getSystemClassLoader", PASS_RETURN, "LoaderHooks.systemLoader"),
-          // The JDK never forgets a method reference that it takes for the system loader's.
+          // The JDK caches method references into the system class loader for ever, which would
+          // leak each process's classes.
           forJvm(LOOKUP, "canBeCached"),
           at(
               "javax/net/ssl/SSLContext",

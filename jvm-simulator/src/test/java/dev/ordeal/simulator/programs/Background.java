@@ -24,7 +24,7 @@ public final class Background {
     new Background().begin();
   }
 
-  /** Is public, since the JDK caches references only to such methods. */
+  /** Must be public, because the JDK only caches references to public methods. */
   public static void work() {
     System.out.println("working");
   }

@@ -41,7 +41,7 @@ public interface SearchableTarget extends Target {
 
   /**
    * Returns the bugs of earlier versions that have no scenario among the {@link #findings}. The
-   * benchmark takes those findings too, and expects wrong answers of them.
+   * benchmark also runs those findings, with the symptom {@code WRONG_ANSWER}.
    */
   default List<FixedBug> fixedBugs() {
     return List.of();
