@@ -30,6 +30,9 @@ public final class StepShrinking {
 
   private static final int VARIANTS_MAX = 16;
 
+  /** A skip that passes this often has probably dropped a step that the failure needs. */
+  private static final int WORTH_MAX = 4;
+
   /** Starting a cluster and the final reads cost about as much as this many steps. */
   private static final int FIXED_STEPS = 6;
 
@@ -42,6 +45,9 @@ public final class StepShrinking {
 
   /** How many steps of the best scenario precede the last write of the key that goes wrong. */
   private OptionalInt beforeWrite = OptionalInt.empty();
+
+  /** Whether a run has shown the failure before its last step, and not only in the final reads. */
+  private boolean wasSeenMidway;
 
   private int variants = 1;
 
@@ -69,10 +75,16 @@ public final class StepShrinking {
   private void run() {
     while (!enough.getAsBoolean()) {
       Scenario before = best;
+      // The end is searched with long candidates, so drop the beginning first if it is known where.
+      boolean startsLater = wasSeenMidway && startLater();
       endSooner();
-      startLater();
+      if (!startsLater) {
+        startLater();
+      }
       fails(FewerSteps.tidy(best.steps()));
       dropKinds();
+      // Success makes all further candidates cheaper.
+      dropNodes();
       skipRanges();
       dropNodes();
       dropSingles();
@@ -89,11 +101,12 @@ public final class StepShrinking {
   }
 
   /**
-   * Finds the shortest failing prefix by binary search. A prefix runs exactly as before, and the
-   * final reads after it find damage that the full walk noticed much later.
+   * Finds a short failing prefix by binary search. A prefix runs exactly as before, and the final
+   * reads after it find damage that the full walk noticed much later. The last few steps are left
+   * for later, when a candidate costs less.
    */
   private void endSooner() {
-    for (int passes = 0; passes + 1 < best.length(); ) {
+    for (int passes = 0; passes + 1 + best.length() / GLANCE_LENGTH < best.length(); ) {
       int middle = (passes + best.length()) / 2;
       passes = fails(best.steps().subList(0, middle)) ? passes : middle;
     }
@@ -115,7 +128,7 @@ public final class StepShrinking {
     List<WalkStep> fewer = FewerSteps.skipping(best.steps(), from, to);
     int worth = 4 * (best.length() - fewer.size()) / (fewer.size() + FIXED_STEPS);
     return fewer.size() < best.length()
-        && fails(best.withSteps(fewer), variants * Math.max(1, worth));
+        && fails(best.withSteps(fewer), variants * Math.max(1, Math.min(worth, WORTH_MAX)));
   }
 
   private void dropSingles() {
@@ -130,13 +143,14 @@ public final class StepShrinking {
    * Drops the first steps, but for the faults that are still in force after them. What goes wrong
    * with a key mostly begins shortly before it is written.
    */
-  private void startLater() {
+  private boolean startLater() {
     int latest = beforeWrite.orElse(best.length() - FIXED_STEPS);
     for (int earlier = 0; earlier < latest - 2; earlier += 3 + earlier / 2) {
       if (skips(0, latest - earlier)) {
-        return;
+        return true;
       }
     }
+    return false;
   }
 
   /** Drops all steps of a kind at once. */
@@ -267,6 +281,7 @@ public final class StepShrinking {
             .findFirst();
     int needed = begunBy(run, failedAt);
     if (needed < best.length()) {
+      wasSeenMidway = true;
       fails(best.steps().subList(0, needed));
     }
   }
