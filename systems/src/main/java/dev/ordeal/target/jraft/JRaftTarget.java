@@ -144,10 +144,14 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
 
   @Override
   public Launch launch(NodeView view) {
-    // Version 1.4.0 reads a private field of ArrayList.
+    // Up to 1.4.0, it reads private fields of ArrayList and Throwable. Without the latter, a
+    // refused
+    // connection ends an election before it has asked all nodes.
     JavaProgram server =
         server("dev.ordeal.target.jraft.node.JRaftServer", HEAP_MEGABYTES)
-            .options("--add-opens=java.base/java.util=ALL-UNNAMED");
+            .options(
+                "--add-opens=java.base/java.util=ALL-UNNAMED",
+                "--add-opens=java.base/java.lang=ALL-UNNAMED");
     return NamedNodes.launch(view, server, settings);
   }
 }
