@@ -113,7 +113,11 @@ final class MeasuredSearch {
         counts = kept.scenario().isPresent() && isFixed(kept.scenario().get(), fresh.get());
         failures.add(
             new SearchResult.Found(
-                fresh.get().failure().kind(), seconds(), counts, kept.directory().toString()));
+                fresh.get().failure().kind(),
+                seconds(),
+                counts,
+                kept.scenario().map(Scenario::length).orElse(0),
+                kept.directory().toString()));
         aside = clock.read().minus(searched);
       }
     }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.bench;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
 /**
  * What one search of the benchmark has found.
@@ -19,9 +20,10 @@ public record SearchResult(long seed, long trials, double cpuSeconds, List<Found
    *
    * @param cpuSeconds the processor time of the search until then
    * @param counts whether it has a shrunk scenario, which passes on the fixed version
+   * @param lines how many steps, or operations and faults, are left after shrinking
    * @param run the directory of its run
    */
-  public record Found(String kind, double cpuSeconds, boolean counts, String run) {}
+  public record Found(String kind, double cpuSeconds, boolean counts, int lines, String run) {}
 
   /** Copies the list. */
   public SearchResult {
@@ -38,15 +40,25 @@ public record SearchResult(long seed, long trials, double cpuSeconds, List<Found
    * longer than all others, so the median is empty unless more than half of them have one.
    */
   public static OptionalDouble median(List<SearchResult> searches, Predicate<Found> sort) {
-    double[] times =
+    return median(searches, sort, Found::cpuSeconds);
+  }
+
+  /** Returns the median length of the first shrunk scenario of each search, in the same way. */
+  public static OptionalDouble medianLines(List<SearchResult> searches) {
+    return median(searches, found -> found.lines() > 0, Found::lines);
+  }
+
+  private static OptionalDouble median(
+      List<SearchResult> searches, Predicate<Found> sort, ToDoubleFunction<Found> measure) {
+    double[] values =
         searches.stream()
             .flatMap(each -> each.failures.stream().filter(sort).limit(1))
-            .mapToDouble(Found::cpuSeconds)
+            .mapToDouble(measure)
             .sorted()
             .toArray();
     int count = searches.size();
-    return times.length > count / 2
-        ? OptionalDouble.of((times[(count - 1) / 2] + times[count / 2]) / 2)
+    return values.length > count / 2
+        ? OptionalDouble.of((values[(count - 1) / 2] + values[count / 2]) / 2)
         : OptionalDouble.empty();
   }
 }

@@ -31,8 +31,8 @@ import picocli.CommandLine.Parameters;
       "A failure counts if it has the row's symptom, and its shrunk scenario fails with seven other"
           + " seeds but with none on the fixed version; otherwise the search goes on. Times are"
           + " medians of the processor time of one search thread with its"
-          + " workers, start included and shrinking left out. '-' means that half of the searches"
-          + " or more found nothing.",
+          + " workers, start included and shrinking left out. 'lines' is the median length of the"
+          + " first shrunk scenario. '-' means that half of the searches or more found nothing.",
       "",
       "Examples:",
       "  ordeal bench search --list",
@@ -134,6 +134,7 @@ final class SearchBenchCommand implements Callable<Integer> {
             ">found",
             ">counts after",
             ">any after",
+            ">lines",
             "<bugs");
     boolean isComplete = true;
     for (SearchRow row : rows) {
@@ -148,6 +149,7 @@ final class SearchBenchCommand implements Callable<Integer> {
             row.fixed(),
             row.shows(),
             "broke off",
+            "",
             "",
             "",
             bugs(row));
@@ -170,8 +172,9 @@ final class SearchBenchCommand implements Callable<Integer> {
       for (SearchResult.Found each : result.failures()) {
         String counts = each.counts() ? "counts" : "does not count";
         say(
-            "  %s after %s %s: %s"
-                .formatted(each.kind(), seconds(each.cpuSeconds()), counts, each.run()));
+            "  %s after %s, in %d lines, %s: %s"
+                .formatted(
+                    each.kind(), seconds(each.cpuSeconds()), each.lines(), counts, each.run()));
       }
     }
     return searches;
@@ -186,6 +189,7 @@ final class SearchBenchCommand implements Callable<Integer> {
         searches.stream().filter(SearchResult::counts).count() + " of " + searches.size(),
         seconds(SearchResult.median(searches, SearchResult.Found::counts)),
         seconds(SearchResult.median(searches, any -> true)),
+        figure("%.0f", SearchResult.medianLines(searches)),
         bugs(row));
   }
 
@@ -194,11 +198,15 @@ final class SearchBenchCommand implements Callable<Integer> {
   }
 
   private static String seconds(OptionalDouble median) {
-    return median.isPresent() ? seconds(median.getAsDouble()) : "-";
+    return figure("%.0f s", median);
   }
 
   private static String seconds(double seconds) {
-    return String.format(Locale.ROOT, "%.0f s", seconds);
+    return seconds(OptionalDouble.of(seconds));
+  }
+
+  private static String figure(String format, OptionalDouble median) {
+    return median.isPresent() ? String.format(Locale.ROOT, format, median.getAsDouble()) : "-";
   }
 
   private void say(String text) {

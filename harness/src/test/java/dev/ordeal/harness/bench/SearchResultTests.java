@@ -10,9 +10,11 @@ import org.junit.jupiter.api.Test;
 class SearchResultTests {
   private static final SearchResult NOTHING = new SearchResult(1, 100, 600, List.of());
 
-  private static SearchResult after(double seconds) {
+  private static SearchResult after(int seconds) {
     List<Found> failures =
-        List.of(new Found("other", 1, false, "run"), new Found("bug", seconds, true, "run"));
+        List.of(
+            new Found("other", 1, false, 0, "run"),
+            new Found("bug", seconds, true, 100 - seconds, "run"));
     return new SearchResult(1, 10, seconds, failures);
   }
 
@@ -23,6 +25,11 @@ class SearchResultTests {
     assertThat(SearchResult.median(five, Found::counts)).hasValue(30);
     assertThat(SearchResult.median(five, any -> true)).hasValue(1);
     assertThat(SearchResult.median(List.of(after(10), after(20)), Found::counts)).hasValue(15);
+  }
+
+  @Test
+  void a_failure_without_a_scenario_has_no_length() {
+    assertThat(SearchResult.medianLines(List.of(after(30), after(10), after(20)))).hasValue(80);
   }
 
   @Test
