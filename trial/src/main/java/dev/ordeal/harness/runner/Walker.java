@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -48,6 +49,11 @@ final class Walker implements Walk.Position {
   private static final long ARRIVAL_NANOS = 5_000_000;
 
   private static final long CATCH_UP_NANOS = 5_000_000_000L;
+  private static final long ELECTION_NANOS = 30_000_000_000L;
+  private static final long POLL_NANOS = 20_000_000;
+
+  /** The nodes are idle once they have handled the messages that were under way. */
+  private static final long SETTLE_NANOS = 100_000_000;
 
   private final Parts trial;
   private final WalkFaults faults;
@@ -203,7 +209,7 @@ final class Walker implements Walk.Position {
   private void take(WalkStep step, Runnable then) {
     Optional<Traps.Trap> trap =
         step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
-    note(new Taken(step, nowNanos(), trap));
+    taken.add(new Taken(step, nowNanos(), trap));
     if (step instanceof WalkStep.Out out) {
       faults.out(out, then);
     } else if (step instanceof WalkStep.Back) {
@@ -214,6 +220,8 @@ final class Walker implements Walk.Position {
       faults.fast(then);
     } else if (step instanceof WalkStep.Wait wait) {
       trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
+    } else if (step instanceof WalkStep.AwaitElection) {
+      awaitElection(step.nodes(), then);
     } else if (step instanceof WalkStep.PauseClients pause) {
       long until = trial.recorder().schedulerTime(later(pause.nanos()));
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
@@ -231,20 +239,22 @@ final class Walker implements Walk.Position {
     }
   }
 
-  /** Records a step. In a random walk, consecutive waits are merged into one. */
-  private void note(Taken next) {
-    int last = taken.size() - 1;
-    if (next.step() instanceof WalkStep.Wait wait
-        && walk.guesses()
-        && last >= 0
-        && taken.get(last).step() instanceof WalkStep.Wait before
-        && next.atNanos() >= taken.get(last).atNanos() + before.nanos()) {
-      long began = taken.get(last).atNanos();
-      WalkStep both = new WalkStep.Wait(next.atNanos() - began + wait.nanos());
-      taken.set(last, new Taken(both, began, Optional.empty()));
-    } else {
-      taken.add(next);
-    }
+  /** An election shows as an fsync, or as a line of the log if the nodes never force a file. */
+  private void awaitElection(List<String> some, Runnable then) {
+    ProgramEvent.Kind sign =
+        events(some, ProgramEvent.Kind.FSYNC) > 0 ? ProgramEvent.Kind.FSYNC : ProgramEvent.Kind.LOG;
+    long until = later(ELECTION_NANOS);
+    after(
+        SETTLE_NANOS,
+        () -> {
+          long seen = events(some, sign);
+          poll(() -> seen == 0 || events(some, sign) > seen || nowNanos() >= until, then);
+        });
+  }
+
+  /** Goes on one period after a condition holds, so that what has just begun can end. */
+  private void poll(BooleanSupplier holds, Runnable then) {
+    after(POLL_NANOS, holds.getAsBoolean() ? then : () -> poll(holds, then));
   }
 
   private long later(long nanos) {

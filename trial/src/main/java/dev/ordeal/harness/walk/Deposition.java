@@ -22,7 +22,6 @@ final class Deposition {
   /** Far longer than a node needs to handle a message, and far shorter than its time-outs. */
   private static final long HOP_NANOS = 20 * MILLI;
 
-  private static final long ELECTION_NANOS = 30_000 * MILLI;
   private static final WalkStep HOP = new WalkStep.Wait(HOP_NANOS);
   private static final EventKind ANSWER = new EventKind(true, Kind.SEND, "*");
 
@@ -82,28 +81,12 @@ final class Deposition {
     return steps;
   }
 
+  /** A write before the election would be forwarded to the old leader, and wait there too long. */
   private List<WalkStep> isolate(WalkStep.Out fault, List<String> others) {
     position.removeTraps();
-    Kind sign = position.events(others, Kind.FSYNC) > 0 ? Kind.FSYNC : Kind.LOG;
-    long until = position.nowNanos() + ELECTION_NANOS;
-    phase = () -> await(fault.nodes(), others, sign, position.events(others, sign), until);
-    WalkStep settle = new WalkStep.Wait(5 * HOP_NANOS);
-    return position.in().containsAll(fault.nodes()) ? List.of(fault, settle) : List.of(settle);
-  }
-
-  /**
-   * Waits until the other nodes, which are idle, have a new event of the kind {@code sign}, as they
-   * do in an election. An earlier write would be forwarded to the old leader, and wait there for
-   * too long.
-   */
-  private List<WalkStep> await(
-      List<String> leader, List<String> others, Kind sign, long seen, long untilNanos) {
-    boolean quiet = seen > 0 && position.events(others, sign) == seen;
-    phase =
-        quiet && position.nowNanos() < untilNanos
-            ? () -> await(leader, others, sign, seen, untilNanos)
-            : () -> overtake(leader, others);
-    return List.of(HOP);
+    phase = () -> overtake(fault.nodes(), others);
+    WalkStep await = new WalkStep.AwaitElection(others);
+    return position.in().containsAll(fault.nodes()) ? List.of(fault, await) : List.of(await);
   }
 
   private List<WalkStep> overtake(List<String> leader, List<String> others) {

@@ -31,6 +31,7 @@ public final class StepText {
           "delay",
           "fast",
           "wait",
+          "await-election",
           "before",
           "after");
 
@@ -51,6 +52,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Wait wait) {
       return "wait " + TimeText.of(wait.nanos());
+    }
+    if (step instanceof WalkStep.AwaitElection) {
+      return "await-election " + nodes;
     }
     if (step instanceof WalkStep.PauseClients pause) {
       return "pause-clients " + TimeText.of(pause.nanos());
@@ -103,6 +107,7 @@ public final class StepText {
       }
       case "back" -> new WalkStep.Back(nodes(first, words, nodes));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));
+      case "await-election" -> new WalkStep.AwaitElection(nodes(first, words, nodes));
       case "pause-clients" -> new WalkStep.PauseClients(TimeText.nanos(String.join(" ", words)));
       case "fast" -> {
         if (!words.isEmpty()) {

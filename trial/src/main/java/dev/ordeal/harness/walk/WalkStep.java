@@ -154,6 +154,18 @@ public sealed interface WalkStep {
   }
 
   /**
+   * Waits until these nodes, which are idle, stir as they do in an election. Unlike a {@link Wait},
+   * it still ends at the right moment once other steps are gone. Only simulated Java programs show
+   * that they stir.
+   */
+  record AwaitElection(List<String> nodes) implements WalkStep {
+    @Override
+    public AwaitElection with(List<String> others) {
+      return new AwaitElection(others);
+    }
+  }
+
+  /**
    * Stops all clients of a simulated Java program for {@code nanos}, as a garbage collection can.
    */
   record PauseClients(long nanos) implements WalkStep {

@@ -9,20 +9,14 @@ import org.junit.jupiter.api.Test;
 
 class DepositionTests {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
-  private static final long ELECTION_NANOS = 3_000_000_000L;
 
-  /** n2 leads, and the others store a vote three seconds after it is cut off. */
+  /** n2 leads. */
   private static final class Cluster implements Walk.Position {
     private final List<String> in = new ArrayList<>(NODES);
-    private long now;
-    private long leaderless;
     private long writes;
 
     void take(WalkStep step) {
-      if (step instanceof WalkStep.Wait wait) {
-        now += wait.nanos();
-        leaderless += in.contains("n2") ? 0 : wait.nanos();
-      } else if (step instanceof WalkStep.Out) {
+      if (step instanceof WalkStep.Out) {
         in.removeAll(step.nodes());
       } else if (step instanceof WalkStep.Write) {
         writes++;
@@ -31,15 +25,12 @@ class DepositionTests {
 
     @Override
     public long events(List<String> nodes, Kind kind) {
-      if (kind == Kind.SEND) {
-        return nodes.contains("n2") ? 4 * writes : writes;
-      }
-      return leaderless < ELECTION_NANOS ? 1 : 2;
+      return nodes.contains("n2") ? 4 * writes : writes;
     }
 
     @Override
     public long nowNanos() {
-      return now;
+      return 0;
     }
 
     @Override
@@ -85,8 +76,8 @@ class DepositionTests {
 
       assertThat(String.join(";", lines))
           .matches(
-              ".*;send \\w+ n2;cut n2;(fast;)?write n[13] n[13];(read|write) n2;back n2;read n2");
-      assertThat(cluster.leaderless).isBetween(ELECTION_NANOS, ELECTION_NANOS + 50_000_000);
+              ".*;send \\w+ n2;cut n2;(fast;)?await-election n1 n3;"
+                  + "write n[13] n[13];(read|write) n2;back n2;read n2");
     }
   }
 }
