@@ -125,8 +125,8 @@ public record ExplorationSpace(
   }
 
   /**
-   * Returns the target with drawn values for some settings that the user did not set. One trial in
-   * four keeps all defaults, and the others keep each with a chance of one half. A value is not
+   * Returns the target with drawn values for some settings that the user did not set. Half of the
+   * trials keep all defaults, and the others keep each with a chance of one half. A value is not
    * taken if the target would no longer promise to survive one of the faults.
    */
   Target drawn(Target target, SplittableRandom random) {
