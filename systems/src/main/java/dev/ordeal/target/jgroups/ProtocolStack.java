@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
  * place of UDP and a list of members in place of multicast.
  */
 final class ProtocolStack {
+  private static final int CONNECT_MILLIS = 300;
+
   private ProtocolStack() {}
 
   static String of(NodeView view, Settings settings) {
@@ -27,7 +29,8 @@ final class ProtocolStack {
             .collect(Collectors.joining(","));
     return """
         <config xmlns="urn:org:jgroups">
-          <TCP bind_addr="%s" bind_port="%d" port_range="0" %s diag.enabled="false"/>
+          <TCP bind_addr="%s" bind_port="%d" port_range="0" %s diag.enabled="false"
+               sock_conn_timeout="%d"/>
           <TCPPING initial_hosts="%s" port_range="0"/>
           <MERGE3 min_interval="%d" max_interval="%d"/>
           <FD_ALL3 timeout="%d" interval="%d"/>
@@ -50,6 +53,9 @@ final class ProtocolStack {
             own.host(),
             own.port(),
             external,
+            // One thread sends everything. Unless it gives up on a member that is cut off before
+            // the next retransmission is due, its queue grows without end.
+            Math.min(CONNECT_MILLIS, timeoutMillis / 4),
             hosts,
             timeoutMillis / 2,
             timeoutMillis,
