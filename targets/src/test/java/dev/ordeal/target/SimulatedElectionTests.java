@@ -65,7 +65,7 @@ class SimulatedElectionTests {
     assertThat(simulatedSeconds.subList(1, 3)).containsExactly(30L, 30L);
   }
 
-  /** With JGroups' own time-out, n2 spent all its time on connecting to n1. */
+  /** The only thread that sends for n2 must not spend all its time on connecting to n1. */
   @Test
   @Tag("nightly")
   void jgroups_raft_serves_at_a_node_whose_request_went_to_a_lost_leader() throws Exception {

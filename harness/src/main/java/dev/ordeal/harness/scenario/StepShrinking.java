@@ -30,7 +30,7 @@ public final class StepShrinking {
 
   private static final int VARIANTS_MAX = 16;
 
-  /** A skip that passes this often has probably dropped a step that the failure needs. */
+  /** If this many variants pass, the skipped range probably has a step that the failure needs. */
   private static final int WORTH_MAX = 4;
 
   /** Starting a cluster and the final reads cost about as much as this many steps. */
@@ -75,7 +75,7 @@ public final class StepShrinking {
   private void run() {
     while (!enough.getAsBoolean()) {
       Scenario before = best;
-      // The end is searched with long candidates, so drop the beginning first if it is known where.
+      // If the failing write is known, drop the beginning first: that makes the other runs short.
       boolean startsLater = wasSeenMidway && startLater();
       endSooner();
       if (!startsLater) {
@@ -83,7 +83,7 @@ public final class StepShrinking {
       }
       fails(FewerSteps.tidy(best.steps()));
       dropKinds();
-      // Success makes all further candidates cheaper.
+      // With fewer nodes, all further candidates cost less.
       dropNodes();
       skipRanges();
       dropNodes();

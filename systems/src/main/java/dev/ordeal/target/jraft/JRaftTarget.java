@@ -144,9 +144,8 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
 
   @Override
   public Launch launch(NodeView view) {
-    // Up to 1.4.0, it reads private fields of ArrayList and Throwable. Without the latter, a
-    // refused
-    // connection ends an election before it has asked all nodes.
+    // Up to 1.4.0, the library reads private fields of ArrayList and Throwable. If it cannot, a
+    // refused connection ends an election before all nodes were asked.
     JavaProgram server =
         server("dev.ordeal.target.jraft.node.JRaftServer", HEAP_MEGABYTES)
             .options(

@@ -154,9 +154,9 @@ public sealed interface WalkStep {
   }
 
   /**
-   * Waits until these nodes, which are idle, stir as they do in an election. Unlike a {@link Wait},
-   * it still ends at the right moment once other steps are gone. Only simulated Java programs show
-   * that they stir.
+   * Waits until one of these idle nodes forces a file or logs a line, as in an election. Unlike a
+   * {@link Wait}, it still ends at the right moment when earlier steps are removed. Only simulated
+   * Java programs report such events.
    */
   record AwaitElection(List<String> nodes) implements WalkStep {
     @Override
