@@ -102,19 +102,6 @@ class DrawnSettingsTests {
   }
 
   @Test
-  void a_variation_brings_what_it_needs_unless_that_is_set() {
-    Variation<Boolean> needy =
-        new Variation<>(LEASE, List.of(true), List.of(new Variation<>(SNAPSHOTS, List.of(2))));
-    Settings standard = Settings.of(SNAPSHOTS, LEASE);
-    SplittableRandom random = new SplittableRandom(1);
-
-    assertThat(needy.drawn(standard, random).changes())
-        .isEqualTo(Map.of("lease", true, "snapshots", 2));
-    assertThat(needy.drawn(standard.with(SNAPSHOTS, 1_000), random).changes())
-        .isEqualTo(Map.of("lease", true));
-  }
-
-  @Test
   void a_fault_that_is_not_promised_is_injected_only_if_it_is_named() {
     assertThat(space("all").faults()).contains("kill", "clock").doesNotContain("power");
     assertThat(space("all").set("fsync", "true").faults()).contains("power");

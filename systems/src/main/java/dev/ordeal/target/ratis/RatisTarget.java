@@ -90,15 +90,12 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
 
   @Override
   public List<Variation<?>> variations() {
-    Variation<Integer> snapshots = new Variation<>(SNAPSHOT_AFTER, List.of(5, 20));
-    Variation<Integer> segments = new Variation<>(SEGMENT, List.of(256, 1_024));
     return List.of(
         new Variation<>(CALLS, List.of("client")),
         new Variation<>(READS, List.of("log", "lease")),
-        snapshots,
-        segments,
-        // Only whole segments before a snapshot are deleted.
-        new Variation<>(PURGE, List.of(true), List.of(snapshots, segments)),
+        new Variation<>(SNAPSHOT_AFTER, List.of(5, 20)),
+        new Variation<>(SEGMENT, List.of(256, 1_024)),
+        new Variation<>(PURGE, List.of(true)),
         new Variation<>(PRE_VOTE, List.of(false)),
         new Variation<>(TIMEOUT, List.of(1_000)));
   }

@@ -11,14 +11,12 @@ import java.util.random.RandomGenerator;
  * <p>This type is API.
  *
  * @param <T> the Java type of the values
- * @param needs variations without which this one has no effect, and which are drawn with it
  */
-public record Variation<T>(Setting<T> setting, List<T> values, List<Variation<?>> needs) {
+public record Variation<T>(Setting<T> setting, List<T> values) {
 
   /** Rejects an empty list, and values that the setting does not take. */
   public Variation {
     values = List.copyOf(values);
-    needs = List.copyOf(needs);
     if (values.isEmpty()) {
       throw new IllegalArgumentException(
           "the variation of '" + setting.name() + "' needs at least one value");
@@ -26,18 +24,9 @@ public record Variation<T>(Setting<T> setting, List<T> values, List<Variation<?>
     values.forEach(setting.type()::check);
   }
 
-  /** Creates a variation that has an effect by itself. */
-  public Variation(Setting<T> setting, List<T> values) {
-    this(setting, values, List.of());
-  }
-
-  /** Returns the settings with one of the values, and with what it needs unless that is set. */
+  /** Returns the settings with one of the values. */
   public Settings drawn(Settings settings, RandomGenerator random) {
-    Settings drawn = settings.with(setting, values.get(random.nextInt(values.size())));
-    for (Variation<?> needed : needs) {
-      drawn = drawn.isGiven(needed.setting) ? drawn : needed.drawn(drawn, random);
-    }
-    return drawn;
+    return settings.with(setting, values.get(random.nextInt(values.size())));
   }
 
   boolean isIn(Settings settings) {
