@@ -1,8 +1,8 @@
 package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,10 +58,6 @@ final class SimulatorTester {
 
   /** Aborts the test where there is no JDK 25. */
   static SimulatorJvm jvm() {
-    try {
-      return SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      return abort(e.getMessage());
-    }
+    return Needs.tool(SimulatorJvm::find);
   }
 }

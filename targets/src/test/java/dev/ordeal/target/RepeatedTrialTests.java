@@ -1,7 +1,6 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
@@ -10,6 +9,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,11 +104,7 @@ class RepeatedTrialTests {
   }
 
   private static SimulatorJvm jvm() {
-    try {
-      return SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      return abort(e.getMessage());
-    }
+    return Needs.tool(SimulatorJvm::find);
   }
 
   @Test

@@ -1,10 +1,10 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +19,7 @@ class SearchBenchmarkTests {
 
   @Test
   void a_failure_counts_only_if_the_fixed_version_does_not_have_it() throws Exception {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
     Path services = Files.createDirectories(directory.resolve("classes/META-INF/services"));
     Files.writeString(services.resolve(Target.class.getName()), StaleReads.class.getName());
 

@@ -1,7 +1,6 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -12,6 +11,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +24,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedElectionTests {
   @BeforeAll
   static void requireJdk() {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
   }
 
   private static SimulatedTrial run(TrialSimulator simulator, String text) throws Exception {

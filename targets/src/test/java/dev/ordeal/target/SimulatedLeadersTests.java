@@ -1,7 +1,6 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -13,6 +12,7 @@ import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.Event;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +22,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedLeadersTests {
   @Test
   void a_look_before_the_kill_of_the_leader_still_finds_it() throws Exception {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
     Scenario scenario =
         ScenarioReader.read(
             "target zookeeper\nnodes 3\nkill n3", Registry.load(), new SimEnvironment());

@@ -2,7 +2,6 @@ package org.example.servers;
 
 import static dev.ordeal.workload.Workloads.set;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -12,6 +11,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,11 +66,7 @@ class ServersTests {
 
   @BeforeAll
   static void needsItsJdk() {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
   }
 
   @Test

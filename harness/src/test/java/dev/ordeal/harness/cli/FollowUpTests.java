@@ -1,7 +1,6 @@
 package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.harness.registry.Registry;
@@ -9,6 +8,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,11 +50,7 @@ class FollowUpTests {
   }
 
   private FollowUp followUp(String version) throws Exception {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
     Path file = file("target mended version=\"" + version + "\"\n" + EMPTIED);
     SimulatedFailure failure =
         SimulatedFailure.read(file, registry, store, simulator).orElseThrow();

@@ -3,7 +3,6 @@ package dev.ordeal.harness.runner;
 import static dev.ordeal.harness.Environments.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -16,6 +15,7 @@ import dev.ordeal.harness.runner.http.LeakingTarget;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.report.Availability;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Rounds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,11 +37,7 @@ class SimulatedProgramTests {
 
   @BeforeAll
   static void requireJdk() {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.ordeal.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -19,6 +18,7 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.Client;
 import java.time.Duration;
 import java.util.List;
@@ -47,11 +47,7 @@ class ScenarioTrialTests {
 
   @BeforeAll
   static void requireJdk() {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
   }
 
   @Tag("nightly")

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -12,6 +11,7 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.util.Map;
 import java.util.Optional;
 import org.example.fragile.FragileTarget;
@@ -27,11 +27,7 @@ class StandstillTests {
 
   @BeforeAll
   static void requireJdk() {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
   }
 
   @AfterAll

@@ -1,7 +1,5 @@
 package dev.ordeal.harness.runner;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -13,6 +11,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.io.FileDescriptor;
@@ -46,11 +45,7 @@ public final class NoisyTarget implements Target {
   }
 
   static void requireJdk() {
-    try {
-      SimulatorJvm.find();
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(SimulatorJvm::find);
   }
 
   static TrialPlan plan(Path store, Duration timeLimit) {

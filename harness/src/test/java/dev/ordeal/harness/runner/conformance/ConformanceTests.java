@@ -2,11 +2,11 @@ package dev.ordeal.harness.runner.conformance;
 
 import static dev.ordeal.harness.Environments.sim;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,11 +67,7 @@ class ConformanceTests {
 
   private Path onRealJvm() throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    try {
-      command.add(SimulatorJvm.find().java().toString());
-    } catch (IllegalStateException e) {
-      abort(e.getMessage());
-    }
+    command.add(Needs.tool(SimulatorJvm::find).java().toString());
     command.addAll(
         FactsTarget.arguments(Files.createDirectory(folder.resolve("real")).toString(), false));
     Path log = folder.resolve("real.log");
