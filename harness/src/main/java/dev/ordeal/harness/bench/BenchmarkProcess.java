@@ -1,6 +1,5 @@
 package dev.ordeal.harness.bench;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -89,7 +88,7 @@ public final class BenchmarkProcess implements AutoCloseable {
     program.addAll(List.of(store.toString(), result.toString()));
     program.addAll(limits.asArguments());
     run("the search", program, line -> {});
-    return new ObjectMapper().readValue(result.toFile(), SearchResult.class);
+    return SearchResult.JSON.readValue(result.toFile(), SearchResult.class);
   }
 
   private void run(List<String> options, Consumer<String> output)

@@ -5,7 +5,6 @@ import static dev.ordeal.harness.bench.FixCheck.Outcome.SAME_FAILURE;
 import static dev.ordeal.harness.bench.FixCheck.Outcome.UNKNOWN;
 import static dev.ordeal.harness.bench.FixCheck.Outcome.VALID;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
@@ -91,7 +90,7 @@ final class MeasuredSearch {
                   SearchLimits.of(List.of(args).subList(4, args.length)),
                   Path.of(args[2]))
               .run(Long.parseLong(args[1]));
-      new ObjectMapper().writeValue(Path.of(args[3]).toFile(), result);
+      SearchResult.JSON.writeValue(Path.of(args[3]).toFile(), result);
     } catch (TrialException | RuntimeException e) {
       System.out.println(e.toString().lines().findFirst().orElseThrow());
       System.exit(1);
@@ -116,7 +115,7 @@ final class MeasuredSearch {
                 fresh.get().failure().kind(),
                 seconds(),
                 counts,
-                kept.scenario().map(Scenario::length).orElse(0),
+                kept.scenario().stream().mapToInt(Scenario::length).findAny(),
                 kept.directory().toString()));
         aside = clock.read().minus(searched);
       }

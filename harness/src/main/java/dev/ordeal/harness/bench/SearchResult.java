@@ -1,7 +1,10 @@
 package dev.ordeal.harness.bench;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
@@ -14,16 +17,19 @@ import java.util.function.ToDoubleFunction;
  * @param failures those that were examined, in order; the search ends with one that counts
  */
 public record SearchResult(long seed, long trials, double cpuSeconds, List<Found> failures) {
+  /** Carries a result out of the process that searched. */
+  static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
 
   /**
    * A failure.
    *
    * @param cpuSeconds the processor time of the search until then
    * @param counts whether it has a shrunk scenario, which passes on the fixed version
-   * @param lines how many steps, or operations and faults, are left after shrinking
+   * @param lines how many steps, or operations and faults, its shrunk scenario has, if there is one
    * @param run the directory of its run
    */
-  public record Found(String kind, double cpuSeconds, boolean counts, int lines, String run) {}
+  public record Found(
+      String kind, double cpuSeconds, boolean counts, OptionalInt lines, String run) {}
 
   /** Copies the list. */
   public SearchResult {
@@ -45,7 +51,7 @@ public record SearchResult(long seed, long trials, double cpuSeconds, List<Found
 
   /** Returns the median length of the first shrunk scenario of each search, in the same way. */
   public static OptionalDouble medianLines(List<SearchResult> searches) {
-    return median(searches, found -> found.lines() > 0, Found::lines);
+    return median(searches, found -> found.lines().isPresent(), found -> found.lines().getAsInt());
   }
 
   private static OptionalDouble median(

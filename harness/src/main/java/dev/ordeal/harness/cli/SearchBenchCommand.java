@@ -171,10 +171,11 @@ final class SearchBenchCommand implements Callable<Integer> {
               .formatted(row.name(), result.seed(), result.trials(), seconds(result.cpuSeconds())));
       for (SearchResult.Found each : result.failures()) {
         String counts = each.counts() ? "counts" : "does not count";
+        String length =
+            each.lines().isPresent() ? "in " + each.lines().getAsInt() + " lines" : "no scenario";
         say(
-            "  %s after %s, in %d lines, %s: %s"
-                .formatted(
-                    each.kind(), seconds(each.cpuSeconds()), each.lines(), counts, each.run()));
+            "  %s after %s, %s, %s: %s"
+                .formatted(each.kind(), seconds(each.cpuSeconds()), length, counts, each.run()));
       }
     }
     return searches;

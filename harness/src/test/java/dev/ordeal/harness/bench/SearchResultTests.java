@@ -3,7 +3,9 @@ package dev.ordeal.harness.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.bench.SearchResult.Found;
+import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** The median over searches, of which some have found nothing. */
@@ -13,8 +15,8 @@ class SearchResultTests {
   private static SearchResult after(int seconds) {
     List<Found> failures =
         List.of(
-            new Found("other", 1, false, 0, "run"),
-            new Found("bug", seconds, true, 100 - seconds, "run"));
+            new Found("other", 1, false, OptionalInt.empty(), "run"),
+            new Found("bug", seconds, true, OptionalInt.of(100 - seconds), "run"));
     return new SearchResult(1, 10, seconds, failures);
   }
 
@@ -30,6 +32,13 @@ class SearchResultTests {
   @Test
   void a_failure_without_a_scenario_has_no_length() {
     assertThat(SearchResult.medianLines(List.of(after(30), after(10), after(20)))).hasValue(80);
+  }
+
+  @Test
+  void a_result_survives_the_way_out_of_its_process() throws IOException {
+    String json = SearchResult.JSON.writeValueAsString(after(30));
+
+    assertThat(SearchResult.JSON.readValue(json, SearchResult.class)).isEqualTo(after(30));
   }
 
   @Test
