@@ -126,8 +126,10 @@ public record ExplorationSpace(
 
   /**
    * Returns the target with drawn values for some settings that the user did not set. Half of the
-   * trials keep all defaults, and the others keep each with a chance of one half. A value is not
-   * taken if the target would no longer promise to survive one of the faults.
+   * trials keep all defaults. A quarter keep each with a chance of one half. The rest give nearly
+   * all settings their most extreme value, because some code runs only if several are set: a log is
+   * purged only with snapshots and small segments. A value is not taken if the target would no
+   * longer promise to survive one of the faults.
    */
   Target drawn(Target target, SplittableRandom random) {
     if (variations(target).isEmpty() || random.nextBoolean()) {
@@ -135,9 +137,12 @@ public record ExplorationSpace(
     }
     List<String> promised = faults.stream().filter(each -> promises(target, known, each)).toList();
     Target drawn = target;
+    boolean extreme = random.nextBoolean();
     for (Variation<?> variation : variations(target)) {
-      if (!target.settings().isGiven(variation.setting()) && random.nextBoolean()) {
-        Target varied = drawn.with(variation.drawn(drawn.settings(), random));
+      if (!target.settings().isGiven(variation.setting()) && random.nextInt(extreme ? 8 : 2) > 0) {
+        Settings settings = drawn.settings();
+        Target varied =
+            drawn.with(extreme ? variation.extreme(settings) : variation.drawn(settings, random));
         if (promised.stream().allMatch(each -> promises(varied, known, each))) {
           drawn = varied;
         }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,16 @@ class DrawnSettingsTests {
 
     assertThat(drawn).containsOnly(2, 10, 1_000);
     assertThat(drawn).filteredOn(each -> each == 1_000).hasSizeBetween(200, 300);
+  }
+
+  @Test
+  void the_extreme_values_often_come_together() {
+    List<Integer> snapshots = drawn(space("kill"), SNAPSHOTS);
+    List<Boolean> leases = drawn(space("kill"), LEASE);
+
+    // Independent draws would bring them together in about 25 of the 400 trials.
+    assertThat(IntStream.range(0, 400).filter(i -> snapshots.get(i) == 2 && leases.get(i)))
+        .hasSizeBetween(60, 120);
   }
 
   @Test

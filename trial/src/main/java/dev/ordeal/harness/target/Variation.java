@@ -11,6 +11,7 @@ import java.util.random.RandomGenerator;
  * <p>This type is API.
  *
  * @param <T> the Java type of the values
+ * @param values the most extreme one first
  */
 public record Variation<T>(Setting<T> setting, List<T> values) {
 
@@ -27,6 +28,11 @@ public record Variation<T>(Setting<T> setting, List<T> values) {
   /** Returns the settings with one of the values. */
   public Settings drawn(Settings settings, RandomGenerator random) {
     return settings.with(setting, values.get(random.nextInt(values.size())));
+  }
+
+  /** Returns the settings with the first value. */
+  public Settings extreme(Settings settings) {
+    return settings.with(setting, values.get(0));
   }
 
   boolean isIn(Settings settings) {
