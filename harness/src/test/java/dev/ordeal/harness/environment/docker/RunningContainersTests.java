@@ -23,11 +23,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
 
 /** Puts a container on trial that the test has started itself. */
 @Tag("slow")
@@ -59,14 +61,18 @@ class RunningContainersTests {
 
   @TempDir private Path runs;
 
+  /** On the default bridge, another test's container can take the address of a killed one. */
+  @AutoClose private final Network network = Network.newNetwork();
+
   @BeforeAll
   static void find_the_engine() {
     TestEngine.engine();
   }
 
-  private static GenericContainer<?> store(String file) {
+  private GenericContainer<?> store(String file) {
     return new GenericContainer<>("debian:bookworm-slim")
         .withCommand("perl", "-e", STORE, file)
+        .withNetwork(network)
         .withExposedPorts(7000);
   }
 
