@@ -6,7 +6,6 @@ import static dev.ordeal.harness.Environments.sim;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
@@ -18,6 +17,7 @@ import dev.ordeal.target.etcd.EtcdTarget;
 import dev.ordeal.target.hazelcast.HazelcastTarget;
 import dev.ordeal.target.ratis.RatisTarget;
 import dev.ordeal.target.zookeeper.ZooKeeperTarget;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,11 +114,7 @@ class ChosenImageTests {
 
   /** Makes an image as a user would have it. */
   private void build(Image base, String more) throws IOException, InterruptedException {
-    try {
-      docker().check(new EtcdTarget());
-    } catch (EnvironmentException e) {
-      abort(e.getMessage());
-    }
+    Needs.check(EnvironmentException.class, () -> docker().check(new EtcdTarget()));
     Path context = Files.createTempDirectory(folder, "context");
     for (Map.Entry<String, Path> file : base.context().entrySet()) {
       Files.createDirectories(context.resolve(file.getKey()).getParent());

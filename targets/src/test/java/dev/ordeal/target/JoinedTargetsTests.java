@@ -4,13 +4,13 @@ import static dev.ordeal.harness.Environments.docker;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.postgres.PostgresTarget;
 import dev.ordeal.target.redis.RedisTarget;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.SetWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,11 +28,7 @@ class JoinedTargetsTests {
   @TempDir private Path folder;
 
   private Trial trial(Target target, String compose) throws IOException {
-    try {
-      docker().check(target);
-    } catch (EnvironmentException e) {
-      abort(e.getMessage());
-    }
+    Needs.check(EnvironmentException.class, () -> docker().check(target));
     Files.writeString(folder.resolve("Dockerfile"), target.image().dockerfile());
     Path file = Files.writeString(folder.resolve("compose.yml"), compose);
     return Trial.named("joined")

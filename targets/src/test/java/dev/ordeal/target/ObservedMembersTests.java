@@ -1,7 +1,6 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +18,7 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.target.etcd.EtcdTarget;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,11 +90,7 @@ class ObservedMembersTests {
   @Test
   void evidence_of_docker_members_is_what_other_nodes_know() throws Exception {
     DockerEnvironment docker = new DockerEnvironment();
-    try {
-      docker.check(new EtcdTarget());
-    } catch (EnvironmentException e) {
-      abort(e.getMessage());
-    }
+    Needs.check(EnvironmentException.class, () -> docker.check(new EtcdTarget()));
     compare(docker, new EtcdTarget(), ObservedMembersTests::etcd);
   }
 

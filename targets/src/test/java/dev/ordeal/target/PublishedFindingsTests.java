@@ -1,11 +1,12 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.harness.Environments;
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.target.etcd.EtcdTarget;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class PublishedFindingsTests {
 
   @Test
   void some_fail_and_pass_on_simulated_nodes() throws Exception {
-    require(SimulatorJvm::find);
+    Needs.tool(SimulatorJvm::find);
     show("microraft");
   }
 
@@ -35,14 +36,14 @@ class PublishedFindingsTests {
   @Tag("nightly")
   @Test
   void more_fail_and_pass_on_simulated_nodes() throws Exception {
-    require(SimulatorJvm::find);
+    Needs.tool(SimulatorJvm::find);
     show("zookeeper", "jgroups-raft", "kafka");
   }
 
   /** These run at the same time too, since they mostly wait. */
   @Test
   void some_fail_and_pass_in_containers() throws Exception {
-    require(() -> Environments.docker().check(new EtcdTarget()));
+    Needs.check(EnvironmentException.class, () -> Environments.docker().check(new EtcdTarget()));
     show("redis-split-brain", "postgres-write-skew");
   }
 
@@ -81,18 +82,5 @@ class PublishedFindingsTests {
 
   private Path output(String system) {
     return directory.resolve(system + ".txt");
-  }
-
-  private interface Check {
-    void run() throws Exception;
-  }
-
-  /** Skips the test if something is missing. */
-  private static void require(Check check) {
-    try {
-      check.run();
-    } catch (Exception e) {
-      abort(e.getMessage());
-    }
   }
 }

@@ -3,13 +3,13 @@ package org.example.memcached;
 import static dev.ordeal.harness.Environments.docker;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static dev.ordeal.workload.Workloads.register;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.junit.OrdealTrial;
+import dev.ordeal.testing.Needs;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -18,12 +18,8 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class MemcachedTests {
   @BeforeAll
-  static void needsAnEngine() throws EnvironmentException {
-    try {
-      docker().check(new MemcachedTarget());
-    } catch (EnvironmentException e) {
-      abort(e.getMessage());
-    }
+  static void needsAnEngine() {
+    Needs.check(EnvironmentException.class, () -> docker().check(new MemcachedTarget()));
   }
 
   private static TrialResult run(Trial trial, String nemesis) throws Exception {

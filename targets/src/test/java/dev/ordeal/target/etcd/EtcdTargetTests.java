@@ -4,13 +4,13 @@ import static dev.ordeal.harness.Environments.docker;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static dev.ordeal.workload.Workloads.register;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.junit.OrdealTrial;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.RegisterTxnWorkload;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -87,10 +87,6 @@ class EtcdTargetTests {
   }
 
   private static void requireDocker() {
-    try {
-      docker().check(new EtcdTarget());
-    } catch (EnvironmentException e) {
-      abort(e.getMessage());
-    }
+    Needs.check(EnvironmentException.class, () -> docker().check(new EtcdTarget()));
   }
 }

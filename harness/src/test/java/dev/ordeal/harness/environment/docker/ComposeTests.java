@@ -2,7 +2,6 @@ package dev.ordeal.harness.environment.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Container;
@@ -19,6 +18,7 @@ import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.testing.Needs;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,11 +50,7 @@ class ComposeTests {
   static void start_a_project() throws Exception {
     engine = TestEngine.engine();
     file = Path.of(ComposeTests.class.getResource("beacons.yml").toURI());
-    try {
-      ComposeFile.program();
-    } catch (EnvironmentException e) {
-      abort(e.getMessage());
-    }
+    Needs.tool(EnvironmentException.class, ComposeFile::program);
     project = OwnProject.next(engine);
     new ComposeFile(List.of(file)).up(project.name(), line -> {});
     Await.until("the beacons listen", ComposeTests::canBeJoined);

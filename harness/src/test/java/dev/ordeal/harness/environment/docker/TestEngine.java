@@ -1,9 +1,8 @@
 package dev.ordeal.harness.environment.docker;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.testing.Needs;
 
 /** Lets a test through where a container engine answers, and asks that where nodes are. */
 public final class TestEngine {
@@ -11,11 +10,7 @@ public final class TestEngine {
 
   /** Returns the engine; skips the test if there is none. */
   public static DockerClient engine() {
-    try {
-      return DockerEngine.find();
-    } catch (EnvironmentException e) {
-      return abort(e.getMessage());
-    }
+    return Needs.tool(EnvironmentException.class, DockerEngine::find);
   }
 
   /** Returns where a node of a cluster is in the cluster's own network. */
