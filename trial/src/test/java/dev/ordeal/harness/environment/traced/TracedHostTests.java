@@ -1,12 +1,12 @@
 package dev.ordeal.harness.environment.traced;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
+import dev.ordeal.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,11 +21,7 @@ class TracedHostTests {
 
   @BeforeEach
   void needs_linux() {
-    try {
-      TracedHost.check();
-    } catch (EnvironmentException e) {
-      assumeTrue(false, e.getMessage());
-    }
+    Needs.check(EnvironmentException.class, TracedHost::check);
   }
 
   @Test
