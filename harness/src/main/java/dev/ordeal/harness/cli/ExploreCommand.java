@@ -92,7 +92,7 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--stop-after",
       description =
-          "Stop after this many distinct failures (default: 1; for Java programs, a wrong answer"
+          "Stop after this many distinct failures (default: 1; for Java programs, a lost write"
               + " and one of another kind).")
   private Integer stopAfter;
 

@@ -114,11 +114,11 @@ public final class Explorer {
   }
 
   /**
-   * Lets it stop, too, once it has found a wrong answer and a failure of another kind, or has
+   * Lets it stop, too, once it has found a lost write and a failure that is no wrong answer, or has
    * looked for the latter in vain for a little while.
    */
   public Explorer untilBothKinds() {
-    return until(progress -> hasBothKinds());
+    return until(Explorer::hasBothKinds);
   }
 
   /** Also stops the exploration if a condition holds between two trials. */
@@ -133,12 +133,11 @@ public final class Explorer {
     return this;
   }
 
-  private boolean hasBothKinds() {
-    boolean other = findings.stream().anyMatch(each -> !each.failure().isWrongAnswer());
-    long nanos = System.nanoTime() - startNanos;
-    return findings.stream()
-        .filter(each -> each.failure().isWrongAnswer())
-        .anyMatch(each -> other || nanos - each.afterNanos() > OTHER_KIND_NANOS);
+  static boolean hasBothKinds(ExplorationProgress progress) {
+    boolean other = progress.findings().stream().anyMatch(each -> !each.failure().isWrongAnswer());
+    return progress.findings().stream()
+        .filter(each -> each.failure().isLoss())
+        .anyMatch(each -> other || progress.nanos() - each.afterNanos() > OTHER_KIND_NANOS);
   }
 
   /** Explores, as {@link #run(ExplorationSpace, Bounds, Consumer)} does. */

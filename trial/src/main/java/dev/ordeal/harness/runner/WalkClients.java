@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.check.Linearizability;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
@@ -26,6 +27,9 @@ final class WalkClients {
   /** A workload that draws no change in so many operations has none to make. */
   private static final int DRAWS_MAX = 20;
 
+  /** The changes that leave a value behind. Any other may be a deletion. */
+  private static final Set<String> FILLING = Set.of("write", "cas", "put", "append");
+
   /** One try at a node. */
   interface Request {
     /** Sends it and tells its outcome; returns false if the node has no free client. */
@@ -46,9 +50,20 @@ final class WalkClients {
   /** The uncertain changes that came before the last certain one. */
   private List<Operation> overtaken = List.of();
 
+  /** Whether the checker allows no empty answer for a key with an acknowledged change. */
+  private boolean emptyIsWrong;
+
+  private boolean hasSeenWrongAnswer;
+
   WalkClients(ClientThreads clients, Workload workload) {
     this.clients = clients;
     this.reading = Stream.of("read", "get").filter(workload.functions()::contains).findFirst();
+    this.emptyIsWrong = workload.checker() instanceof Linearizability;
+  }
+
+  /** Returns whether a read has certainly missed a write. The checker finds more than this. */
+  boolean hasSeenWrongAnswer() {
+    return hasSeenWrongAnswer;
   }
 
   /** Returns whether the workload has plain reads, which a working system never refuses. */
@@ -79,6 +94,7 @@ final class WalkClients {
   private void change(Step.Emit emit, Consumer<EventType> then) {
     Optional<Operation> read = reading.map(f -> new Operation(f, emit.operation().key(), null));
     read.ifPresent(uncertain::add);
+    emptyIsWrong &= emit.operation().value() != null && FILLING.contains(emit.operation().f());
     clients.invoke(
         emit.thread(),
         emit.operation(),
@@ -145,9 +161,11 @@ final class WalkClients {
   private Request read(Operation read) {
     return (node, outcome) -> {
       OptionalInt thread = clients.freeThread(node);
+      boolean isWritten = certain.contains(read);
       Consumer<Completion> then =
           completion -> {
             note(node, read, completion);
+            hasSeenWrongAnswer |= emptyIsWrong && isWritten && isEmpty(completion);
             outcome.accept(completion.type());
           };
       thread.ifPresent(free -> clients.invoke(free, read, then));
@@ -155,10 +173,14 @@ final class WalkClients {
     };
   }
 
+  private static boolean isEmpty(Completion answer) {
+    return answer.type() == EventType.OK && answer.value() == null;
+  }
+
   private void note(String node, Operation read, Completion completion) {
     if (completion.type() == EventType.OK) {
       Set<Operation> own = missing.computeIfAbsent(node, any -> new LinkedHashSet<>());
-      if (completion.value() == null && certain.contains(read)) {
+      if (isEmpty(completion) && certain.contains(read)) {
         own.add(read);
       } else {
         own.remove(read);

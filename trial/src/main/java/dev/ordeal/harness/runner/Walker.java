@@ -194,7 +194,7 @@ final class Walker implements Walk.Position {
   }
 
   private void next() {
-    Optional<WalkStep> step = steps.next();
+    Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
     sprung = false;
     stalled = false;
     if (step.isPresent()) {
@@ -204,6 +204,16 @@ final class Walker implements Walk.Position {
     } else {
       end();
     }
+  }
+
+  /**
+   * After a wrong answer, more faults could repair the damage and would make each run of the
+   * failure longer. A scenario needs at least one step.
+   */
+  private boolean isDecided() {
+    return walk.guesses()
+        && clients.hasSeenWrongAnswer()
+        && taken.stream().anyMatch(Taken::happened);
   }
 
   private void take(WalkStep step, Runnable then) {
