@@ -114,8 +114,8 @@ public final class Explorer {
   }
 
   /**
-   * Lets it stop, too, once it has found a lost write and a failure that is no wrong answer, or has
-   * looked for the latter in vain for a little while.
+   * Also stops the exploration 15 s after it finds a lost write. It stops sooner if it has also
+   * found a failure other than a wrong answer, such as a node that cannot start.
    */
   public Explorer untilBothKinds() {
     return until(Explorer::hasBothKinds);

@@ -27,7 +27,7 @@ final class WalkClients {
   /** A workload that draws no change in so many operations has none to make. */
   private static final int DRAWS_MAX = 20;
 
-  /** The changes that leave a value behind. Any other may be a deletion. */
+  /** Operations that always store a value. Any other operation might delete the key. */
   private static final Set<String> FILLING = Set.of("write", "cas", "put", "append");
 
   /** One try at a node. */
@@ -50,7 +50,7 @@ final class WalkClients {
   /** The uncertain changes that came before the last certain one. */
   private List<Operation> overtaken = List.of();
 
-  /** Whether the checker allows no empty answer for a key with an acknowledged change. */
+  /** Whether an empty read is a violation once a write to its key has been acknowledged. */
   private boolean emptyIsWrong;
 
   private boolean hasSeenWrongAnswer;
@@ -61,7 +61,7 @@ final class WalkClients {
     this.emptyIsWrong = workload.checker() instanceof Linearizability;
   }
 
-  /** Returns whether a read has certainly missed a write. The checker finds more than this. */
+  /** Returns whether a read has missed an acknowledged write. Other anomalies need the checker. */
   boolean hasSeenWrongAnswer() {
     return hasSeenWrongAnswer;
   }
@@ -165,7 +165,8 @@ final class WalkClients {
       Consumer<Completion> then =
           completion -> {
             note(node, read, completion);
-            hasSeenWrongAnswer |= emptyIsWrong && isWritten && isEmpty(completion);
+            boolean isEmpty = completion.type() == EventType.OK && completion.value() == null;
+            hasSeenWrongAnswer |= emptyIsWrong && isWritten && isEmpty;
             outcome.accept(completion.type());
           };
       thread.ifPresent(free -> clients.invoke(free, read, then));
@@ -173,14 +174,10 @@ final class WalkClients {
     };
   }
 
-  private static boolean isEmpty(Completion answer) {
-    return answer.type() == EventType.OK && answer.value() == null;
-  }
-
   private void note(String node, Operation read, Completion completion) {
     if (completion.type() == EventType.OK) {
       Set<Operation> own = missing.computeIfAbsent(node, any -> new LinkedHashSet<>());
-      if (isEmpty(completion) && certain.contains(read)) {
+      if (completion.value() == null && certain.contains(read)) {
         own.add(read);
       } else {
         own.remove(read);

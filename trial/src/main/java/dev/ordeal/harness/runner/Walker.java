@@ -207,8 +207,9 @@ final class Walker implements Walk.Position {
   }
 
   /**
-   * After a wrong answer, more faults could repair the damage and would make each run of the
-   * failure longer. A scenario needs at least one step.
+   * Returns whether a random walk should stop injecting faults because a read has missed a write.
+   * More faults could repair the loss, and would lengthen every replay. The walk still takes one
+   * step, because a scenario needs at least one.
    */
   private boolean isDecided() {
     return walk.guesses()
