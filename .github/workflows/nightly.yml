@@ -272,7 +272,8 @@ jobs:
       - name: Show every published finding again
         run: .ci/findings
 
-  # How soon the search finds known bugs without a hint. The table is in the log.
+  # How soon the search finds known bugs without a hint. The table is in the log. A row whose bug is
+  # not found takes up to two hours, so each job has only a few.
   search:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
@@ -280,10 +281,16 @@ jobs:
       fail-fast: false
       matrix:
         rows:
-          - zookeeper 3\.[45]
-          - zookeeper 3\.[69]
-          - jgroups-raft|microraft|sofa-jraft
-          - ratis|kafka
+          - zookeeper 3\.4\.[35]
+          - zookeeper 3\.4\.[^35]
+          - zookeeper 3\.5
+          - zookeeper 3\.6
+          - zookeeper 3\.9
+          - jgroups-raft
+          - microraft|sofa-jraft
+          - ratis 3\.1\.[01]
+          - ratis 3\.(1\.[^01]|[^1])
+          - kafka
           - paxos (F|M[01])
           - paxos M[23]
           - paxos M[4-9]
@@ -303,7 +310,8 @@ jobs:
       - name: Search each version with a known bug five times
         env:
           ROWS: ${{ matrix.rows }}
-        run: ./ordeal bench search "$ROWS" --cpu-limit 2m
+          LIMIT: ${{ startsWith(matrix.rows, 'paxos') && '2m' || '10m' }}
+        run: ./ordeal bench search "$ROWS" --cpu-limit "$LIMIT"
 
   # What the evidence of a fault says must be what the nodes see.
   faults:
