@@ -5,52 +5,72 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two cheap rows of {@code ordeal bench search}; the nightly workflow runs the published bugs. */
+/** Runs cheap rows of {@code ordeal bench search}. The nightly workflow runs all rows. */
 @Tag("slow")
 class SearchBenchmarkTests {
   @TempDir private Path directory;
 
-  @Test
-  void a_failure_counts_only_if_the_fixed_version_does_not_have_it() throws Exception {
+  @BeforeAll
+  static void needsItsJdk() {
     Needs.tool(SimulatorJvm::find);
-    Path services = Files.createDirectories(directory.resolve("classes/META-INF/services"));
-    Files.writeString(services.resolve(Target.class.getName()), StaleReads.class.getName());
-
-    Process mended = start("mended", "2m");
-    Process stillThere = start("still-there", "15s");
-    mended.waitFor();
-    stillThere.waitFor();
-
-    assertThat(directory.resolve("mended.txt")).content().contains(" counts: ", "1 of 1");
-    assertThat(directory.resolve("still-there.txt")).content().contains("0 of 1");
-    assertThat(mended.exitValue()).isZero();
-    assertThat(stillThere.exitValue()).isZero();
   }
 
-  private Process start(String row, String limit) throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            "dev.ordeal.harness.cli.Ordeal",
-            "bench",
-            "search",
-            row,
-            "--seeds=1",
-            "--cpu-limit=" + limit,
-            "--shrink-limit=1s",
-            "--classpath=" + directory.resolve("classes"),
-            "--store=" + directory.resolve(row))
-        .redirectErrorStream(true)
-        .redirectOutput(directory.resolve(row + ".txt").toFile())
-        .start();
+  @ParameterizedTest
+  @ValueSource(strings = {"ZOOKEEPER-2845", "microraft-54"})
+  void finds_a_published_bug_without_a_hint(String bug) throws Exception {
+    assertThat(search(bug, "--cpu-limit=3m", "--shrink-limit=3s")).contains(" counts: ", "1 of 1");
+  }
+
+  @Tag("nightly")
+  @Test
+  void a_failure_counts_only_if_the_fixed_version_does_not_have_it() throws Exception {
+    Path services = Files.createDirectories(directory.resolve("classes/META-INF/services"));
+    Files.writeString(services.resolve(Target.class.getName()), StaleReads.class.getName());
+    String classes = "--classpath=" + directory.resolve("classes");
+
+    assertThat(search("mended", classes, "--cpu-limit=2m", "--shrink-limit=1s"))
+        .contains(" counts: ", "1 of 1");
+    assertThat(search("still-there", classes, "--cpu-limit=15s", "--shrink-limit=1s"))
+        .contains("0 of 1");
+  }
+
+  /** Returns the output of one search, in a JVM of its own because it measures processor time. */
+  private String search(String row, String... options) throws Exception {
+    Path output = directory.resolve(row + ".txt");
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.ordeal.harness.cli.Ordeal",
+                "bench",
+                "search",
+                row,
+                "--seeds=1",
+                "--store=" + directory.resolve(row)));
+    command.addAll(List.of(options));
+    Process process =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    int code = process.waitFor();
+
+    String printed = Files.readString(output);
+    assertThat(code).as(printed).isZero();
+    return printed;
   }
 }
