@@ -24,13 +24,20 @@ final class Rounds implements Walk.Steps {
   private final StepDraw draw;
   private final Deque<WalkStep> round = new ArrayDeque<>();
 
-  /** How many of twelve rounds are of the rarer kinds. Half of the walks have none. */
+  /**
+   * How many of twelve rounds are not of the usual kind. Half of the walks have depositions and
+   * staircases, and the others have catch-ups.
+   */
   private final int depositions;
 
   private final int staircases;
+  private final int catchUps;
 
   /** The present round, while it has more steps to draw. */
   private Optional<Deposition> deposition = Optional.empty();
+
+  /** The present round, if it is a catch-up. */
+  private Optional<CatchUp> catchUp = Optional.empty();
 
   /** The nodes whose disks the traps of this round would fill. */
   private final List<String> filling = new ArrayList<>();
@@ -51,6 +58,7 @@ final class Rounds implements Walk.Steps {
     this.depositions =
         isMixed && (draw.has(Way.CUT) || draw.has(Way.PAUSE)) ? draw.any(List.of(0, 2, 6)) : 0;
     this.staircases = isMixed ? draw.any(List.of(1, 2, 4)) : 0;
+    this.catchUps = isMixed ? 0 : 10;
   }
 
   @Override
@@ -92,10 +100,16 @@ final class Rounds implements Walk.Steps {
     if (isSlow && !position.sprung()) {
       round.add(new WalkStep.Fast());
     }
+    Optional<CatchUp> interrupted = catchUp.filter(last -> position.sprung());
+    catchUp = Optional.empty();
     int lot = draw.below(12);
     if (position.stalled()) {
       // Restart all nodes, as an operator would. Damage from a stall shows only after it.
       regroup(nodes, List.of());
+    } else if (interrupted.isPresent()) {
+      leaveSources(interrupted.get());
+    } else if (lot < catchUps && canCatchUp()) {
+      catchUp();
     } else if (position.sprung() || lot >= depositions + staircases) {
       shift();
     } else if (lot < depositions) {
@@ -192,6 +206,40 @@ final class Rounds implements Walk.Steps {
       // It may still think that it leads.
       round.add(new WalkStep.Read(out));
     }
+  }
+
+  /** A catch-up needs a majority that can write, a node that misses the write, and events. */
+  private boolean canCatchUp() {
+    List<String> in = position.in();
+    return isMajority(in) && in.size() < nodes.size() && !position.eventKinds().isEmpty();
+  }
+
+  /** Lets the nodes that are out catch up from as few others as possible, and sets a trap. */
+  private void catchUp() {
+    List<String> in = position.in();
+    List<String> order = draw.shuffled(nodes);
+    order.sort(Comparator.comparing(in::contains));
+    List<String> next = firstMajority(order);
+    CatchUp drawn = CatchUp.of(next, in);
+    catchUp = Optional.of(drawn);
+    round.add(new WalkStep.Write(draw.shuffled(in)));
+    round.addAll(draw.out(without(in, next)));
+    round.addAll(draw.slow(next));
+    round.addAll(draw.traps(position.eventKinds(), next, drawn.learners()));
+    back(drawn.learners());
+    serve(next, /* afresh= */ false, /* traps= */ false);
+  }
+
+  /** Forms a majority from the learners of an interrupted catch-up, without their sources. */
+  private void leaveSources(CatchUp interrupted) {
+    List<String> in = position.in();
+    List<String> next = firstMajority(interrupted.sourcesLast(draw.shuffled(nodes)));
+    round.addAll(draw.out(without(in, next)));
+    if (isSlow) {
+      round.add(new WalkStep.Fast());
+    }
+    back(without(next, in));
+    serve(next, /* afresh= */ false, /* traps= */ false);
   }
 
   /** Takes nodes out one by one with a write after each, so that no two have the same data. */
