@@ -100,10 +100,11 @@ final class MeasuredSearch {
 
   private SearchResult run(long seed) throws TrialException, IOException, InterruptedException {
     List<SearchResult.Found> failures = new ArrayList<>();
+    Corpus corpus = new Corpus(seed, 1, List.of());
     boolean counts = false;
     while (!counts && searched.compareTo(limits.search()) < 0) {
       // An exploration reports only the first of like failures, so it begins anew after each.
-      Optional<Finding> fresh = searchFrom(seed + trials);
+      Optional<Finding> fresh = search(seed, corpus);
       if (fresh.isPresent()) {
         examined.add(fresh.get().failure());
         Duration until = clock.read().plus(limits.shrinking());
@@ -130,10 +131,11 @@ final class MeasuredSearch {
   }
 
   /** Searches until the limit, or until there is a fresh failure to examine. */
-  private Optional<Finding> searchFrom(long seed) throws TrialException, InterruptedException {
+  private Optional<Finding> search(long seed, Corpus corpus)
+      throws TrialException, InterruptedException {
     Explorer.Bounds first = new Explorer.Bounds(seed, Long.MAX_VALUE, Durations.LONGEST, 1, 1);
     ExplorationProgress progress =
-        new Explorer(space, first, new Corpus(seed, 1, List.of()), simulator)
+        new Explorer(space, first, corpus, simulator)
             .onlyFor(this::isWanted)
             .until(each -> clock.read().minus(aside).compareTo(limits.search()) >= 0)
             .run(each -> {});

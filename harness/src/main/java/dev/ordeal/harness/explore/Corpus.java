@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Selects the next trial: one of an earlier exploration, a fresh seed, or a mutation of a trial
@@ -28,6 +30,8 @@ public final class Corpus {
   private final long step;
   private final Deque<SeedPath> earlier;
   private final Set<SeedPath> fruitful = new LinkedHashSet<>();
+  private final List<SeedPath> firstWalks = new ArrayList<>();
+  private boolean hasSorted;
   private long nextSeed;
   private long nextWalk;
   private long handedOut;
@@ -65,6 +69,20 @@ public final class Corpus {
     if (!earlier.isEmpty()) {
       return earlier.removeFirst();
     }
+    return firstWalks.isEmpty() ? freshWalk() : firstWalks.remove(0);
+  }
+
+  /**
+   * Sorts the first {@code count} walks. A search that goes on with this corpus keeps that order.
+   */
+  synchronized void sortFirstWalks(long count, Comparator<SeedPath> order) {
+    if (!hasSorted) {
+      hasSorted = true;
+      Stream.generate(this::freshWalk).limit(count).sorted(order).forEach(firstWalks::add);
+    }
+  }
+
+  private SeedPath freshWalk() {
     SeedPath walk = SeedPath.ofWalk(nextWalk);
     nextWalk += step;
     return walk;

@@ -22,6 +22,10 @@ import java.util.function.Predicate;
  */
 public final class Explorer {
   private static final long PROGRESS_MILLIS = 1_000;
+
+  /** Among this many first walks, those of three nodes run first: they cost half as much. */
+  private static final long SORTED_WALKS = 24;
+
   private static final long OTHER_KIND_NANOS = 15_000_000_000L;
 
   /**
@@ -143,6 +147,7 @@ public final class Explorer {
   /** Explores, as {@link #run(ExplorationSpace, Bounds, Consumer)} does. */
   public ExplorationProgress run(Consumer<ExplorationProgress> listener)
       throws TrialException, InterruptedException {
+    corpus.sortFirstWalks(Math.min(SORTED_WALKS, bounds.seeds()), WalkParameters.smallFirst(space));
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < bounds.threads(); i++) {
       Thread thread = new Thread(this::work, "ordeal-explore-" + i);

@@ -7,6 +7,7 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.walk.WalkText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -19,7 +20,7 @@ final class WalkParameters {
 
   static TrialPlan plan(ExplorationSpace space, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    int nodes = !space.target().replicates() ? 1 : random.nextInt(4) == 0 ? 5 : 3;
+    int nodes = nodes(space, random);
     List<String> faults = faults(space.walkFaults(), random);
     String nemesis = WalkText.WALK + ":" + ROUNDS + "," + String.join(",", faults);
     // On a new key, no later write can hide that this one was lost.
@@ -38,6 +39,16 @@ final class WalkParameters {
         .checkTimeout(Duration.ofSeconds(10))
         .seed(random.nextLong(1, Integer.MAX_VALUE))
         .plan();
+  }
+
+  /** Orders walks by their number of nodes. */
+  static Comparator<SeedPath> smallFirst(ExplorationSpace space) {
+    return Comparator.comparingInt(walk -> nodes(space, new SplittableRandom(walk.seed())));
+  }
+
+  /** Must be the first draw of a walk, because {@link #smallFirst} repeats it. */
+  private static int nodes(ExplorationSpace space, SplittableRandom random) {
+    return !space.target().replicates() ? 1 : random.nextInt(4) == 0 ? 5 : 3;
   }
 
   /** With few kinds of fault, a trial gets far with each. */

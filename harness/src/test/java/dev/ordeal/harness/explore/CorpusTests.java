@@ -2,11 +2,14 @@ package dev.ordeal.harness.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.registry.Registry;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -91,5 +94,27 @@ class CorpusTests {
       tried.add(next.toString());
     }
     assertThat(tried).containsExactlyInAnyOrder("5.3", "5.2", "6", "7");
+  }
+
+  @Test
+  void small_walks_run_first_and_no_walk_is_skipped_or_repeated() {
+    Registry registry = Registry.load();
+    ExplorationSpace space =
+        ExplorationSpace.of(
+            registry.target("paxos"), registry.workload("register"), registry.faults(), "walk");
+    Corpus corpus = new Corpus(1);
+
+    corpus.sortFirstWalks(20, WalkParameters.smallFirst(space));
+    List<SeedPath> walks = new ArrayList<>(List.of(corpus.nextWalk()));
+    corpus.sortFirstWalks(20, WalkParameters.smallFirst(space));
+    Stream.generate(corpus::nextWalk).limit(29).forEach(walks::add);
+
+    assertThat(walks.subList(0, 20))
+        .map(walk -> walk.plan(space).nodes())
+        .contains(3, 5)
+        .isSorted();
+    assertThat(walks)
+        .containsExactlyInAnyOrderElementsOf(
+            LongStream.rangeClosed(1, 30).mapToObj(SeedPath::ofWalk).toList());
   }
 }
