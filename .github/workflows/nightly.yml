@@ -307,11 +307,16 @@ jobs:
             25
             17
           cache: maven
-      - name: Search each version with a known bug five times
+      - name: Search each version with a published bug five times
+        if: ${{ !startsWith(matrix.rows, 'paxos') }}
         env:
           ROWS: ${{ matrix.rows }}
-          LIMIT: ${{ startsWith(matrix.rows, 'paxos') && '2m' || '10m' }}
-        run: ./ordeal bench search "$ROWS" --cpu-limit "$LIMIT"
+        run: ./ordeal bench search "$ROWS"
+      - name: Search each planted bug five times
+        if: startsWith(matrix.rows, 'paxos')
+        env:
+          ROWS: ${{ matrix.rows }}
+        run: ./ordeal bench search "$ROWS" --cpu-limit 2m
 
   # What the evidence of a fault says must be what the nodes see.
   faults:
