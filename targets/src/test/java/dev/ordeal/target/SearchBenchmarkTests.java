@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,9 +36,7 @@ class SearchBenchmarkTests {
   @Tag("nightly")
   @Test
   void a_failure_counts_only_if_the_fixed_version_does_not_have_it() throws Exception {
-    Path services = Files.createDirectories(directory.resolve("classes/META-INF/services"));
-    Files.writeString(services.resolve(Target.class.getName()), StaleReads.class.getName());
-    String classes = "--classpath=" + directory.resolve("classes");
+    String classes = withStaleReads();
 
     assertThat(search("mended", classes, "--cpu-limit=2m", "--shrink-limit=1s"))
         .contains(" counts: ", "1 of 1");
@@ -45,8 +44,25 @@ class SearchBenchmarkTests {
         .contains("0 of 1");
   }
 
-  /** Returns the output of one search, in a JVM of its own because it measures processor time. */
+  @Test
+  void a_version_that_never_starts_is_an_error_and_not_a_miss() throws Exception {
+    assertThat(search(255, "never-starts", withStaleReads(), "--cpu-limit=20s"))
+        .contains("no trial of version 0 became ready")
+        .doesNotContain("0 of 1");
+  }
+
+  private String withStaleReads() throws IOException {
+    Path services = Files.createDirectories(directory.resolve("classes/META-INF/services"));
+    Files.writeString(services.resolve(Target.class.getName()), StaleReads.class.getName());
+    return "--classpath=" + directory.resolve("classes");
+  }
+
   private String search(String row, String... options) throws Exception {
+    return search(0, row, options);
+  }
+
+  /** Returns the output of one search, in a JVM of its own because it measures processor time. */
+  private String search(int exitCode, String row, String... options) throws Exception {
     Path output = directory.resolve(row + ".txt");
     List<String> command =
         new ArrayList<>(
@@ -70,7 +86,7 @@ class SearchBenchmarkTests {
     int code = process.waitFor();
 
     String printed = Files.readString(output);
-    assertThat(code).as(printed).isZero();
+    assertThat(code).as(printed).isEqualTo(exitCode);
     return printed;
   }
 }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.target.microraft.MicroRaftTarget;
+import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -18,7 +19,8 @@ import java.util.Map;
 /** MicroRaft with a bug that is quickly found: before version 3, nodes read their own memory. */
 public record StaleReads(Settings settings) implements RaftTarget, SearchableTarget {
   private static final Setting<String> VERSION =
-      new Setting<>("version", ValueType.oneOf("1", "2", "3"), "3", "Only 3 has no stale reads");
+      new Setting<>(
+          "version", ValueType.oneOf("0", "1", "2", "3"), "3", "0 does not start; 3 is right");
 
   /** The version without the bug. */
   public StaleReads() {
@@ -29,7 +31,8 @@ public record StaleReads(Settings settings) implements RaftTarget, SearchableTar
   public List<FixedBug> fixedBugs() {
     return List.of(
         new FixedBug("mended", "1", "3", FixedBug.Symptom.WRONG_ANSWER),
-        new FixedBug("still-there", "1", "2"));
+        new FixedBug("still-there", "1", "2"),
+        new FixedBug("never-starts", "0", "3", FixedBug.Symptom.STANDSTILL));
   }
 
   @Override
@@ -59,6 +62,9 @@ public record StaleReads(Settings settings) implements RaftTarget, SearchableTar
 
   @Override
   public Launch launch(NodeView view) {
+    if (version().equals("0")) {
+      return NamedNodes.launch(view, server("no.such.Main", 64), settings);
+    }
     String reads = version().equals("3") ? "linearizable" : "local";
     return new MicroRaftTarget().with(Map.of("reads", reads, "timeout", 2)).launch(view);
   }

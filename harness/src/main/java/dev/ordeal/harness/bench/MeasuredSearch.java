@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,9 @@ final class MeasuredSearch {
 
   /** After so many like failures that did not count, further ones are not examined. */
   private static final int MOST_ALIKE = 10;
+
+  /** The search gives up if none of so many first trials has become ready. */
+  private static final int MOST_NEVER_READY = 5;
 
   private final CpuClock clock = new CpuClock();
 
@@ -55,6 +59,7 @@ final class MeasuredSearch {
   private final FailureStore store;
   private final List<Failure> examined = new ArrayList<>();
   private final Map<SeedPath, Boolean> failsWhenFixed = new HashMap<>();
+  private final Map<SeedPath, Failure> neverReady = new LinkedHashMap<>();
 
   /** The processor time that went into examining failures. */
   private Duration aside = Duration.ZERO;
@@ -138,13 +143,29 @@ final class MeasuredSearch {
         new Explorer(space, first, corpus, simulator)
             .onlyFor(this::isWanted)
             .until(each -> clock.read().minus(aside).compareTo(limits.search()) >= 0)
+            .until(each -> each.seeds() >= MOST_NEVER_READY && noneWasReady(each))
             .run(each -> {});
+    if (progress.findings().isEmpty() && noneWasReady(progress)) {
+      throw new TrialException(
+          TrialException.Kind.NEVER_READY,
+          "no trial of %s %s became ready: %s"
+              .formatted(
+                  row.setting(), row.fails(), neverReady.values().iterator().next().words()));
+    }
     searched = clock.read().minus(aside);
     trials += progress.seeds();
     return progress.findings().stream().findFirst();
   }
 
+  /** Such a search has tested nothing, so it must not be reported as a miss. */
+  private boolean noneWasReady(ExplorationProgress progress) {
+    return !neverReady.isEmpty() && neverReady.size() >= trials + progress.seeds();
+  }
+
   private boolean isWanted(SeedPath path, Failure failure) {
+    if (failure.isNeverReady()) {
+      neverReady.put(path, failure);
+    }
     if (!row.mayShowAs(failure)) {
       return false;
     }
