@@ -288,8 +288,9 @@ jobs:
           - zookeeper 3\.9
           - jgroups-raft
           - microraft|sofa-jraft
+          - ratis 3\.0
           - ratis 3\.1\.[01]
-          - ratis 3\.(1\.[^01]|[^1])
+          - ratis 3\.(1\.[^01]|[^01])
           - kafka
           - paxos (F|M[01])
           - paxos M[23]

@@ -110,6 +110,7 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
   @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
+        new FixedBug("RATIS-2001", "3.0.1", "3.1.0", Symptom.STANDSTILL),
         new FixedBug("RATIS-2136", "3.1.0", "3.1.1", Symptom.CANNOT_START),
         new FixedBug("RATIS-2162", "3.1.1", "3.1.2", Symptom.STANDSTILL),
         new FixedBug("RATIS-2177", "3.1.2", "3.1.3", Symptom.CANNOT_START),

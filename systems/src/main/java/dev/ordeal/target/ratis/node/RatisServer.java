@@ -106,8 +106,8 @@ public final class RatisServer {
       RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
     }
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, config.flag("pre-vote"));
-    // By default, a server closes for good after a pause of a minute.
-    RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.ONE_DAY);
+    // By default, a server closes for good after a pause of a minute. In 3.0 the setter differs.
+    properties.setTimeDuration(RaftServerConfigKeys.CLOSE_THRESHOLD_KEY, TimeDuration.ONE_DAY);
     if (!reads.equals("leader")) {
       RaftServerConfigKeys.Read.setOption(
           properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);

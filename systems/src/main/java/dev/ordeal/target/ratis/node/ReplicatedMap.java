@@ -9,6 +9,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -29,6 +30,7 @@ import org.apache.ratis.util.MD5FileUtil;
 final class ReplicatedMap extends BaseStateMachine {
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final TextMap map = new TextMap();
+  private volatile Optional<RaftStorage> directory = Optional.empty();
 
   String get(String key) {
     return map.get(key);
@@ -39,6 +41,7 @@ final class ReplicatedMap extends BaseStateMachine {
       throws IOException {
     super.initialize(server, group, directory);
     storage.init(directory);
+    this.directory = Optional.of(directory);
     reinitialize();
   }
 
@@ -57,10 +60,16 @@ final class ReplicatedMap extends BaseStateMachine {
   }
 
   private void load() throws IOException {
-    SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
-    if (snapshot == null) {
+    // A storage caches its newest snapshot, and 3.0 has no loadLatestSnapshot to refresh it.
+    SimpleStateMachineStorage fresh = new SimpleStateMachineStorage();
+    if (directory.isPresent()) {
+      fresh.init(directory.orElseThrow());
+    }
+    SingleFileSnapshotInfo newest = fresh.getLatestSnapshot();
+    if (newest == null) {
       return;
     }
+    SingleFileSnapshotInfo snapshot = storage.updateLatestSnapshot(newest);
     File file = snapshot.getFile().getPath().toFile();
     MD5Hash sum = snapshot.getFile().getFileDigest();
     if (sum != null) {
