@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A round that takes the leader out while answers to it are in flight. As soon as the others have
- * written, the old leader gets a request and then those old answers, before it has had time to step
- * down. Each phase depends on the outcome of the previous one; all nodes are in at first.
+ * A round that finds the leader and takes it out, so that the others elect a new one. Each phase
+ * depends on the outcome of the previous one; all nodes are in at first.
  */
 final class Deposition {
   private static final long MILLI = 1_000_000;
@@ -28,12 +28,32 @@ final class Deposition {
   private final List<String> nodes;
   private final Walk.Position position;
   private final StepDraw draw;
-  private Supplier<List<WalkStep>> phase = this::watch;
+  private Supplier<List<WalkStep>> phase = List::of;
 
-  Deposition(List<String> nodes, Walk.Position position, StepDraw draw) {
+  private Deposition(List<String> nodes, Walk.Position position, StepDraw draw) {
     this.nodes = nodes;
     this.position = position;
     this.draw = draw;
+  }
+
+  /**
+   * Takes the leader out while answers to it are in flight. As soon as the others have written, the
+   * old leader gets a request and then those old answers, before it has had time to step down.
+   */
+  static Deposition ofLeader(List<String> nodes, Walk.Position position, StepDraw draw) {
+    Deposition round = new Deposition(nodes, position, draw);
+    round.phase = () -> round.watch(round::interrupt);
+    return round;
+  }
+
+  /**
+   * Lets the leader and one follower store writes that the others then replace. This needs five
+   * nodes: of three, those two are a majority.
+   */
+  static Deposition ofMinority(List<String> nodes, Walk.Position position, StepDraw draw) {
+    Deposition round = new Deposition(nodes, position, draw);
+    round.phase = () -> round.watch(round::outvote);
+    return round;
   }
 
   /** Returns the steps of the next phase; none after the last. */
@@ -42,11 +62,11 @@ final class Deposition {
   }
 
   /** Finds the leader without asking: it is the node that sends the most messages for a write. */
-  private List<WalkStep> watch() {
+  private List<WalkStep> watch(Function<List<String>, List<WalkStep>> depose) {
     Map<String, Long> before = new HashMap<>();
     nodes.forEach(node -> before.put(node, sends(node)));
     Comparator<String> busy = Comparator.comparing(node -> sends(node) - before.get(node));
-    phase = () -> interrupt(List.of(Collections.max(draw.shuffled(nodes), busy)));
+    phase = () -> depose.apply(List.of(Collections.max(draw.shuffled(nodes), busy)));
     List<String> order = draw.shuffled(nodes);
     return List.of(
         new WalkStep.Write(order.subList(0, 1)), new WalkStep.Write(order.subList(1, 2)), HOP);
@@ -54,6 +74,26 @@ final class Deposition {
 
   private long sends(String node) {
     return position.events(List.of(node), Kind.SEND);
+  }
+
+  /** Cuts, because a restart would clear what the follower remembers of the replaced writes. */
+  private List<WalkStep> outvote(List<String> leader) {
+    phase = List::of;
+    List<String> others = draw.shuffled(nodes);
+    others.removeAll(leader);
+    List<String> minority = List.of(leader.get(0), others.remove(0));
+    WalkStep unconfirmed = new WalkStep.Send(true, leader);
+    return List.of(
+        new WalkStep.Out(Way.CUT, others),
+        unconfirmed,
+        HOP,
+        unconfirmed,
+        HOP,
+        new WalkStep.Out(Way.CUT, minority),
+        new WalkStep.Back(others),
+        new WalkStep.Write(others),
+        new WalkStep.Back(minority),
+        new WalkStep.Read(minority));
   }
 
   /** Injects the fault between two messages of a request. */

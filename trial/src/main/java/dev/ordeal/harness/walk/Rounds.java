@@ -25,12 +25,13 @@ final class Rounds implements Walk.Steps {
   private final Deque<WalkStep> round = new ArrayDeque<>();
 
   /**
-   * How many of twelve rounds are not of the usual kind. Half of the walks have depositions and
-   * staircases, and the others have catch-ups.
+   * How many of twelve rounds are not of the usual kind. Half of the walks have depositions,
+   * staircases and minorities, and the others have catch-ups.
    */
   private final int depositions;
 
   private final int staircases;
+  private final int minorities;
   private final int catchUps;
 
   /** The present round, while it has more steps to draw. */
@@ -58,6 +59,7 @@ final class Rounds implements Walk.Steps {
     this.depositions =
         isMixed && (draw.has(Way.CUT) || draw.has(Way.PAUSE)) ? draw.any(List.of(0, 2, 6)) : 0;
     this.staircases = isMixed ? draw.any(List.of(1, 2, 4)) : 0;
+    this.minorities = isMixed && nodes.size() > 4 && draw.has(Way.CUT) ? 4 : 0;
     this.catchUps = isMixed ? 0 : 10;
   }
 
@@ -110,11 +112,14 @@ final class Rounds implements Walk.Steps {
       leaveSources(interrupted.get());
     } else if (lot < catchUps && canCatchUp()) {
       catchUp();
+    } else if (!position.sprung() && lot >= 12 - minorities) {
+      gather();
+      deposition = Optional.of(Deposition.ofMinority(nodes, position, draw));
     } else if (position.sprung() || lot >= depositions + staircases) {
       shift();
     } else if (lot < depositions) {
       gather();
-      deposition = Optional.of(new Deposition(nodes, position, draw));
+      deposition = Optional.of(Deposition.ofLeader(nodes, position, draw));
     } else {
       staircase();
     }
