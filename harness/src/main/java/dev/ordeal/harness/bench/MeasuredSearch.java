@@ -42,7 +42,7 @@ final class MeasuredSearch {
   /** After so many like failures that did not count, further ones are not examined. */
   private static final int MOST_ALIKE = 10;
 
-  /** The search gives up if none of so many first trials has become ready. */
+  /** The number of trials after which the search gives up if the cluster has never become ready. */
   private static final int MOST_NEVER_READY = 5;
 
   private final CpuClock clock = new CpuClock();
@@ -157,7 +157,10 @@ final class MeasuredSearch {
     return progress.findings().stream().findFirst();
   }
 
-  /** Such a search has tested nothing, so it must not be reported as a miss. */
+  /**
+   * Returns whether the cluster failed to become ready in every trial so far. The search has then
+   * tested nothing, so it must not report a miss.
+   */
   private boolean noneWasReady(ExplorationProgress progress) {
     return !neverReady.isEmpty() && neverReady.size() >= trials + progress.seeds();
   }

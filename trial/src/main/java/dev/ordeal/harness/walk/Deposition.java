@@ -48,7 +48,7 @@ final class Deposition {
 
   /**
    * Lets the leader and one follower store writes that the others then replace. This needs five
-   * nodes: of three, those two are a majority.
+   * nodes, because in a cluster of three those two are a majority and would commit the writes.
    */
   static Deposition ofMinority(List<String> nodes, Walk.Position position, StepDraw draw) {
     Deposition round = new Deposition(nodes, position, draw);
@@ -76,7 +76,10 @@ final class Deposition {
     return position.events(List.of(node), Kind.SEND);
   }
 
-  /** Cuts, because a restart would clear what the follower remembers of the replaced writes. */
+  /**
+   * Partitions the nodes instead of killing them, because a restart would clear the follower's
+   * in-memory state for the replaced writes.
+   */
   private List<WalkStep> outvote(List<String> leader) {
     phase = List::of;
     List<String> others = draw.shuffled(nodes);

@@ -106,7 +106,8 @@ public final class RatisServer {
       RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);
     }
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, config.flag("pre-vote"));
-    // By default, a server closes for good after a pause of a minute. In 3.0 the setter differs.
+    // By default, a server closes for good after a pause of a minute.
+    // The key is set directly, because the setter of Ratis 3.0 takes no TimeDuration.
     properties.setTimeDuration(RaftServerConfigKeys.CLOSE_THRESHOLD_KEY, TimeDuration.ONE_DAY);
     if (!reads.equals("leader")) {
       RaftServerConfigKeys.Read.setOption(

@@ -60,7 +60,8 @@ final class ReplicatedMap extends BaseStateMachine {
   }
 
   private void load() throws IOException {
-    // A storage caches its newest snapshot, and 3.0 has no loadLatestSnapshot to refresh it.
+    // A new storage object rescans the directory. The existing one caches its newest snapshot,
+    // and Ratis 3.0 has no loadLatestSnapshot to refresh that cache.
     SimpleStateMachineStorage fresh = new SimpleStateMachineStorage();
     if (directory.isPresent()) {
       fresh.init(directory.orElseThrow());
