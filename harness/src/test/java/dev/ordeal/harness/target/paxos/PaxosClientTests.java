@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
@@ -234,11 +233,9 @@ class PaxosClientTests {
 
   @Test
   void a_refused_connection_is_a_failure() throws Exception {
-    HostPort address = node.address();
     node.close();
 
     assertThat(invoke(WRITE)).isEqualTo(Completion.fail(3L, "connection refused"));
-    assertThat(address.port()).isPositive();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.harness.target.paxos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.Await;
 import dev.ordeal.harness.target.HostPort;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An HTTP server that records requests and sends prepared raw bytes, or nothing. */
 final class ScriptedNode implements AutoCloseable {
@@ -21,6 +24,8 @@ final class ScriptedNode implements AutoCloseable {
   record Received(String line, String body) {}
 
   private final ServerSocket server;
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  private final List<Socket> connections = new CopyOnWriteArrayList<>();
   private final List<Received> received = Collections.synchronizedList(new ArrayList<>());
 
   /** The answer; empty to close the connection, null to send nothing. */
@@ -53,10 +58,12 @@ final class ScriptedNode implements AutoCloseable {
     try {
       while (true) {
         Socket socket = server.accept();
+        connections.add(socket);
         daemon(() -> serve(socket));
       }
     } catch (IOException e) {
       // The server was closed.
+      stopped.complete(null);
     }
   }
 
@@ -104,5 +111,11 @@ final class ScriptedNode implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
+    // The port keeps listening until the thread that waits in accept has woken up.
+    Await.result(stopped);
+    // Clients share a pool, which would reuse these for a later node on the same port.
+    for (Socket connection : connections) {
+      connection.close();
+    }
   }
 }
