@@ -44,10 +44,11 @@ class SearchBenchmarkTests {
         .contains("0 of 1");
   }
 
-  @Test
-  void a_version_that_never_starts_is_an_error_and_not_a_miss() throws Exception {
-    assertThat(search(255, "never-starts", withStaleReads(), "--cpu-limit=20s"))
-        .contains("no trial of version 0 became ready")
+  @ParameterizedTest
+  @ValueSource(strings = {"never-starts", "broken-fix"})
+  void a_version_that_never_starts_is_an_error_and_not_a_miss(String row) throws Exception {
+    assertThat(search(255, row, withStaleReads(), "--cpu-limit=20s", "--shrink-limit=1s"))
+        .contains("version 0 does not run even without faults: ")
         .doesNotContain("0 of 1");
   }
 

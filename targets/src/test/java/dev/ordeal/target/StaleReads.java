@@ -32,7 +32,8 @@ public record StaleReads(Settings settings) implements RaftTarget, SearchableTar
     return List.of(
         new FixedBug("mended", "1", "3", FixedBug.Symptom.WRONG_ANSWER),
         new FixedBug("still-there", "1", "2"),
-        new FixedBug("never-starts", "0", "3", FixedBug.Symptom.STANDSTILL));
+        new FixedBug("never-starts", "0", "3", FixedBug.Symptom.STANDSTILL),
+        new FixedBug("broken-fix", "1", "0"));
   }
 
   @Override

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,9 +40,6 @@ final class MeasuredSearch {
 
   /** After so many like failures that did not count, further ones are not examined. */
   private static final int MOST_ALIKE = 10;
-
-  /** The number of trials after which the search gives up if the cluster has never become ready. */
-  private static final int MOST_NEVER_READY = 5;
 
   private final CpuClock clock = new CpuClock();
 
@@ -59,7 +55,6 @@ final class MeasuredSearch {
   private final FailureStore store;
   private final List<Failure> examined = new ArrayList<>();
   private final Map<SeedPath, Boolean> failsWhenFixed = new HashMap<>();
-  private final Map<SeedPath, Failure> neverReady = new LinkedHashMap<>();
 
   /** The processor time that went into examining failures. */
   private Duration aside = Duration.ZERO;
@@ -143,32 +138,13 @@ final class MeasuredSearch {
         new Explorer(space, first, corpus, simulator)
             .onlyFor(this::isWanted)
             .until(each -> clock.read().minus(aside).compareTo(limits.search()) >= 0)
-            .until(each -> each.seeds() >= MOST_NEVER_READY && noneWasReady(each))
             .run(each -> {});
-    if (progress.findings().isEmpty() && noneWasReady(progress)) {
-      throw new TrialException(
-          TrialException.Kind.NEVER_READY,
-          "no trial of %s %s became ready: %s"
-              .formatted(
-                  row.setting(), row.fails(), neverReady.values().iterator().next().words()));
-    }
     searched = clock.read().minus(aside);
     trials += progress.seeds();
     return progress.findings().stream().findFirst();
   }
 
-  /**
-   * Returns whether the cluster failed to become ready in every trial so far. The search has then
-   * tested nothing, so it must not report a miss.
-   */
-  private boolean noneWasReady(ExplorationProgress progress) {
-    return !neverReady.isEmpty() && neverReady.size() >= trials + progress.seeds();
-  }
-
   private boolean isWanted(SeedPath path, Failure failure) {
-    if (failure.isNeverReady()) {
-      neverReady.put(path, failure);
-    }
     if (!row.mayShowAs(failure)) {
       return false;
     }

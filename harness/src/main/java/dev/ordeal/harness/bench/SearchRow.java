@@ -1,8 +1,13 @@
 package dev.ordeal.harness.bench;
 
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
@@ -11,6 +16,9 @@ import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SetWorkload;
+import dev.ordeal.workload.WorkloadPlan;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +105,33 @@ public record SearchRow(
     return symptom.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
+  /**
+   * Runs a short trial without faults on both versions. If either could not start, every search
+   * would look like a miss. A planted bug is exempt, because a failed start may be its symptom.
+   *
+   * @throws IOException with one line, if a trial cannot run, or its cluster never becomes ready
+   */
+  public void checkStart(Registry registry) throws IOException {
+    for (String value : setting.equals(PLANT) ? List.of(fixed) : List.of(fails, fixed)) {
+      TrialPlan plan =
+          Trial.named("start")
+              .target(target.with(Map.of(setting, value)))
+              .on(new SimEnvironment())
+              .nodes(target.replicates() ? 3 : 1)
+              .workload(workload(registry))
+              .nemesis("none")
+              .timeLimit(Duration.ofMillis(100))
+              .plan();
+      try (TrialSimulator simulator = new TrialSimulator()) {
+        simulator.run(plan);
+      } catch (TrialException e) {
+        throw new IOException(
+            "%s %s does not run even without faults: %s".formatted(setting, value, e.getMessage()),
+            e);
+      }
+    }
+  }
+
   boolean mayShowAs(Failure failure) {
     String kind = failure.kind();
     return switch (symptom) {
@@ -109,10 +144,13 @@ public record SearchRow(
 
   /** Returns what {@code ordeal explore} searches if it gets nothing but the target. */
   ExplorationSpace space(Registry registry) {
-    String workload =
+    return ExplorationSpace.of(target, workload(registry), registry.faults(), "all");
+  }
+
+  private WorkloadPlan workload(Registry registry) {
+    return registry.workload(
         setting.equals(PLANT)
             ? ExplorationSpace.usualWorkload(target, fails)
-            : target.functions().contains("write") ? RegisterWorkload.NAME : SetWorkload.NAME;
-    return ExplorationSpace.of(target, registry.workload(workload), registry.faults(), "all");
+            : target.functions().contains("write") ? RegisterWorkload.NAME : SetWorkload.NAME);
   }
 }

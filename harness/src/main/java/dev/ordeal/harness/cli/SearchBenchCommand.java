@@ -5,6 +5,7 @@ import dev.ordeal.harness.bench.Machine;
 import dev.ordeal.harness.bench.SearchLimits;
 import dev.ordeal.harness.bench.SearchResult;
 import dev.ordeal.harness.bench.SearchRow;
+import dev.ordeal.harness.registry.Registry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -92,7 +93,8 @@ final class SearchBenchCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, "--seeds: expected 1 or more, found " + seeds);
     }
-    List<SearchRow> rows = selected();
+    Registry registry = classPath.registry();
+    List<SearchRow> rows = selected(registry);
     if (list) {
       TextTable table = new TextTable("<target", "<fails", "<fixed", "<symptom", "<bugs");
       rows.forEach(
@@ -101,7 +103,7 @@ final class SearchBenchCommand implements Callable<Integer> {
       return ExitCode.VALID;
     }
     try (BenchmarkProcess process = new BenchmarkProcess(System.getProperty("java.class.path"))) {
-      return measure(rows, process);
+      return measure(rows, registry, process);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.HARNESS_FAILED, Reason.of(e), e);
     } catch (InterruptedException e) {
@@ -109,10 +111,10 @@ final class SearchBenchCommand implements Callable<Integer> {
     }
   }
 
-  private List<SearchRow> selected() {
+  private List<SearchRow> selected(Registry registry) {
     Pattern anyCase = Pattern.compile(pattern.pattern(), Pattern.CASE_INSENSITIVE);
     List<SearchRow> rows =
-        SearchRow.all(classPath.registry()).stream()
+        SearchRow.all(registry).stream()
             .filter(row -> anyCase.matcher(row.name() + " " + bugs(row)).find())
             .toList();
     if (rows.isEmpty()) {
@@ -123,7 +125,8 @@ final class SearchBenchCommand implements Callable<Integer> {
     return rows;
   }
 
-  private int measure(List<SearchRow> rows, BenchmarkProcess process) throws InterruptedException {
+  private int measure(List<SearchRow> rows, Registry registry, BenchmarkProcess process)
+      throws InterruptedException {
     say("on " + Machine.here().words());
     TextTable table =
         new TextTable(
@@ -139,6 +142,7 @@ final class SearchBenchCommand implements Callable<Integer> {
     boolean isComplete = true;
     for (SearchRow row : rows) {
       try {
+        row.checkStart(registry);
         add(table, row, searches(row, process));
       } catch (IOException e) {
         isComplete = false;

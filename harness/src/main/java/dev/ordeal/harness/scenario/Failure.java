@@ -31,7 +31,6 @@ public record Failure(String kind, String words, String cause) {
   private static final String HISTORY = "wrong-history";
 
   private static final String LOST = "lost";
-  private static final String NEVER_READY = "never-ready";
 
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
@@ -61,7 +60,7 @@ public record Failure(String kind, String words, String cause) {
    */
   public static Optional<Failure> of(TrialException gaveUp) {
     return gaveUp.kind() == TrialException.Kind.NEVER_READY
-        ? Optional.of(new Failure(NEVER_READY, gaveUp.getMessage()))
+        ? Optional.of(new Failure("never-ready", gaveUp.getMessage()))
         : Optional.empty();
   }
 
@@ -120,11 +119,6 @@ public record Failure(String kind, String words, String cause) {
   /** Returns whether a confirmed write was still missing after all faults had ended. */
   public boolean isLoss() {
     return cause.equals(LOST);
-  }
-
-  /** Returns whether the cluster never became ready, so that the trial tested nothing. */
-  public boolean isNeverReady() {
-    return kind.equals(NEVER_READY);
   }
 
   /** Returns whether clients got a wrong answer. */
