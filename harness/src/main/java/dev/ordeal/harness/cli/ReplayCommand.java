@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
@@ -25,7 +26,6 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.walk.TimeText;
-import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.history.text.Limits;
@@ -196,6 +196,12 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String compared(Repetition again, TrialResult result) {
     StringBuilder text = new StringBuilder();
+    // Only a walk asks again for a missing write, and so tells a loss from a node that is behind.
+    if (result.verdict().status() == Verdict.Status.INVALID
+        && SimulatedFailure.walks(again.plan())) {
+      Failure.loss(result.verdict(), result.history())
+          .ifPresent(loss -> text.append(loss).append('\n'));
+    }
     if (again.trace().isPresent() && result.trace().isPresent()) {
       text.append(
           again.trace().equals(result.trace())
@@ -356,7 +362,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
     Path history = folder.resolve("history.jsonl");
     TrialPlan there = isElsewhere(plan) ? plan.with(elsewhere()) : plan;
-    if (WalkText.parse(plan.nemesis().text()).isPresent()) {
+    if (SimulatedFailure.walks(plan)) {
       return drawn(there, Optional.empty(), Optional.of("the walk is drawn from its seed again"));
     }
     if (Files.exists(history)) {

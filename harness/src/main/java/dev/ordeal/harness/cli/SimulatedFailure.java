@@ -82,7 +82,7 @@ record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
     return Optional.of(new SimulatedFailure(scenario, run));
   }
 
-  private static boolean walks(TrialPlan plan) {
+  static boolean walks(TrialPlan plan) {
     return WalkText.parse(plan.nemesis().text()).isPresent();
   }
 

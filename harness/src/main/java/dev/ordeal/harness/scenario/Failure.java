@@ -80,12 +80,23 @@ public record Failure(String kind, String words, String cause) {
     return of(violations, verdict).map(failure -> failure.ifLost(verdict, history));
   }
 
-  /** A read that finds nothing where a write was confirmed shows a loss, if that never mends. */
   private Failure ifLost(Verdict verdict, History history) {
-    if (!kind.equals(CLIENTS + "read")
-        || !(verdict instanceof Verdict.Invalid invalid)
+    return loss(verdict, history)
+        .filter(any -> kind.equals(CLIENTS + "read"))
+        .map(loss -> new Failure(kind, loss + " " + words, LOST))
+        .orElse(this);
+  }
+
+  /**
+   * Returns a sentence about a lost write: the verdict is about a read that missed an acknowledged
+   * write, and some node still lacked that write after the last fault.
+   */
+  public static Optional<String> loss(Verdict verdict, History history) {
+    if (!(verdict instanceof Verdict.Invalid invalid)
+        || invalid.counterexample() == null
+        || !invalid.counterexample().unplaced().operation().f().equals("read")
         || invalid.counterexample().unplaced().operation().value() != null) {
-      return this;
+      return Optional.empty();
     }
     Map<String, Event> lastReads = new TreeMap<>();
     for (Event event : history.events()) {
@@ -102,13 +113,10 @@ public record Failure(String kind, String words, String cause) {
             .reduce(0, Math::max);
     lastReads.values().removeIf(read -> read.operation().value() != null || read.time() < healedAt);
     return lastReads.isEmpty()
-        ? this
-        : new Failure(
-            kind,
-            "Lost write: the value of %s was still missing at %s after all faults had ended. %s"
-                .formatted(
-                    invalid.counterexample().key(), String.join(" ", lastReads.keySet()), words),
-            LOST);
+        ? Optional.empty()
+        : Optional.of(
+            "Lost write: the value of %s was still missing at %s after all faults had ended."
+                .formatted(invalid.counterexample().key(), String.join(" ", lastReads.keySet())));
   }
 
   /** Leaves out paths and numbers, also hexadecimal ones. */
