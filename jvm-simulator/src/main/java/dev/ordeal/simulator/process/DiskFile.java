@@ -1,6 +1,5 @@
 package dev.ordeal.simulator.process;
 
-import static dev.ordeal.simulator.process.FileContent.BLOCK;
 import static dev.ordeal.simulator.process.FileContent.PAGE;
 
 import java.io.IOException;
@@ -28,7 +27,9 @@ final class DiskFile {
   /** Another name of the file, which keeps its number from being given to a new file. */
   private final Path link;
 
+  /** The pages that programs have written since the file was last read. */
   private final BitSet changed = new BitSet();
+
   private State latest = new State(this, FileContent.NOTHING, 0);
   private long size;
   private boolean unknown;
@@ -66,7 +67,7 @@ final class DiskFile {
   }
 
   void wrote(long from, long to) {
-    changed.set((int) (from / BLOCK), (int) ((to - 1) / BLOCK) + 1);
+    changed.set((int) (from / PAGE), (int) ((to - 1) / PAGE) + 1);
     if (failed != null) {
       rewritten.set((int) (from / PAGE), (int) ((to - 1) / PAGE) + 1);
     }
@@ -106,7 +107,7 @@ final class DiskFile {
   State read() throws IOException {
     hasSize(Files.size(link));
     if (unknown || mapped) {
-      changed.set(0, (int) (size / BLOCK) + 1);
+      changed.set(0, (int) (size / PAGE) + 1);
     }
     boolean isSame = changed.isEmpty() && size == latest.content().size();
     FileContent content = isSame ? latest.content() : latest.content().updated(link, size, changed);

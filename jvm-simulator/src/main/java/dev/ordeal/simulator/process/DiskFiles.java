@@ -3,8 +3,11 @@ package dev.ordeal.simulator.process;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The regular files of a disk, each known by the key that the real file system has for it. */
 final class DiskFiles {
@@ -35,13 +37,25 @@ final class DiskFiles {
 
   /** Returns the file with this real path; empty if it is no regular file of this disk. */
   Optional<DiskFile> at(Path path) throws IOException {
-    if (!path.startsWith(directory) || !Files.isRegularFile(path, NOFOLLOW_LINKS)) {
+    if (!path.startsWith(directory)) {
       return Optional.empty();
     }
-    BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+    try {
+      return at(path, Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS));
+    } catch (FileSystemException gone) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<DiskFile> at(Path path, BasicFileAttributes attributes) throws IOException {
+    if (!attributes.isRegularFile()) {
+      return Optional.empty();
+    }
     DiskFile file = byKey.get(attributes.fileKey());
     if (file == null) {
-      Files.createDirectories(links);
+      if (count == 0) {
+        Files.createDirectories(links);
+      }
       file = new DiskFile(Files.createLink(links.resolve("file-" + count++), path));
       byKey.put(attributes.fileKey(), file);
     }
@@ -53,11 +67,16 @@ final class DiskFiles {
   SortedMap<Path, DiskFile> all() throws IOException {
     SortedMap<Path, DiskFile> all = new TreeMap<>();
     if (Files.exists(directory)) {
-      try (Stream<Path> walk = Files.walk(directory)) {
-        for (Path path : walk.toList()) {
-          at(path).ifPresent(file -> all.put(path, file));
-        }
-      }
+      Files.walkFileTree(
+          directory,
+          new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path path, BasicFileAttributes attributes)
+                throws IOException {
+              at(path, attributes).ifPresent(file -> all.put(path, file));
+              return FileVisitResult.CONTINUE;
+            }
+          });
     }
     return all;
   }

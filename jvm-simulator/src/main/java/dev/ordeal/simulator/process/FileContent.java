@@ -39,7 +39,7 @@ final class FileContent {
   /**
    * Returns what a file holds now that once held this.
    *
-   * @param changed the blocks to read; the others are as they were, or holes
+   * @param changed the pages to read; the others are as they were, or holes
    */
   FileContent updated(Path file, long size, BitSet changed) throws IOException {
     int count = Math.toIntExact((size + BLOCK - 1) / BLOCK);
@@ -48,17 +48,24 @@ final class FileContent {
       long position = 0;
       byte[] read = new byte[0];
       for (int i = 0; i < count; i++) {
-        long from = (long) i * BLOCK;
-        int length = (int) Math.min(BLOCK, size - from);
-        byte[] block = block(i);
-        if (changed.get(i) || block.length != length) {
+        long start = (long) i * BLOCK;
+        int length = (int) Math.min(BLOCK, size - start);
+        byte[] old = block(i);
+        byte[] block = old.length == length ? old : Arrays.copyOf(old, length);
+        BitSet pages = changed.get(i * (BLOCK / PAGE), (i + 1) * (BLOCK / PAGE));
+        int from = pages.nextSetBit(0) * PAGE;
+        int to = Math.min(pages.length() * PAGE, length);
+        if (!pages.isEmpty() && from < to) {
           // Mapped files are read whole each time, and most of their blocks are unchanged.
-          read = read.length == length ? read : new byte[length];
-          in.skipNBytes(from - position);
-          int got = in.readNBytes(read, 0, length);
-          Arrays.fill(read, got, length, (byte) 0);
-          position = from + got;
-          block = Arrays.equals(read, block) ? block : read.clone();
+          read = read.length == to - from ? read : new byte[to - from];
+          in.skipNBytes(start + from - position);
+          int got = in.readNBytes(read, 0, read.length);
+          Arrays.fill(read, got, read.length, (byte) 0);
+          position = start + from + got;
+          if (!Arrays.equals(read, 0, read.length, block, from, to)) {
+            block = block == old ? old.clone() : block;
+            System.arraycopy(read, 0, block, from, read.length);
+          }
         }
         updated.add(block);
       }
