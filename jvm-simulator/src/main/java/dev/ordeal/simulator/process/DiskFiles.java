@@ -40,11 +40,13 @@ final class DiskFiles {
     if (!path.startsWith(directory)) {
       return Optional.empty();
     }
+    BasicFileAttributes attributes;
     try {
-      return at(path, Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS));
+      attributes = Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS);
     } catch (FileSystemException gone) {
       return Optional.empty();
     }
+    return at(path, attributes);
   }
 
   private Optional<DiskFile> at(Path path, BasicFileAttributes attributes) throws IOException {

@@ -1,0 +1,25 @@
+package dev.ordeal.simulator.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskFilesTests {
+  @TempDir private Path directory;
+
+  /** Otherwise a power failure would treat what was forced to that file as lost. */
+  @Test
+  void a_file_that_cannot_be_tracked_is_an_error_but_a_missing_one_is_not() throws IOException {
+    Path log = Files.createFile(directory.resolve("log"));
+    Path notAFolder = Files.createFile(directory.resolve("links"));
+    DiskFiles files = new DiskFiles(directory, notAFolder);
+
+    assertThat(files.at(directory.resolve("missing"))).isEmpty();
+    assertThatIOException().isThrownBy(() -> files.at(log));
+  }
+}
