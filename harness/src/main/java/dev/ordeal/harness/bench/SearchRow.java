@@ -106,10 +106,11 @@ public record SearchRow(
   }
 
   /**
-   * Runs a short trial without faults on both versions. If either could not start, every search
-   * would look like a miss. A planted bug is exempt, because a failed start may be its symptom.
+   * Checks that both versions start, by running a short trial of each without faults. A version
+   * that cannot start would make every search look like a miss. The version with a planted bug is
+   * not checked, because that bug may be what keeps it from starting.
    *
-   * @throws IOException with one line, if a trial cannot run, or its cluster never becomes ready
+   * @throws IOException if a trial cannot run or its cluster never becomes ready
    */
   public void checkStart(Registry registry) throws IOException {
     for (String value : setting.equals(PLANT) ? List.of(fixed) : List.of(fails, fixed)) {

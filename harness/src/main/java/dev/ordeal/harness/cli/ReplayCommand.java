@@ -196,7 +196,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String compared(Repetition again, TrialResult result) {
     StringBuilder text = new StringBuilder();
-    // Only a walk asks again for a missing write, and so tells a loss from a node that is behind.
+    // Only walks retry the read of a missing write. In other trials the node may just be lagging.
     if (result.verdict().status() == Verdict.Status.INVALID
         && SimulatedFailure.walks(again.plan())) {
       Failure.loss(result.verdict(), result.history())

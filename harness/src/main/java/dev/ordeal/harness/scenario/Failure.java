@@ -81,15 +81,17 @@ public record Failure(String kind, String words, String cause) {
   }
 
   private Failure ifLost(Verdict verdict, History history) {
+    if (!kind.equals(CLIENTS + "read")) {
+      return this;
+    }
     return loss(verdict, history)
-        .filter(any -> kind.equals(CLIENTS + "read"))
         .map(loss -> new Failure(kind, loss + " " + words, LOST))
         .orElse(this);
   }
 
   /**
-   * Returns a sentence about a lost write: the verdict is about a read that missed an acknowledged
-   * write, and some node still lacked that write after the last fault.
+   * Describes the lost write, if there is one. A write is lost if the failing read missed it, and
+   * some node still did not return it after the last fault had ended.
    */
   public static Optional<String> loss(Verdict verdict, History history) {
     if (!(verdict instanceof Verdict.Invalid invalid)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code replay} tells a lost write from a stale read, as {@code explore} does. */
+/** {@code replay} distinguishes lost writes from stale reads, as {@code explore} does. */
 class ReplayLossTests {
   @TempDir private Path store;
 

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskFilesTests {
   @TempDir private Path directory;
 
-  /** Otherwise a power failure would treat what was forced to that file as lost. */
+  /**
+   * The disk must report a file that it cannot track. It records no fsync for such a file, so a
+   * simulated power failure would give a wrong result.
+   */
   @Test
   void a_file_that_cannot_be_tracked_is_an_error_but_a_missing_one_is_not() throws IOException {
     Path log = Files.createFile(directory.resolve("log"));

@@ -113,7 +113,8 @@ final class ScriptedNode implements AutoCloseable {
     server.close();
     // The port keeps listening until the thread that waits in accept has woken up.
     Await.result(stopped);
-    // Clients share a pool, which would reuse these for a later node on the same port.
+    // All clients share one connection pool. It would reuse an open connection if a later node
+    // got the same port.
     for (Socket connection : connections) {
       connection.close();
     }

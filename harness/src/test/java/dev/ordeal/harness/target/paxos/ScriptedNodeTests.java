@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ScriptedNodeTests {
   @Test
   void a_closed_node_refuses_new_connections_and_has_ended_the_old_ones() throws IOException {
-    // Closing races with the accepting thread, so one try proves little.
+    // The test repeats because close() races with the accepting thread.
     for (int i = 0; i < 200; i++) {
       ScriptedNode node = new ScriptedNode();
       node.answer = "!";
