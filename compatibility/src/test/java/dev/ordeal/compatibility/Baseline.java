@@ -14,6 +14,7 @@ import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,25 +34,41 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** Writes down what the Ordeal on the class path offers; {@code .ci/baseline} runs it. */
 final class Baseline {
-  static final String SIGNATURES = "signatures.jar.gz";
+  private static final String SIGNATURES = "signatures.jar.gz";
 
   private static final Pattern WORD = Pattern.compile("\\w([\\w.-]*\\w)?");
   private static final String ANY_TEXT = "x";
 
   private Baseline() {}
 
-  /** Takes the directory to write to, and the release's action.yml and jars. */
+  /** Takes the directory to write to, and the release's source tree and jars. */
   public static void main(String[] arguments) throws IOException {
     List<Path> paths = Stream.of(arguments).map(Path::of).toList();
     Path directory = paths.get(0);
+    Path tree = paths.get(1);
+    Signatures offered =
+        Signatures.of(paths.subList(2, paths.size()))
+            .offered(signatures(directory), marks(tree)::isApi);
     try (OutputStream file =
         new GZIPOutputStream(Files.newOutputStream(directory.resolve(SIGNATURES)))) {
-      file.write(Signatures.of(paths.subList(2, paths.size())).jar());
+      file.write(offered.jar());
     }
     Registry registry = Registry.load();
     grow(directory.resolve("commands.txt"), commands());
     grow(directory.resolve("settings.txt"), settings(registry));
-    grow(directory.resolve("names.txt"), names(registry, paths.get(1)));
+    grow(directory.resolve("names.txt"), names(registry, tree.resolve("action.yml")));
+  }
+
+  static Signatures signatures(Path directory) throws IOException {
+    try (InputStream file = Files.newInputStream(directory.resolve(SIGNATURES))) {
+      return Signatures.ofJar(new GZIPInputStream(file));
+    }
+  }
+
+  private static Marks marks(Path tree) throws IOException {
+    try (Stream<Path> modules = Files.list(tree)) {
+      return new Marks(modules.map(module -> module.resolve("src/main/java")).toList());
+    }
   }
 
   /** Keeps the lines that are there, so that a list never shrinks. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +104,35 @@ class BreaksTests {
             public interface Fault { void begin(); default void end() {} }
             """);
     assertThat(Breaks.between(before, after, directory)).isEmpty();
+  }
+
+  @Test
+  void a_type_that_is_internal_from_its_first_day_is_never_offered() throws IOException {
+    Signatures first =
+        compile("first", "public static class OldInternal { public void kept() {} }");
+    Signatures second =
+        compile(
+            "second",
+            """
+            public static class NewApi {}
+            public static class NewInternal {}
+            public static class OldInternal {
+              public NewInternal field;
+              public void kept() {}
+              public java.util.List<NewInternal> added() { return null; }
+            }
+            """);
+    Predicate<String> isApi = name -> name.endsWith("Api");
+    Signatures recorded = second.offered(first, isApi);
+
+    assertThat(Breaks.between(recorded, second, directory)).isEmpty();
+    assertThat(second.offered(recorded, isApi).jar()).isEqualTo(recorded.jar());
+    assertThat(
+            Breaks.between(
+                recorded, compile("third", "public static class OldInternal {}"), directory))
+        .containsExactly(
+            "dev.ordeal.A$NewApi: CLASS_REMOVED",
+            "dev.ordeal.A$OldInternal.kept(): METHOD_REMOVED");
   }
 
   @Test

@@ -58,7 +58,8 @@ class JavaApiTests {
         Breaks.between(release, today, directory).stream()
             .filter(line -> !EXEMPT.matcher(line).lookingAt())
             .toList(),
-        "These changes break programs that use the last release; add and deprecate instead");
+        "These changes break programs that use a release; add and deprecate instead. Only types that"
+            + " were added after 5dab7b42 and have always been internal are not offered");
   }
 
   @Test

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 
 /** What the last release offered, as the files in {@code compatibility/release} say. */
 final class Release {
@@ -23,9 +21,7 @@ final class Release {
   private Release() {}
 
   static Signatures signatures() throws IOException {
-    try (InputStream file = Files.newInputStream(FILES.resolve(Baseline.SIGNATURES))) {
-      return Signatures.ofJar(new GZIPInputStream(file));
-    }
+    return Baseline.signatures(FILES);
   }
 
   /** Tries all lines of a list in their order, and fails with those that no longer work. */

@@ -13,9 +13,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -108,6 +111,17 @@ final class Signatures {
       }
     }
     return jar.toByteArray();
+  }
+
+  /** Returns what a release offers: its API, and the types that earlier releases offered. */
+  Signatures offered(Signatures earlier, Predicate<String> isApi) {
+    Set<String> hidden =
+        types.keySet().stream()
+            .filter(name -> isVisible(name) && !earlier.isVisible(name) && !isApi.test(name))
+            .collect(Collectors.toSet());
+    Map<String, TypeSignature> all = new TreeMap<>();
+    types.forEach((name, type) -> all.put(name, type.hiding(hidden)));
+    return new Signatures(all);
   }
 
   Collection<TypeSignature> all() {

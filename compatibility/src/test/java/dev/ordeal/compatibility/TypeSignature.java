@@ -1,5 +1,6 @@
 package dev.ordeal.compatibility;
 
+import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
 import static org.objectweb.asm.Opcodes.ACC_DEPRECATED;
 import static org.objectweb.asm.Opcodes.ACC_ENUM;
 import static org.objectweb.asm.Opcodes.ACC_PROTECTED;
@@ -36,14 +37,25 @@ final class TypeSignature {
   private final List<String> supertypes = new ArrayList<>();
   private final Set<Mention> mentions = new LinkedHashSet<>();
   private final String name;
+  private final Set<String> hidden;
   private Optional<String> outer = Optional.empty();
   private int access;
   private boolean sealed;
 
   TypeSignature(byte[] classFile) {
+    this(classFile, Set.of());
+  }
+
+  private TypeSignature(byte[] classFile, Set<String> hidden) {
+    this.hidden = hidden;
     ClassReader reader = new ClassReader(classFile);
     name = reader.getClassName();
     reader.accept(new Stripper(), ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+  }
+
+  /** Returns this type as if these types, and the members that name them, were package-private. */
+  TypeSignature hiding(Set<String> types) {
+    return new TypeSignature(classFile(), types);
   }
 
   String name() {
@@ -108,8 +120,8 @@ final class TypeSignature {
     @Override
     public void visit(
         int version, int flags, String type, String generic, String parent, String[] interfaces) {
-      stripped.visit(version, flags, type, generic, parent, interfaces);
-      access = flags;
+      access = accessOfType(flags);
+      stripped.visit(version, access, type, generic, parent, interfaces);
       supertypes.add(parent);
       supertypes.addAll(List.of(interfaces));
       mention(Optional.empty(), "", generic == null ? descriptors(supertypes) : generic);
@@ -124,8 +136,8 @@ final class TypeSignature {
     @Override
     public void visitInnerClass(String inner, String outerName, String simpleName, int flags) {
       if (inner.equals(name)) {
-        stripped.visitInnerClass(inner, outerName, simpleName, flags);
-        access = flags | (access & ACC_DEPRECATED);
+        stripped.visitInnerClass(inner, outerName, simpleName, accessOfType(flags));
+        access = accessOfType(flags) | (access & ACC_DEPRECATED);
         outer = Optional.ofNullable(outerName);
       }
     }
@@ -133,7 +145,7 @@ final class TypeSignature {
     @Override
     public FieldVisitor visitField(
         int flags, String field, String descriptor, String generic, Object value) {
-      if (isPublicOrProtected(flags)) {
+      if (isPublicOrProtected(flags) && !namesHidden(descriptor, generic)) {
         stripped.visitField(flags, field, descriptor, generic, null);
         member(flags, field, descriptor, generic, List.of());
       }
@@ -143,11 +155,24 @@ final class TypeSignature {
     @Override
     public MethodVisitor visitMethod(
         int flags, String method, String descriptor, String generic, String[] thrown) {
-      if (isPublicOrProtected(flags)) {
+      // Left out, an abstract method would count as newly added, which breaks subtypes.
+      boolean isAbstract = (flags & ACC_ABSTRACT) != 0;
+      if (isPublicOrProtected(flags) && (isAbstract || !namesHidden(descriptor, generic))) {
         stripped.visitMethod(flags, method, descriptor, generic, thrown);
         member(flags, method, descriptor, generic, thrown == null ? List.of() : List.of(thrown));
       }
       return null;
+    }
+
+    private int accessOfType(int flags) {
+      return hidden.contains(name) ? flags & ~(ACC_PUBLIC | ACC_PROTECTED) : flags;
+    }
+
+    private boolean namesHidden(String descriptor, String generic) {
+      return OWN_TYPE
+          .matcher(generic == null ? descriptor : generic)
+          .results()
+          .anyMatch(type -> hidden.contains(type.group(1)));
     }
 
     private void member(
