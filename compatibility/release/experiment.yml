@@ -1,4 +1,5 @@
 # An experiment with every key that releases read. Add keys; never remove one.
+version: 1
 name: old
 hypothesis: Every key is still read.
 repetitions: 10
@@ -25,6 +26,11 @@ trial:
   availability: "0.5"
   client-timeout: 1s
   check-timeout: 10s
+  twice: true
+  date: "2027-02-03"
+  compose: compose.yml
+  project: shop
+  services: db1,db2
   set: {reads: log}
 schedule:
   - {at: 1s, fault: "kill:leader", for: 2s}

@@ -1,4 +1,5 @@
 # A night with every key that releases read. Add keys; never remove one.
+version: 1
 name: old
 budget: 10m
 trial:
@@ -30,5 +31,9 @@ matrix:
     trial: {nodes: 5}
   - environments: [local]
     seeds: [7, 42]
+  - environments: [sim]
+    trial: {twice: true, date: "2027-02-03"}
+  - environments: [docker]
+    trial: {compose: compose.yml, project: shop, services: "db1,db2"}
 compare: {nights: 14, at-least: 5, deviations: 5, share: 0.05, fail: true}
 regressions: {keep-nights: 5}

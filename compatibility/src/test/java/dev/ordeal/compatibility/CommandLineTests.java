@@ -10,14 +10,18 @@ import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.nightly.NightFile;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.Port;
 import dev.ordeal.model.Models;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Holds what users write on a command line and in files. */
@@ -87,9 +91,37 @@ class CommandLineTests {
   /** Both readers refuse a key that they do not know. */
   @Test
   void files_with_every_key_of_the_release_are_read() {
-    assertThat(NightFile.read(Release.FILES.resolve("night.yml")).matrix()).hasSize(2);
+    assertThat(NightFile.read(Release.FILES.resolve("night.yml")).matrix()).hasSize(4);
     assertThat(ExperimentFile.read(Release.FILES.resolve("experiment.yml")).steadyState())
         .hasSize(13);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http, 8080", "sql, 5432", "program, 27017", "built-in, 2479"})
+  void target_files_with_every_key_of_the_release_are_read(String client, int port) {
+    Path file = Release.FILES.resolve("target-" + client + ".yml");
+
+    assertThat(registry.target(file.toString()).ports()).map(Port::number).contains(port);
+  }
+
+  /** Finds a name that is gone; what each one does is tested with the code that reads it. */
+  @Test
+  void the_properties_and_variables_of_the_release_are_named_in_the_code() throws IOException {
+    StringBuilder code = new StringBuilder(Files.readString(Path.of("../ordeal")));
+    for (String module : List.of("harness", "trial", "jvm-simulator", "systems")) {
+      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          code.append(Files.readString(file));
+        }
+      }
+    }
+    Release.tryEach(
+        "properties.txt",
+        name -> {
+          if (code.indexOf("\"" + name + "\"") < 0 && code.indexOf("${" + name + "}") < 0) {
+            throw new IllegalArgumentException("nothing reads it");
+          }
+        });
   }
 
   private List<String> bugs() {

@@ -20,6 +20,7 @@ import dev.ordeal.harness.runner.TraceJson;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.target.Port;
 import dev.ordeal.history.Histories;
 import dev.ordeal.history.HistoryFormat;
 import dev.ordeal.history.JsonlHistory;
@@ -49,7 +50,11 @@ class StoredFilesTests {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @CsvSource({"FIRST, 14, 7240b0e1a5a27600, 673", "SECOND, 28, fbb9e4ad628c536d, 712"})
+  @CsvSource({
+    "FIRST, 14, 7240b0e1a5a27600, 673",
+    "SECOND, 28, fbb9e4ad628c536d, 712",
+    "THIRD, 25, fbb9e4ad628c536d, 712"
+  })
   void a_run_is_listed(Release release, long millis, String hash, long events) throws IOException {
     RunDirectory run = RunDirectory.open(release.run("valid"));
 
@@ -78,7 +83,7 @@ class StoredFilesTests {
 
     String written = TrialJson.of(TrialJson.read(stored, REGISTRY), Instant.EPOCH);
 
-    // Both releases ran the same trial, and the second has today's names.
+    // All releases ran the same trial, and the second has today's names.
     JsonNode second =
         JSON.readTree(Release.SECOND.run(Release.INVALID).resolve("trial.json").toFile());
     Map<String, JsonNode> plan = new TreeMap<>();
@@ -121,8 +126,8 @@ class StoredFilesTests {
         .contains("\"groups\":8,\"at\":[1.195,2.195,4.195", "\"counts\":[[3,2,3],[0,5,3],[5,3,0]")
         .doesNotContain("<p class=\"problem\">");
     assertThat(page.contains("Asks to accept at ballot 1.n2 slot 3: write 2"))
-        .as("only the second release kept messages")
-        .isEqualTo(release == Release.SECOND);
+        .as("the first release kept no messages")
+        .isEqualTo(release != Release.FIRST);
   }
 
   @ParameterizedTest
@@ -225,7 +230,7 @@ class StoredFilesTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"FIRST, 2", "SECOND, 3"})
+  @CsvSource({"FIRST, 2", "SECOND, 3", "THIRD, 3"})
   void an_experiment_is_planned_and_listed(Release release, int conditions) throws IOException {
     ExperimentFile file = ExperimentFile.read(release.file("experiment.yml"));
     PastExperiment past = PastExperiment.list(release.file("store")).get(0);
@@ -237,26 +242,39 @@ class StoredFilesTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"FIRST, 1 843 632  ± 19 890 724", "SECOND, 5 377 419  ± 75 453 046"})
-  void a_benchmark_result_is_shown(Release release, String score) {
+  @CsvSource({
+    "FIRST, 2026-12-26 04:19  1 843 632  ± 19 890 724, 0.1.0-SNAPSHOT",
+    "SECOND, 2026-12-26 04:19  5 377 419  ± 75 453 046, 0.1.0-SNAPSHOT",
+    "THIRD, 2026-12-29 12:12  1 286 646  ± 1 871 993, 0.1.0-SNAPSHOT (5dab7b42)"
+  })
+  void a_benchmark_result_is_shown(Release release, String score, String version) {
     Result result = Result.of("bench", "--trend", "--store", release.file("store").toString());
 
     assertThat(result.out())
         .contains("on 2 × AMD EPYC, 24 GiB, Linux amd64, JDK 17", ", quick runs\n")
         .contains("CodecBenchmark.encodePeerFrame (batch=64), commands/s")
-        .contains("  2026-12-26 04:19  " + score + "    first  0.1.0-SNAPSHOT\n");
+        .contains("  " + score + "    first  " + version + "\n");
   }
 
   @Test
-  void a_search_corpus_is_written_as_it_was_read() throws IOException {
-    Path stored = Release.SECOND.file("corpus/paxos.txt");
-    String command = "./ordeal replay --target paxos";
+  void a_drafted_target_file_is_read() {
+    assertThat(REGISTRY.target(Release.THIRD.file("target.yml").toString()).ports())
+        .map(Port::number)
+        .containsExactly(8500);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SECOND, ./ordeal, 1 2 2.3 3", "THIRD, ordeal, 1 2 2.3"})
+  void a_search_corpus_is_written_as_it_was_read(Release release, String launcher, String paths)
+      throws IOException {
+    Path stored = release.file("corpus/paxos.txt");
+    String command = launcher + " replay --target paxos";
     SeedFile copy = new SeedFile(directory.resolve("paxos.txt"), command);
 
     List<SeedPath> seeds = new SeedFile(stored, command).read();
     copy.write(seeds);
 
-    assertThat(seeds).map(SeedPath::toString).containsExactly("1", "2", "2.3", "3");
+    assertThat(seeds).map(SeedPath::toString).containsExactly(paths.split(" ", -1));
     assertThat(copy.path()).hasSameTextualContentAs(stored);
   }
 }
