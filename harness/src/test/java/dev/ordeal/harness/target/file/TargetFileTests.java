@@ -44,7 +44,7 @@ class TargetFileTests {
       """;
   private static final String BUILT_IN =
       """
-      {"built-in": "paxos", "port": 7, "node": {"command": ["b"], "image": "a/b:1"}}
+      {"built-in": "paxos", "port": 7, "ports": {"b": 8}, "node": {"command": ["b"], "image": "a/b:1"}}
       """;
 
   private static Target read(String yaml) {
@@ -101,6 +101,7 @@ class TargetFileTests {
     assertThat(target.name()).isEqualTo("t.yml");
     assertThat(target.functions()).isEqualTo(new PaxosTarget().functions());
     assertThat(target.ports().get(0).number()).isEqualTo(7);
+    assertThat(TargetFile.nodePorts(target)).isEqualTo(Map.of("b", 8));
     assertThat(target.settings().changes()).containsEntry("plant", "M09");
   }
 

@@ -13,7 +13,6 @@ import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JoiningTarget;
-import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import java.io.IOException;
@@ -74,10 +73,11 @@ record Borrower(
     if (ofLinks.isPresent() && shared.isEmpty()) {
       throw refusal(ofLinks.get(), "a network that all containers are in");
     }
+    NodePorts ports = new NodePorts(target, loans);
     Map<String, String> hosts = new LinkedHashMap<>();
     for (Loan loan : loans) {
       Duration limit = own.isPresent() ? target.startLimit() : Duration.ofSeconds(5);
-      hosts.put(loan.node(), host(loan, limit, hosts.isEmpty()));
+      hosts.put(loan.node(), host(loan, ports.of(loan.node()), limit, hosts.isEmpty()));
     }
     Labels labels = new Labels(plan.cluster(), HarnessId.own());
     BorrowedContainers borrowed =
@@ -85,7 +85,7 @@ record Borrower(
             engine, labels, new HelperContainers(engine, labels, progress), loans, own);
     try {
       borrowed.take();
-      return deploy(borrowed, hosts, ofLinks.map(fault -> shared.iterator().next()));
+      return deploy(borrowed, hosts, ports, ofLinks.map(fault -> shared.iterator().next()));
     } catch (EnvironmentException | RuntimeException e) {
       throw DockerCleanup.afterFailedLaunch(e, borrowed::close);
     }
@@ -143,23 +143,24 @@ record Borrower(
    *
    * @param isFirst whether no container has been reached yet, so that the engine may be to blame
    */
-  private String host(Loan loan, Duration limit, boolean isFirst) throws EnvironmentException {
+  private String host(Loan loan, List<Integer> ports, Duration limit, boolean isFirst)
+      throws EnvironmentException {
     long deadline = System.nanoTime() + limit.toNanos();
-    List<Port> ports = ContainerFactory.clientPorts(target);
     do {
       for (String host : loan.addresses().values()) {
         if (ports.stream()
-            .allMatch(port -> accepts(new HostPort(host, port.number()), Duration.ofMillis(200)))) {
+            .allMatch(port -> accepts(new HostPort(host, port), Duration.ofMillis(200)))) {
           return host;
         }
       }
       requireRunning(loan);
-      progress.at("waiting for port " + ports.get(0).number(), loan.name() + hint);
+      progress.at("waiting for port " + ports.get(0), loan.name() + hint);
     } while (System.nanoTime() < deadline && !Thread.currentThread().isInterrupted());
+    refuseOtherPort(loan, ports.get(0), limit);
     throw new EnvironmentException(
-        "cannot connect to port %s of container %s at %s within %d s: the system must listen on all of its addresses%s%s"
+        "cannot connect to port %s of container %s at %s within %d s: the system must listen on all of its addresses%s; if it has another port, give it with 'ports' in a target file%s"
             .formatted(
-                String.join(" and ", ports.stream().map(port -> "" + port.number()).toList()),
+                String.join(" and ", ports.stream().map(String::valueOf).toList()),
                 loan.name(),
                 String.join(", ", loan.addresses().values()),
                 limit.toSeconds(),
@@ -170,16 +171,44 @@ record Borrower(
   }
 
   /**
+   * Names the ports on which a container listens in place of the expected one, if there are any.
+   */
+  private void refuseOtherPort(Loan loan, int expected, Duration waited)
+      throws EnvironmentException {
+    String host = loan.addresses().values().iterator().next();
+    List<String> open =
+        NodePorts.exposed(loan).stream()
+            .filter(port -> accepts(new HostPort(host, port), Duration.ZERO))
+            .map(String::valueOf)
+            .toList();
+    if (!open.isEmpty() && !open.contains(String.valueOf(expected))) {
+      throw EnvironmentException.refusal(
+          "after %d s, %s listens on port %s, but not on %d: if clients connect there, write 'ports: {%s: %s}' in a target file%s"
+              .formatted(
+                  waited.toSeconds(),
+                  loan.service(),
+                  String.join(" and ", open),
+                  expected,
+                  loan.service(),
+                  open.get(0),
+                  hint));
+    }
+  }
+
+  /**
    * Builds the deployment.
    *
    * @param network the network in which probes travel; empty if no fault changes links
    */
   private Deployment deploy(
-      BorrowedContainers borrowed, Map<String, String> hosts, Optional<String> network)
+      BorrowedContainers borrowed,
+      Map<String, String> hosts,
+      NodePorts ports,
+      Optional<String> network)
       throws EnvironmentException {
     Map<String, ClientView> direct =
         ClusterLauncher.views(
-            target, plan, (node, port) -> new HostPort(hosts.get(node), port.number()));
+            target, plan, (node, port) -> new HostPort(hosts.get(node), ports.number(node, port)));
     Optional<ClientRelays> clients =
         plan.faults().contains(Capability.PARTITION_CLIENTS)
             ? Optional.of(ClientRelays.open(plan, direct))
@@ -205,7 +234,7 @@ record Borrower(
               loan.node(),
               (port, limit) -> accepts(new HostPort(hosts.get(loan.node()), port), limit),
               loan.container(),
-              ContainerFactory.clientPorts(target).get(0).number(),
+              ports.of(loan.node()).get(0),
               limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty(),
               () -> borrowed.start(loan),
               () -> false);

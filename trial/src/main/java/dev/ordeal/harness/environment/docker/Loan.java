@@ -102,6 +102,11 @@ record Loan(
     return inspect().getName().replaceFirst("^/", "");
   }
 
+  /** Returns its Compose service, or the node's name if it has none. */
+  String service() {
+    return inspect().getConfig().getLabels().getOrDefault(ComposeProject.SERVICE, node);
+  }
+
   /**
    * Returns the start time of the container's process; empty if none runs. Each start has a new
    * network.

@@ -25,12 +25,14 @@ import java.util.concurrent.CompletionStage;
  * @param name the path of the file as it was given, so that commands and stored trials find it
  * @param clients the target whose clients talk to the nodes
  * @param port replaces the first port of these clients
+ * @param nodePorts replace that port for some containers, by the name of their service or node
  * @param node empty if only Compose can start the nodes
  */
 record FileTarget(
     String name,
     Target clients,
     Port port,
+    Map<String, Integer> nodePorts,
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
@@ -127,13 +129,13 @@ record FileTarget(
 
   @Override
   public Target with(Settings chosen) {
-    return new FileTarget(name, clients.with(chosen), port, node, readyTest, startLimit);
+    return new FileTarget(name, clients.with(chosen), port, nodePorts, node, readyTest, startLimit);
   }
 
   @Override
   public Target joining() {
     return clients instanceof JoiningTarget own
-        ? new FileTarget(name, own.joining(), port, node, readyTest, startLimit)
+        ? new FileTarget(name, own.joining(), port, nodePorts, node, readyTest, startLimit)
         : this;
   }
 }

@@ -9,7 +9,9 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.StoredFormat;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Reads a target file; {@code docs/schema/target.schema.json} is its schema. */
@@ -17,7 +19,16 @@ public final class TargetFile {
   private static final List<String> CLIENTS = List.of("http", "sql", "program", "built-in");
   private static final List<String> KEYS =
       List.of(
-          "port", "http", "sql", "program", "built-in", "values", "node", "ready", "start-limit");
+          "port",
+          "ports",
+          "http",
+          "sql",
+          "program",
+          "built-in",
+          "values",
+          "node",
+          "ready",
+          "start-limit");
 
   private TargetFile() {}
 
@@ -29,6 +40,11 @@ public final class TargetFile {
   /** Returns whether a file describes the target. */
   public static boolean describes(Target target) {
     return target instanceof FileTarget;
+  }
+
+  /** Returns the ports that a file gives to single services or nodes, by their name. */
+  public static Map<String, Integer> nodePorts(Target target) {
+    return target instanceof FileTarget file ? file.nodePorts() : Map.of();
   }
 
   /**
@@ -60,10 +76,14 @@ public final class TargetFile {
             : own(file, Path.of(path).toAbsolutePath().getParent());
     Port usual = clientPort(clients).orElseThrow();
     int port = file.optional("port").map(TargetFile::port).orElse(usual.number());
+    Map<String, Integer> nodePorts = new TreeMap<>();
+    file.optional("ports")
+        .ifPresent(all -> all.entries().forEach((name, each) -> nodePorts.put(name, port(each))));
     return new FileTarget(
         path,
         clients,
         new Port(usual.name(), port, Port.Role.CLIENT),
+        nodePorts,
         file.optional("node").map(NodeStart::read),
         file.optional("ready").map(ReadyTest::read),
         file.optional("start-limit").map(Value::length).orElse(clients.startLimit()));
