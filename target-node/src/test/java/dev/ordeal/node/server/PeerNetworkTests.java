@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,6 +42,7 @@ class PeerNetworkTests {
   private final int portOfProxy = PORTS.incrementAndGet();
   private final List<Integer> heardByA = new CopyOnWriteArrayList<>();
   private final List<Integer> heardByB = new CopyOnWriteArrayList<>();
+  private final List<Message> arrived = new CopyOnWriteArrayList<>();
   private final List<Long> outdated = new CopyOnWriteArrayList<>();
   private TcpProxy proxy;
   private PeerNetwork a;
@@ -112,13 +115,16 @@ class PeerNetworkTests {
 
   @Test
   void a_large_message_arrives_whole() {
-    String text = "x".repeat(3 << 20);
+    // About 3 MB in which no part repeats.
+    String text =
+        IntStream.range(0, 500_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
     Message large = new Message.LeaderHint(3, new Ballot(1, text));
 
     a.send("b", large);
     a.flush();
 
     Await.until("it arrived", () -> heardByB.contains(3));
+    assertThat(arrived).withFailMessage("the message changed on its way").containsExactly(large);
   }
 
   @Test
@@ -237,7 +243,10 @@ class PeerNetworkTests {
         secret,
         peers,
         LinkRules.CORRECT,
-        received -> received.forEach(each -> heard.add(group(each))),
+        received -> {
+          received.forEach(each -> arrived.add(each.message()));
+          received.forEach(each -> heard.add(group(each)));
+        },
         outdated::add);
   }
 
