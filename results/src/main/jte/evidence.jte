@@ -5,7 +5,7 @@
 @if(account.story().isPresent() && account.trial().run() != null)
     !{var nodes = NodeEvidence.of(account.trial().run());}
     @if(!nodes.isEmpty())
-        <p>What each node had ${NodeEvidence.isOfFailure(account.trial().run()) ? "at the moment of the failure" : "when the trial ended"}. These files are unchanged, so they may hold passwords; <code>report.md</code> quotes none of them.</p>
+        <p>What each node had ${NodeEvidence.isOfFailure(account.trial().run()) ? "at the moment of the failure" : "when the trial ended"}. Binary data files are unchanged, so they may hold passwords; <code>report.md</code> quotes none of them.</p>
     @endif
     @for(var node : nodes)
         <details open="${node.waits().stream().anyMatch(each -> each.contains(" waits for a lock"))}"><summary>${node.node()}: ${count(node.files().size(), "file")}${node.waits().isEmpty() ? "" : ", and who waits for whom"}</summary>

@@ -1,5 +1,6 @@
 package dev.ordeal.report;
 
+import dev.ordeal.report.secret.SecretFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,6 +165,7 @@ public record RunDirectory(Path path, String trialName, Instant started) {
 
   /**
    * Writes a file of this run as UTF-8. The write is atomic: a reader sees the old text or the new.
+   * The secrets in the settings of a scenario are masked.
    *
    * @param file one of the paths of this run
    * @throws IOException in one line, if the disk is full or not writable; the old file then remains
@@ -172,9 +174,10 @@ public record RunDirectory(Path path, String trialName, Instant started) {
     if (!file.startsWith(path)) {
       throw new IllegalArgumentException(file + " is not a file of the run " + path);
     }
+    String stored = file.toString().endsWith(".scenario") ? SecretFiles.maskedScenario(text) : text;
     Path draft = file.resolveSibling("." + file.getFileName() + ".draft");
     try {
-      Files.write(draft, text.getBytes(StandardCharsets.UTF_8));
+      Files.write(draft, stored.getBytes(StandardCharsets.UTF_8));
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw withoutDraft(draft, DiskFailure.of("write", file, e));

@@ -1,5 +1,7 @@
 package dev.ordeal.harness;
 
+import dev.ordeal.report.secret.Secrets;
+
 /** Says in one line why a trial came to no verdict, and whose fault that is. */
 public final class TrialException extends Exception {
   private static final long serialVersionUID = 1L;
@@ -20,13 +22,13 @@ public final class TrialException extends Exception {
 
   /** Takes the line that a user will read. */
   public TrialException(Kind kind, String message) {
-    super(message);
+    super(Secrets.masked(String.valueOf(message)));
     this.kind = kind;
   }
 
   /** Takes the line that a user will read, and what lay behind it for the log. */
   public TrialException(Kind kind, String message, Throwable cause) {
-    super(message, cause);
+    super(Secrets.masked(String.valueOf(message)), cause);
     this.kind = kind;
   }
 

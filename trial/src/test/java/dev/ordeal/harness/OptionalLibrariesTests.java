@@ -15,8 +15,8 @@ class OptionalLibrariesTests {
 
   @ParameterizedTest
   @CsvSource({
-    "org.slf4j.., environment.docker.*|log.Log|runner.HarnessLog.Logback|runner.QuietLogging",
-    "ch.qos.logback.., environment.docker.DockerEngine|log.Log|runner.HarnessLog.Logback|runner.QuietLogging",
+    "org.slf4j.., environment.docker.*|log.Log|runner.HarnessLog.Logback.*|runner.QuietLogging",
+    "ch.qos.logback.., environment.docker.DockerEngine|log.Log|runner.HarnessLog.Logback.*|runner.QuietLogging",
     "org.testcontainers.., environment.docker.*|Environments",
     "org.testcontainers.shaded.., ''",
     "com.github.dockerjava.., environment.docker.*",

@@ -14,6 +14,7 @@ import dev.ordeal.report.OkLatency;
 import dev.ordeal.report.RecordedHistory;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -171,7 +172,7 @@ public final class Experiment {
       }
       return failed(number, plan, e.getMessage(), path.get());
     } catch (RuntimeException e) {
-      return failed(number, plan, "the harness failed: " + e, path.get());
+      return failed(number, plan, Secrets.masked("the harness failed: " + e), path.get());
     }
   }
 

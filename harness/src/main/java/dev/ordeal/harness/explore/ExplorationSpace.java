@@ -15,6 +15,7 @@ import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Settings;
@@ -277,8 +278,9 @@ public record ExplorationSpace(
         .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     settings.remove(PLANT);
     settings.putAll(workload.settings().changes());
-    settings.forEach(
-        (name, value) -> command.append(" --set " + TrialCommand.quoted(name + "=" + value)));
+    Secrets.masked(settings)
+        .forEach(
+            (name, value) -> command.append(" --set " + TrialCommand.quoted(name + "=" + value)));
     if (!nemesis.equals(ALL)) {
       command.append(" --nemesis ").append(nemesis);
     }

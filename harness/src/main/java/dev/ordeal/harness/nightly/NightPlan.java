@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.plan.FileTrial;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.report.secret.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -120,7 +121,12 @@ public record NightPlan(NightFile file, long seed, Shard shard, List<NightTrial>
               Configuration configuration =
                   new Configuration(before == 1 ? label : label + " #" + before, plan);
               if (!settings.add(configuration.settings())) {
-                throw environment.wrong(label + " is in the matrix twice, with the same options");
+                throw environment.wrong(
+                    label
+                        + " is in the matrix twice, with the same options"
+                        + (configuration.settings().contains(Secrets.MASK)
+                            ? " apart from secrets"
+                            : ""));
               }
               configurations.add(new SeededConfiguration(configuration, block.seeds()));
             }

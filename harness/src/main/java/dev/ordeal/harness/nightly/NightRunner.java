@@ -8,6 +8,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.report.Availability;
+import dev.ordeal.report.secret.Secrets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -131,7 +132,7 @@ final class NightRunner {
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // A trial cannot start while the JVM shuts down; that is no harness error.
       kind = interrupted.getAsBoolean() ? TrialOutcome.Kind.INTERRUPTED : TrialOutcome.Kind.ERROR;
-      reason = "the harness failed: " + e;
+      reason = Secrets.masked("the harness failed: " + e);
       LOG.error("{}", trial.words(), e);
     }
     return new TrialOutcome(

@@ -101,7 +101,7 @@ public final class Nightly {
         options.regressions() == null ? nights.resolve(REGRESSIONS) : options.regressions(),
         nights.resolve(".regressions.lock"),
         registry,
-        file.name(),
+        file,
         options.store());
   }
 

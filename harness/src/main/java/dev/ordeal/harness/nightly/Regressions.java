@@ -32,10 +32,11 @@ import java.util.function.UnaryOperator;
  * @param file the YAML file; it need not exist
  * @param lock the file to lock during a change
  * @param registry looks up targets, workloads, faults and environments by name
- * @param night the name of the nightly run, which begins the trials' names in the run store
+ * @param night has the secrets that the file lacks; its name begins the trials' names in the run
+ *     store
  * @param store the run store
  */
-record Regressions(Path file, Path lock, Registry registry, String night, Path store) {
+record Regressions(Path file, Path lock, Registry registry, NightFile night, Path store) {
   private static final List<String> KEYS =
       List.of(
           "target",
@@ -82,6 +83,13 @@ record Regressions(Path file, Path lock, Registry registry, String night, Path s
             .optional("trial")
             .map(trial -> TrialDetails.read(trial.fields(TrialOptions.ofFiles())))
             .orElse(TrialDetails.NONE);
+    for (NightFile.Block block : night.matrix()) {
+      if (block.targets().stream()
+          .map(Value::scalar)
+          .anyMatch(fields.required("target").scalar()::equals)) {
+        flags = flags.unmaskedBy(block.flags());
+      }
+    }
     FileTrial named =
         new FileTrial(
             fields.required("target"),
@@ -92,7 +100,7 @@ record Regressions(Path file, Path lock, Registry registry, String night, Path s
     long seed = fields.required("seed").whole(0, Long.MAX_VALUE);
     TrialPlan plan = named.plan(registry, builder -> builder.store(store).seed(seed));
     return new Regression(
-        plan.change().name(NightPlan.folder(night, Configuration.label(plan))).plan(),
+        plan.change().name(NightPlan.folder(night.name(), Configuration.label(plan))).plan(),
         fields.optional("slot").map(slot -> (int) slot.whole(0, Integer.MAX_VALUE)).orElse(place),
         fields.optional("kind").map(kind -> kind.oneOf(KINDS)).orElse("invalid"),
         fields.optional("reason").map(Value::scalar).orElse(""),

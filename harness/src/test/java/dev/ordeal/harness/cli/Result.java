@@ -1,7 +1,13 @@
 package dev.ordeal.harness.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine;
 
 /** What a command printed, and how it ended. */
@@ -16,5 +22,25 @@ record Result(int exitCode, String out, String err) {
     commandLine.setErr(new PrintWriter(err));
     int exitCode = commandLine.execute(arguments);
     return new Result(exitCode, out.toString(), err.toString());
+  }
+
+  /** Runs the command in a JVM with these further environment variables. */
+  static Result inOwnJvm(Map<String, String> variables, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Ordeal.class.getName()));
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(variables);
+    Process process = builder.start();
+    String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(process.waitFor(), out, err);
   }
 }

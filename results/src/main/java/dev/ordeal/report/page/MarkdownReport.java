@@ -6,21 +6,15 @@ import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.confirmed.Versions;
 import dev.ordeal.report.log.LogLine;
 import dev.ordeal.report.log.SuspectRanking;
+import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The report of a failure as one Markdown file, to be sent to the developers of the system. */
 final class MarkdownReport {
   private static final int STEPS_MAX = 80;
   private static final int PICTURE_WORDS = 72;
-
-  /** A value whose name calls it a secret, or the password in a URL. */
-  private static final Pattern SECRET =
-      Pattern.compile(
-          "(?i)((?:password|passwd|secret|api[-_.]?key)[\"']?(?:=|: ?)[\"']?)[^\\s\"'&,;]++"
-              + "|(://[^\\s/:@]++:)[^\\s/@]++(?=@)");
 
   private final Account account;
   private final StringBuilder text = new StringBuilder();
@@ -182,7 +176,7 @@ final class MarkdownReport {
   }
 
   private String sendable(String data) {
-    return SECRET.matcher(PrivatePaths.removed(data, account.trial().run())).replaceAll("$1$2…");
+    return Secrets.masked(PrivatePaths.removed(data, account.trial().run()));
   }
 
   /** Returns data as one line, escaped so that Markdown shows it literally. */

@@ -159,7 +159,8 @@ class FailureReportTests {
 
     assertThat(HtmlReport.markdown(run))
         .content()
-        .contains("No …/c.db in it, with password=… or secret: … at db://u:…@n1/x.")
+        .contains(
+            "No …/c.db in it, with password=\\[masked] or secret: \\[masked] at db://u:\\[masked]@n1/x.")
         .doesNotContain("Client", "their", "abc1", "s3", "pw2");
   }
 

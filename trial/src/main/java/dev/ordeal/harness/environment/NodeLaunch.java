@@ -4,6 +4,7 @@ import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.report.secret.Secrets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,7 +22,13 @@ public final class NodeLaunch {
    */
   public static Launch of(Target target, NodeView view) throws EnvironmentException {
     try {
-      return target.launch(view);
+      Secrets.learn(target.settings().toJson());
+      Launch launch = target.launch(view);
+      Secrets.learn(launch.command());
+      Secrets.learn(launch.environment());
+      Secrets.learn(launch.files());
+      Secrets.learn(launch.dataFiles());
+      return launch;
     } catch (RuntimeException e) {
       boolean explains =
           e instanceof IllegalStateException || e instanceof IllegalArgumentException;

@@ -5,11 +5,15 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.MessageProgram;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the command line that repeats a trial, with every option written out. */
+/**
+ * Writes the command line that repeats a trial, with every option written out and its secrets
+ * masked.
+ */
 public final class TrialCommand {
   private TrialCommand() {}
 
@@ -20,7 +24,7 @@ public final class TrialCommand {
   public static String of(TrialPlan plan) {
     return plan.origin() == null
         ? options(Shell.ordeal("test"), plan) + UserClassPath.option()
-        : plan.origin();
+        : Secrets.masked(plan.origin());
   }
 
   /** Returns the command without the user's launcher and class path: the same everywhere. */
@@ -33,10 +37,10 @@ public final class TrialCommand {
     for (TrialOption<?> option : TrialOptions.ALL) {
       String value = option.text(plan);
       if (value != null) {
-        words.add("--" + option.name() + " " + quoted(value));
+        words.add("--" + option.name() + " " + quoted(TrialOptions.shown(option, plan, value)));
       }
     }
-    TrialOptions.settings(plan)
+    Secrets.masked(TrialOptions.settings(plan))
         .forEach((name, value) -> words.add("--set " + quoted(name + "=" + value)));
     // With --node, the command line asks for a stronger level than the workload does by itself.
     if (plan.target() instanceof MessageProgram

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.report.secret.Secrets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -58,6 +59,31 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
     return new TrialDetails(allOptions, allSettings);
   }
 
+  /** Returns these options with each masked value taken from the others, if it fits the mask. */
+  public TrialDetails unmaskedBy(TrialDetails others) {
+    Map<String, Value> originals = new LinkedHashMap<>(others.options);
+    others.settings.forEach(
+        (name, value) -> {
+          originals.put(name, value);
+          originals.putIfAbsent(name.replaceFirst("^(target|workload)\\.", ""), value);
+        });
+    return new TrialDetails(unmasked(options, originals), unmasked(settings, originals));
+  }
+
+  private static Map<String, Value> unmasked(
+      Map<String, Value> stored, Map<String, Value> originals) {
+    Map<String, Value> values = new LinkedHashMap<>(stored);
+    values.replaceAll(
+        (name, value) -> {
+          Value original = originals.getOrDefault(name, value);
+          return value.scalar().contains(Secrets.MASK)
+                  && Secrets.masked(name, original.scalar()).equals(value.scalar())
+              ? original
+              : value;
+        });
+    return values;
+  }
+
   /** Chooses the options; target and workload must be chosen already. */
   Trial apply(Trial trial, Registry registry) {
     Trial changed = trial;
@@ -77,18 +103,23 @@ public record TrialDetails(Map<String, Value> options, Map<String, Value> settin
     return changed;
   }
 
-  /** Returns the options of a plan as a file writes them below {@code trial:}, as JSON values. */
+  /**
+   * Returns the options of a plan as a file writes them below {@code trial:}, as JSON values
+   * without secrets.
+   */
   public static Map<String, Object> of(TrialPlan plan) {
     Map<String, Object> options = new LinkedHashMap<>();
     for (TrialOption<?> option : TrialOptions.ALL) {
       Object value = option.json(plan);
       if (value != null && option.kind() != TrialOption.Kind.IDENTITY) {
-        options.put(option.name(), value);
+        options.put(
+            option.name(),
+            value instanceof String text ? TrialOptions.shown(option, plan, text) : value);
       }
     }
     Map<String, Object> settings = TrialOptions.settings(plan);
     if (!settings.isEmpty()) {
-      options.put(SET, settings);
+      options.put(SET, Secrets.masked(settings));
     }
     return options;
   }

@@ -16,6 +16,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.ValueType;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes and reads {@code trial.json}, which holds everything needed to repeat a trial.
@@ -45,8 +47,18 @@ public final class TrialJson {
 
   private TrialJson() {}
 
-  /** Returns the text of the file. */
+  /** Returns the text of the file, without secrets. */
   public static String of(TrialPlan plan, Instant started) {
+    return of(plan, started, Secrets::masked);
+  }
+
+  /** Returns the text for another JVM, which must not be stored. */
+  public static String withSecrets(TrialPlan plan) {
+    return of(plan, Instant.EPOCH, UnaryOperator.identity());
+  }
+
+  private static String of(
+      TrialPlan plan, Instant started, UnaryOperator<Map<String, Object>> filter) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("version", VERSION);
     json.put("name", plan.name());
@@ -56,13 +68,13 @@ public final class TrialJson {
         case "target" -> {
           json.put("target", plan.target().name());
           putUnlessEmpty(json, "targetVersion", plan.target().version());
-          putUnlessEmpty(json, "targetSettings", plan.target().settings().changes());
+          putUnlessEmpty(json, "targetSettings", filter.apply(plan.target().settings().changes()));
         }
         case "on" -> {
           json.put("environment", plan.environment().name());
           putUnlessEmpty(json, "environmentSettings", environmentSettings(plan));
         }
-        case "workload" -> json.put("workload", workload(plan.workload()));
+        case "workload" -> json.put("workload", workload(plan.workload(), filter));
         case "nodes" -> json.put("nodes", plan.nodeNames());
         default -> {
           if (option.kind() != TrialOption.Kind.SETTING) {
@@ -92,11 +104,12 @@ public final class TrialJson {
   }
 
   @SuppressWarnings("deprecation")
-  private static Map<String, Object> workload(WorkloadPlan workload) {
+  private static Map<String, Object> workload(
+      WorkloadPlan workload, UnaryOperator<Map<String, Object>> filter) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", workload.name());
     Map<String, Object> settings = workload.settings().toJson();
-    json.put("options", settings.isEmpty() ? workload.options() : settings);
+    json.put("options", filter.apply(settings.isEmpty() ? workload.options() : settings));
     return json;
   }
 

@@ -9,6 +9,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.nemesis.Heal;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -290,5 +291,12 @@ public final class TrialOptions {
         .filter(option -> option.kind() == SETTING && option.get().apply(plan) != null)
         .forEach(option -> settings.remove(option.name()));
     return settings;
+  }
+
+  /** Masks the value of a flag that stands for a setting of the target, such as {@code --node}. */
+  static String shown(TrialOption<?> option, TrialPlan plan, String value) {
+    return option.kind() == SETTING && plan.target().settings().find(option.name()).isPresent()
+        ? Secrets.masked(option.name(), value)
+        : value;
   }
 }

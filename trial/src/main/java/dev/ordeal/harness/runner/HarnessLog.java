@@ -7,7 +7,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.FileAppender;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +44,13 @@ final class HarnessLog implements AutoCloseable {
   private static final class Logback {
     static Runnable appending(Path file) {
       LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-      PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+      PatternLayoutEncoder encoder =
+          new PatternLayoutEncoder() {
+            @Override
+            public byte[] encode(ILoggingEvent event) {
+              return Secrets.masked(getLayout().doLayout(event)).getBytes(StandardCharsets.UTF_8);
+            }
+          };
       encoder.setContext(context);
       encoder.setPattern("%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} %-5level %logger{0} - %msg%n");
       encoder.start();

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.HealedCore;
 import dev.ordeal.nemesis.NemesisStep;
 import dev.ordeal.nemesis.Schedule;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.report.secret.Secrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -247,13 +248,22 @@ final class NemesisProcess {
                   ? seen
                   : Evidence.same(cluster.nodes(), Evidence.Status.REFUSED, failure);
           Map<String, Object> all = new LinkedHashMap<>(value);
-          all.put("evidence", evidence.toJson());
+          all.put("evidence", masked(evidence).toJson());
           Operation observed = operation.withValue(all);
           recorder.record(Event.NEMESIS, EventType.INFO, observed, null, null);
           afterwards.run();
           busy = false;
           pump();
         });
+  }
+
+  /** Evidence may quote a node's log or command. */
+  private static Evidence masked(Evidence evidence) {
+    Map<String, Evidence.Effect> effects = new LinkedHashMap<>(evidence.effects());
+    effects.replaceAll(
+        (node, effect) ->
+            new Evidence.Effect(effect.status(), Secrets.masked(String.valueOf(effect.seen()))));
+    return new Evidence(effects);
   }
 
   /** Passes the result to the scheduler's thread, once; a failure or time-out arrives as text. */

@@ -1,10 +1,12 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumMap;
@@ -46,7 +48,11 @@ final class Recorder {
   Event record(int process, EventType type, Operation operation, String node, String error) {
     Event event = new Event(index++, now(), process, type, operation, node, error);
     try {
-      writer.append(event);
+      writer.append(
+          error == null
+              ? event
+              : new Event(
+                  event.index(), event.time(), process, type, operation, node, masked(error)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the history: " + e.getMessage(), e);
     }
@@ -54,6 +60,12 @@ final class Recorder {
       counts.merge(type, 1L, Long::sum);
     }
     return event;
+  }
+
+  /** Checkers read the beginning of an error that tells of a mismatch. */
+  private static String masked(String error) {
+    String kept = error.startsWith(Call.CAS_MISMATCH) ? Call.CAS_MISMATCH : "";
+    return kept + Secrets.masked(error.substring(kept.length()));
   }
 
   /** Returns how many events of this type clients had so far. */

@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.report.secret.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ record Recording(
         Path nodes = Path.of(script.inspection().folder());
         script.inspection().collect(deployment, nodes);
         run.journal().write(nodes);
+        SecretFiles.maskNodes(nodes);
       }
       Trace trace =
           deployment

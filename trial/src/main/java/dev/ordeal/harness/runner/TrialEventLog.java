@@ -5,6 +5,7 @@ import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.report.secret.Secrets;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,14 +62,14 @@ final class TrialEventLog implements TrialListener, AutoCloseable {
 
   @Override
   public void version(String version) {
-    write(Map.of("version", version));
+    write(Map.of("version", Secrets.masked(version)));
   }
 
   /** Writes the rule that the first violation broke, and when. */
   void violation(ObservedViolation first) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("time", first.timeNanos());
-    line.put("broken", first.violation().rule());
+    line.put("broken", Secrets.masked(first.violation().rule()));
     if (Standstill.isOne(first.violation().invariant())) {
       line.put("standstill", true);
     }
@@ -77,7 +78,7 @@ final class TrialEventLog implements TrialListener, AutoCloseable {
 
   /** Writes a remark that weakens the verdict. */
   void remark(String remark) {
-    write(Map.of("remark", remark));
+    write(Map.of("remark", Secrets.masked(remark)));
   }
 
   private void write(Map<String, Object> line) {

@@ -36,6 +36,8 @@ import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunLock;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.page.HtmlReport;
+import dev.ordeal.report.secret.SecretFiles;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -157,9 +159,12 @@ public final class TrialLifecycle {
     } catch (IllegalStateException e) { // This JVM is ending already.
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
     }
+    boolean failed = true;
     try (lock;
         HarnessLog log = new HarnessLog(run)) {
-      return steps.run(log);
+      T result = steps.run(log);
+      failed = false;
+      return result;
     } catch (IOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getMessage(), e);
     } catch (RuntimeException e) {
@@ -167,8 +172,20 @@ public final class TrialLifecycle {
       throw new TrialException(
           TrialException.Kind.FAILED, "the harness failed: " + e + "; see " + run.harnessLog(), e);
     } finally {
+      if (failed) {
+        maskNodes(run);
+      }
       tornDown.countDown();
       forget(hook);
+    }
+  }
+
+  private void maskNodes(RunDirectory run) {
+    try {
+      SecretFiles.maskNodes(run.nodes());
+    } catch (IOException | UncheckedIOException e) {
+      LOG.warn("cannot mask the nodes' files", e);
+      listener.said("the files in " + run.nodes() + " may still hold secrets: " + e.getMessage());
     }
   }
 
@@ -341,6 +358,7 @@ public final class TrialLifecycle {
     }
     WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
+    ran.secrets().forEach(Secrets::add);
     Repetition again =
         operations ->
             earlier.equals(Optional.of(ran.trace())) ? SecondRun.SAME : SecondRun.by(worker);
@@ -446,9 +464,10 @@ public final class TrialLifecycle {
   }
 
   private TrialResult judge(RunDirectory run, Seen seen) throws TrialException, IOException {
-    tornDown.countDown();
     List<ObservedViolation> violations = new ArrayList<>(seen.course().violations());
     violations.addAll(examine(run));
+    maskNodes(run); // Only now, so that the target has judged what its nodes really wrote.
+    tornDown.countDown();
     if (seen.clients().isEmpty()) {
       listener.said("checking");
     }
@@ -482,6 +501,7 @@ public final class TrialLifecycle {
         HtmlReport.write(run);
       }
     }
+    remarks.replaceAll(Secrets::masked);
     return new TrialResult(plan, run, violations, verdict, remarks, trace);
   }
 

@@ -15,7 +15,6 @@ import dev.ordeal.simulator.SimulatorJvm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -230,7 +229,7 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   private static String json(TrialPlan plan) {
-    return TrialJson.of(plan, Instant.EPOCH);
+    return TrialJson.withSecrets(plan);
   }
 
   /** What is done with a worker. */

@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.history.KeyGroups;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.Workload;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,7 +75,8 @@ final class TrialVerdicts {
       return with(violations.get(0), seen, workload);
     }
     return seen.status() == Verdict.Status.VALID && !doubts.isEmpty()
-        ? new Verdict.Unknown(doubts.get(0) + " Clients saw nothing wrong: " + seen.reason())
+        ? new Verdict.Unknown(
+            Secrets.masked(doubts.get(0)) + " Clients saw nothing wrong: " + seen.reason())
         : seen;
   }
 
@@ -142,6 +144,6 @@ final class TrialVerdicts {
   }
 
   private static String sentence(String words) {
-    return words.endsWith(".") ? words : words + ".";
+    return Secrets.masked(words.endsWith(".") ? words : words + ".");
   }
 }

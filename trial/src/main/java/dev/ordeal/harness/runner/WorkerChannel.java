@@ -77,7 +77,8 @@ final class WorkerChannel {
   /** Asks to run a trial, and to write its history and logs to the directory of its run. */
   record Run(TrialText trial, String directory) implements Message {}
 
-  record Ran(Course course, Trace trace, List<String> remarks) implements Message {}
+  record Ran(Course course, Trace trace, List<String> remarks, List<String> secrets)
+      implements Message {}
 
   /** Asks for the {@link SecondRun} of the last {@link Run}. */
   record RunAgain() implements Message {}

@@ -12,6 +12,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
@@ -76,7 +77,8 @@ final class WorkerMain implements TrialListener {
         last =
             TrialLifecycle.scripted(trial.plan(), trial.script(), this)
                 .runUnjudged(RunDirectory.open(Path.of(run.directory())));
-        return new WorkerChannel.Ran(last.course(), last.trace().orElseThrow(), last.remarks());
+        return new WorkerChannel.Ran(
+            last.course(), last.trace().orElseThrow(), last.remarks(), Secrets.known());
       }
       return new WorkerChannel.RanAgain(last.again().run(List.of()).difference().stream().toList());
     } catch (TrialException e) {

@@ -1,9 +1,11 @@
 package dev.ordeal.workload.settings;
 
+import dev.ordeal.report.secret.Secrets;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -106,7 +108,20 @@ public final class Settings {
    */
   public Settings parse(String name, String text) {
     Setting<?> setting = named(name);
-    return changed(setting, () -> setting.type().parse(text));
+    return changed(
+        setting, () -> setting.type().parse(text.contains(Secrets.MASK) ? unmasked(name) : text));
+  }
+
+  /** Returns the value of a setting that was stored without its secret. */
+  private static String unmasked(String name) {
+    String variable = "ORDEAL_SET_" + name.toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
+    String value = System.getenv(variable);
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "its secret was not stored; give the whole value in the environment variable "
+              + variable);
+    }
+    return value;
   }
 
   /**
@@ -118,7 +133,10 @@ public final class Settings {
     Settings changed = this;
     for (Map.Entry<String, Object> each : json.entrySet()) {
       Setting<?> setting = named(each.getKey());
-      changed = changed.changed(setting, () -> setting.type().read(each.getValue()));
+      changed =
+          each.getValue() instanceof String text && text.contains(Secrets.MASK)
+              ? changed.parse(each.getKey(), text)
+              : changed.changed(setting, () -> setting.type().read(each.getValue()));
     }
     return changed;
   }

@@ -15,6 +15,7 @@ import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
 /**
@@ -94,6 +96,9 @@ record Borrower(
   private Loan loan(String node, String container, Optional<Capability> ofLinks)
       throws EnvironmentException {
     InspectContainerResponse found = engine.client().inspectContainerCmd(container).exec();
+    Stream.of(found.getConfig().getEnv(), found.getArgs())
+        .filter(Objects::nonNull)
+        .forEach(words -> Secrets.learn(List.of(words)));
     Loan loan =
         new Loan(engine.client(), node, found.getId(), Loan.addresses(found), ofLinks.isPresent());
     requireRunning(loan);

@@ -7,6 +7,7 @@ import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.history.Operation;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.Completion;
 import java.util.LinkedHashMap;
@@ -188,7 +189,7 @@ final class RunningTest {
     if (!stage.faults().hasHadAny()) {
       restartCrashed();
     }
-    List<String> notes = stage.deployment().notes();
+    List<String> notes = stage.deployment().notes().stream().map(Secrets::masked).toList();
     if (!over && !notes.isEmpty()) {
       stage.record(new Operation(TestOutcome.NOTES, null, null), Completion.ok(notes));
     }

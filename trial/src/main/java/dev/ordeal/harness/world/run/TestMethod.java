@@ -2,6 +2,7 @@ package dev.ordeal.harness.world.run;
 
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.world.World;
+import dev.ordeal.report.secret.Secrets;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,7 +36,6 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
           "(test|basedir|localRepository)|(ordeal|java|jdk|sun|os|user|file|path|line|native|stdout"
               + "|stderr|env|maven|surefire|junit|idea|org\\.gradle)\\..*");
 
-  private static final Pattern SECRET = Pattern.compile("(?i)pass|secret|token|key|credential");
   private static final String BEFORE = "org.junit.jupiter.api.BeforeEach";
   private static final String AFTER = "org.junit.jupiter.api.AfterEach";
 
@@ -43,6 +44,11 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
       method.setAccessible(true);
       method.invoke(instance, Collections.nCopies(method.getParameterCount(), world).toArray());
     }
+  }
+
+  /** Learns the secrets among the properties, in each JVM. */
+  public TestMethod {
+    Secrets.learn(properties);
   }
 
   /** Returns a test with the system properties of this JVM. */
@@ -65,12 +71,26 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
     return List.of("-ea:" + own + "...", "-ea:kotlin...");
   }
 
-  /** Returns these properties as {@code -D} options, except those whose names suggest a secret. */
+  /** Returns these properties as {@code -D} options, except those with a secret. */
   String options() {
     return properties.entrySet().stream()
-        .filter(each -> !SECRET.matcher(each.getKey()).find())
+        .filter(each -> !hasSecret(each))
         .map(each -> " " + Shell.quoted("-D" + each.getKey() + "=" + each.getValue()))
         .collect(Collectors.joining());
+  }
+
+  /** Returns a shell comment that names the properties that {@link #options} leaves out, if any. */
+  String omitted() {
+    List<String> names =
+        properties.entrySet().stream()
+            .filter(TestMethod::hasSecret)
+            .map(Map.Entry::getKey)
+            .toList();
+    return names.isEmpty() ? "" : " # also give the properties " + String.join(", ", names);
+  }
+
+  private static boolean hasSecret(Map.Entry<String, String> property) {
+    return !Secrets.masked(property.getKey(), property.getValue()).equals(property.getValue());
   }
 
   /** Runs it with its methods for set-up and tear-down, and returns what it threw. */

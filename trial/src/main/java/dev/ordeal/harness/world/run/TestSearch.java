@@ -100,7 +100,7 @@ public final class TestSearch {
           begun = System.nanoTime(); // The first run also downloads and loads the classes.
         }
       } catch (TrialException e) {
-        return notSimulated(e, seed, command(request.firstSeed()));
+        return notSimulated(e, seed, command(request.firstSeed()) + request.test().omitted());
       }
     }
     return tally.lacksFaults()
@@ -230,7 +230,12 @@ public final class TestSearch {
 
   private String command(TestTrial trial) {
     String faults = trial.faults().isEmpty() ? NONE : String.join("; ", trial.faults());
-    return command(trial.seed()) + " -D" + FAULTS_PROPERTY + "=" + Shell.quoted(faults);
+    return command(trial.seed())
+        + " -D"
+        + FAULTS_PROPERTY
+        + "="
+        + Shell.quoted(faults)
+        + request.test().omitted();
   }
 
   private static Outcome failure(TrialResult result, List<String> faults, String note) {

@@ -1,0 +1,175 @@
+package dev.ordeal.report.secret;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds secrets by the names and the punctuation around them. */
+final class SecretSyntax {
+  /** Every pattern needs one of these, and most texts have none. */
+  private static final List<String> HINTS =
+      List.of(
+          "pass",
+          "pw",
+          "secret",
+          "token",
+          "auth",
+          "credential",
+          "cookie",
+          "bearer",
+          "api",
+          "access",
+          "private",
+          "signing",
+          "encryption",
+          "account",
+          "master",
+          "license",
+          "identified",
+          "sig=",
+          "signature",
+          "@",
+          " -");
+
+  private static final Pattern SURE_NAME =
+      Pattern.compile(
+          "(?i)(password|passwd|passphrase|pwd|secret|credentials?|authorization|cookie|masterauth|(require|store|key)pass"
+              + "|(api|access|private|secret|signing|encryption|account|master|license)[-_.]?key)$");
+
+  /** These also name harmless things: a fencing token, a second pass, a way to log in. */
+  private static final Pattern LIKELY_NAME =
+      Pattern.compile("(?i)(token|(?<!by|com)pass|auth|(?<![a-z])(pw|sig)|amz-signature)$");
+
+  /** Such as {@code password.db} and {@code STRIPE_KEY}; logs have too many harmless ones. */
+  private static final Pattern SETTING_NAME =
+      Pattern.compile("(?i)password|passwd|secret|token|credential|[a-z][-_.]?key$");
+
+  private static final Pattern HARMLESS_NAME =
+      Pattern.compile(
+          "^(OLD)?PWD$|(?i:(file|path|dir|ur[il]|endpoint|name|type|class|mode|method|provider|encryption|ttl|timeout"
+              + "|(partition|routing|primary|shard|sort|public|per)[-_.]?key)$)");
+
+  private static final Pattern NO_VALUE =
+      Pattern.compile("(?i)|true|false|null|none|yes|no|on|off|\\$\\{\\w+}|\\*+");
+  private static final Pattern NUMBER = Pattern.compile("[-\\d.]++");
+  private static final Pattern WORD = Pattern.compile("[A-Za-z][a-z]{0,8}");
+  private static final Pattern NAME = Pattern.compile("[\\w.-]++");
+  private static final Pattern HEADER = Pattern.compile("(?i)(authorization|cookie)$");
+  private static final Pattern ASSIGNMENT =
+      Pattern.compile("\\\\*+[\"']?[ \\t]*+(=>?|:)[ \\t]*+| (?=[\"'])");
+  private static final Pattern AFTER_FLAG = Pattern.compile("\\\\*+[\"']?[, \\t]++(?![\"']?-)");
+  private static final Pattern BEFORE_LAST_WORD = Pattern.compile("(?m)[ \\t]++(?=\\S++[ \\t]*+$)");
+  private static final Pattern ELEMENT = Pattern.compile(">(?<secret>[^<>\\n]++)</");
+
+  /** The quotes may be escaped, as within a string of JSON. */
+  private static final Pattern QUOTED =
+      Pattern.compile("\\[?(\\\\*+[\"'])(?<secret>.{0,8192}?)(?<!\\\\)\\1");
+
+  private static final Pattern BRACED = Pattern.compile("(?<==)\\{(?<secret>[^{}\"\\n]++)}");
+  private static final Pattern REST_OF_HEADER =
+      Pattern.compile("\\[*+(?<secret>[^\\r\\n\"'\\\\\\]]++)");
+
+  /** Ends before the next parameter, or before the punctuation that ends its word. */
+  private static final Pattern BARE =
+      Pattern.compile(
+          "(?![\\[{]|\\$\\{)[\"']?+(?<secret>[^\\s\"']+?)(?=[&,;][\\w .-]{1,40}=|[,;.)\\]}\\\\]{0,8}(?:[\\s\"']|$))");
+
+  private static final List<Pattern> WITHOUT_NAME =
+      Stream.of(
+              "://[^\\s/:@\"]*+:(?<secret>[^\\s/\"]+)@",
+              "nats://(?<secret>[^\\s/:@]++)@",
+              ":thin:\\w++/(?<secret>[^\\s@:]++)@",
+              "\\w:(?<secret>[^\\s:]+)@tcp\\(",
+              " (?:-u|--user)[ =][\"']?[a-zA-Z][\\w.@-]*+:(?<secret>[^\\s\"']++)",
+              "-cli .{0,200}?(?<= )-a (?<secret>[^\\s\"']++)",
+              "(?:mysql|mariadb).{0,200}? -p(?<secret>[^\\s\"']++)",
+              "auth-pass \\S++ (?<secret>\\S++)",
+              "(?i)identified by '(?<secret>[^'\\n]++)",
+              "Bearer (?<secret>[\\w.~+/=-]{6,}+)",
+              "PRIVATE KEY-----(?<secret>[\\w\\s+/=\\\\]++)-----END")
+          .map(Pattern::compile)
+          .toList();
+
+  private SecretSyntax() {}
+
+  /** Returns whether all the value of this setting, property or variable is a secret. */
+  static boolean isSecret(String name, String value) {
+    if (NO_VALUE.matcher(value).matches() || HARMLESS_NAME.matcher(name).find()) {
+      return false;
+    }
+    return SURE_NAME.matcher(name).find()
+        || (!NUMBER.matcher(value).matches()
+            && (LIKELY_NAME.matcher(name).find() || SETTING_NAME.matcher(name).find()));
+  }
+
+  /** Returns whether a value is a number or a short word, which texts contain for other reasons. */
+  static boolean isCommon(String value) {
+    return NUMBER.matcher(value).matches() || WORD.matcher(value).matches();
+  }
+
+  /** Returns the positions of the characters of secrets. */
+  static BitSet find(String text) {
+    BitSet found = new BitSet();
+    if (HINTS.stream().noneMatch(text.toLowerCase(Locale.ROOT)::contains)) {
+      return found;
+    }
+    Matcher name = NAME.matcher(text);
+    for (int from = 0; name.find(from); from = Math.max(name.end(), found.length())) {
+      boolean sure = SURE_NAME.matcher(name.group()).find();
+      if (sure || LIKELY_NAME.matcher(name.group()).find()) {
+        valueAfter(name, text)
+            .filter(
+                value ->
+                    sure
+                        || !isProse(
+                            text.substring(name.end(), value.start("secret")),
+                            value.group("secret")))
+            .ifPresent(value -> mark(value, found));
+      }
+    }
+    for (Pattern pattern : WITHOUT_NAME) {
+      for (Matcher value = pattern.matcher(text); value.find(); ) {
+        mark(value, found);
+      }
+    }
+    return found;
+  }
+
+  /** As in {@code token=17} and {@code auth: failed}. */
+  private static boolean isProse(String separator, String value) {
+    return separator.equals(": ") ? isCommon(value) : NUMBER.matcher(value).matches();
+  }
+
+  private static void mark(Matcher value, BitSet found) {
+    String secret = value.group("secret");
+    if (!NO_VALUE.matcher(secret).matches() && !Secrets.MASK.equals("[" + secret + "]")) {
+      found.set(value.start("secret"), value.end("secret"));
+    }
+  }
+
+  private static Optional<Matcher> valueAfter(Matcher name, String text) {
+    List<Pattern> separators = new ArrayList<>(List.of(ASSIGNMENT));
+    if (name.group().startsWith("-") || name.group().matches("requirepass|masterauth")) {
+      separators.add(AFTER_FLAG);
+    } else if (name.start() == 0 || text.charAt(name.start() - 1) == '\n') {
+      separators.add(BEFORE_LAST_WORD);
+    }
+    List<Pattern> values =
+        List.of(QUOTED, BRACED, HEADER.matcher(name.group()).find() ? REST_OF_HEADER : BARE);
+    return first(separators, text, name.end())
+        .flatMap(separator -> first(values, text, separator.end()))
+        .or(() -> first(List.of(ELEMENT), text, name.end()));
+  }
+
+  private static Optional<Matcher> first(List<Pattern> patterns, String text, int at) {
+    return patterns.stream()
+        .map(each -> each.matcher(text).region(at, text.length()).useTransparentBounds(true))
+        .filter(Matcher::lookingAt)
+        .findFirst();
+  }
+}

@@ -1,0 +1,171 @@
+package dev.ordeal.report.secret;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Masks secrets in texts that are stored or reported. A secret is recognized by its surroundings,
+ * as in {@code password=x}, or because this JVM has learned its value from a setting, a file or its
+ * environment.
+ */
+public final class Secrets {
+  /** What stands in place of a secret. */
+  public static final String MASK = "[masked]";
+
+  private static final int SHORTEST = 6;
+  private static final int LONGEST = 16_384;
+  private static final Pattern PATH_OR_TEMPLATE = Pattern.compile("\\.?/[a-z\\d_./-]*+|.*\\$\\{.*");
+  private static final Pattern SCHEME = Pattern.compile("(?i)^(bearer|basic|token|apikey) ");
+  private static final NavigableSet<String> KNOWN = new TreeSet<>();
+
+  /** Hashes of how the known values begin, so that their number does not slow a search. */
+  private static final BitSet BEGINNINGS = new BitSet();
+
+  static {
+    learn(System.getenv());
+    System.getProperties()
+        .stringPropertyNames()
+        .forEach(name -> learn(name, System.getProperty(name, "")));
+  }
+
+  private Secrets() {}
+
+  /** Remembers the secrets among named values. */
+  public static void learn(Map<String, ?> values) {
+    values.forEach((name, value) -> learn(name, String.valueOf(value)));
+  }
+
+  /** Remembers a value if its name calls it a secret, and any secrets within it. */
+  public static void learn(String name, String value) {
+    if (SecretSyntax.isSecret(name, value)) {
+      remember(value);
+    }
+    BitSet found = SecretSyntax.find(value);
+    for (int from = found.nextSetBit(0);
+        from >= 0;
+        from = found.nextSetBit(found.nextClearBit(from))) {
+      remember(value.substring(from, found.nextClearBit(from)));
+    }
+  }
+
+  /** Remembers the secrets of a command line, or of a list of {@code NAME=value}. */
+  public static void learn(List<String> words) {
+    String flag = "";
+    for (String word : words) {
+      String[] pair = word.split("=", 2);
+      if (pair.length == 2 && pair[0].matches("[\\w.-]++")) {
+        learn(pair[0], pair[1]);
+      }
+      learn(word.startsWith("-") ? "" : flag, word);
+      flag = word.matches("-[\\w.-]++") ? word : "";
+    }
+    learn("", String.join(" ", words.stream().filter(word -> !word.contains("=")).toList()));
+  }
+
+  /** Remembers a secret, also as URLs and JSON write it. */
+  public static void remember(String secret) {
+    secret
+        .lines()
+        .filter(line -> line.length() <= LONGEST)
+        .map(line -> SCHEME.matcher(line.strip()).replaceFirst(""))
+        .filter(Secrets::isDistinct)
+        .flatMap(
+            line ->
+                Stream.of(
+                    line,
+                    decoded(line),
+                    URLEncoder.encode(line, UTF_8),
+                    new String(JsonStringEncoder.getInstance().quoteAsString(line))))
+        .forEach(Secrets::add);
+  }
+
+  private static String decoded(String text) {
+    try {
+      return URLDecoder.decode(text, UTF_8);
+    } catch (IllegalArgumentException notOfUrl) {
+      return text;
+    }
+  }
+
+  /** To mask each "postgres" would ruin a log, and give the password away too. */
+  private static boolean isDistinct(String value) {
+    return value.length() >= SHORTEST
+        && !value.contains(MASK)
+        && !SecretSyntax.isCommon(value)
+        && !PATH_OR_TEMPLATE.matcher(value).matches();
+  }
+
+  /** Adds one of the {@link #known} values of another JVM. */
+  public static synchronized void add(String value) {
+    if (isDistinct(value)) {
+      KNOWN.add(value);
+      BEGINNINGS.set(beginning(value, 0));
+    }
+  }
+
+  /** Returns the values that are masked wherever they occur. */
+  public static synchronized List<String> known() {
+    return List.copyOf(KNOWN);
+  }
+
+  private static int beginning(String text, int at) {
+    return ((text.charAt(at) * 31 + text.charAt(at + 1)) * 31 + text.charAt(at + 2)) & 0xffff;
+  }
+
+  private static synchronized void markKnown(String text, BitSet found) {
+    for (int at = 0; at + SHORTEST <= text.length(); at++) {
+      if (BEGINNINGS.get(beginning(text, at))) {
+        String prefix = text.substring(at, at + SHORTEST);
+        for (String value : KNOWN.subSet(prefix, prefix + Character.MAX_VALUE)) {
+          if (text.startsWith(value, at)) {
+            found.set(at, at + value.length());
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns a text without its secrets. */
+  public static String masked(String text) {
+    BitSet found = SecretSyntax.find(text);
+    markKnown(text, found);
+    if (found.isEmpty()) {
+      return text;
+    }
+    StringBuilder masked = new StringBuilder();
+    int end = 0;
+    for (int from = found.nextSetBit(0); from >= 0; from = found.nextSetBit(end)) {
+      masked.append(text, end, from).append(MASK);
+      end = found.nextClearBit(from);
+    }
+    return masked.append(text, end, text.length()).toString();
+  }
+
+  /** Returns the value of a setting or a property without its secrets. */
+  public static String masked(String name, String value) {
+    return SecretSyntax.isSecret(name, value) ? MASK : masked(value);
+  }
+
+  /** Returns settings, as JSON values, without their secrets. */
+  public static Map<String, Object> masked(Map<String, Object> settings) {
+    learn(settings);
+    Map<String, Object> masked = new LinkedHashMap<>(settings);
+    masked.replaceAll(
+        (name, value) -> {
+          String shown = masked(name, String.valueOf(value));
+          return shown.equals(String.valueOf(value)) ? value : shown;
+        });
+    return masked;
+  }
+}
