@@ -27,8 +27,11 @@ public final class Limits {
   /** The columns of a table, as in Excel. */
   public static final int COLUMNS = 16_384;
 
-  /** The size of a YAML file. */
+  /** The size of a YAML file, and of its texts with the aliases written out. */
   public static final int YAML_BYTES = 3 << 20;
+
+  /** The keys and values of a YAML file, with its aliases written out. */
+  public static final int YAML_VALUES = 100_000;
 
   /** The size of a scenario. */
   public static final int SCENARIO_BYTES = 16 << 20;

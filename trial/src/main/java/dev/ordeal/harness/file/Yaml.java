@@ -2,31 +2,24 @@ package dev.ordeal.harness.file;
 
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
+import dev.ordeal.report.secret.Secrets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
-import org.snakeyaml.engine.v2.common.Anchor;
-import org.snakeyaml.engine.v2.events.AliasEvent;
-import org.snakeyaml.engine.v2.events.CollectionEndEvent;
-import org.snakeyaml.engine.v2.events.CollectionStartEvent;
-import org.snakeyaml.engine.v2.events.Event;
-import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /** Reads YAML 1.2 into values that know their position in the file. */
 public final class Yaml {
-  private static final Pattern LONG_NUMBER =
-      Pattern.compile("[-+.\\d]{" + (Limits.DIGITS + 1) + ",}");
 
   private Yaml() {}
 
@@ -61,10 +54,12 @@ public final class Yaml {
             // Fields reports both with a better message.
             .setAllowDuplicateKeys(true)
             .setAllowNonScalarKeys(true)
+            .setMaxAliasesForCollections(Limits.YAML_VALUES)
             .build();
     try {
-      checkLimits(name, new Parse(settings).parseString(text));
+      new Parse(settings).parseString(text).forEach(new YamlLimits(name)::accept);
       Optional<Node> root = new Compose(settings).composeString(text);
+      root.ifPresent(node -> learnSecrets("", node));
       return new Value(
           name, root.orElseThrow(() -> new FileException(name + ":1:1: the file is empty")));
     } catch (MarkedYamlEngineException e) {
@@ -82,28 +77,23 @@ public final class Yaml {
     }
   }
 
-  /** Refuses what the library would follow without end, or until the stack ends. */
-  private static void checkLimits(String name, Iterable<Event> events) {
-    Deque<Optional<Anchor>> open = new ArrayDeque<>();
-    for (Event event : events) {
-      if (event instanceof CollectionStartEvent start) {
-        open.push(start.getAnchor());
-      } else if (event instanceof CollectionEndEvent) {
-        open.pop();
-      } else if (event instanceof AliasEvent alias && open.contains(alias.getAnchor())) {
-        throw new FileException(
-            place(name, event.getStartMark())
-                + "*"
-                + alias.getAlias().getValue()
-                + " refers to a value that it is part of");
-      } else if (event instanceof ScalarEvent scalar
-          && LONG_NUMBER.matcher(scalar.getValue()).matches()) {
-        throw new FileException(place(name, event.getStartMark()) + Limits.TOO_MANY_DIGITS);
-      }
-      if (open.size() > Limits.DEPTH) {
-        throw new FileException(place(name, event.getStartMark()) + Limits.TOO_DEEP);
-      }
+  private static void learnSecrets(String key, Node node) {
+    if (node instanceof MappingNode mapping) {
+      mapping
+          .getValue()
+          .forEach(each -> learnSecrets(scalar(each.getKeyNode()), each.getValueNode()));
+    } else if (node instanceof SequenceNode list) {
+      Secrets.learn(list.getValue().stream().map(Yaml::scalar).toList());
+      list.getValue().stream()
+          .filter(each -> !(each instanceof ScalarNode))
+          .forEach(each -> learnSecrets("", each));
+    } else {
+      Secrets.learn(key, scalar(node));
     }
+  }
+
+  private static String scalar(Node node) {
+    return node instanceof ScalarNode scalar ? scalar.getValue() : "";
   }
 
   /** Names what copying from a page leaves in a file. */

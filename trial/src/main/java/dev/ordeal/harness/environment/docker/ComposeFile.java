@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import java.io.IOException;
@@ -38,6 +39,10 @@ public record ComposeFile(List<Path> files) {
       if (!Files.isRegularFile(file)) {
         throw EnvironmentException.refusal("cannot read " + file + ": there is no such file");
       }
+    }
+    Optional<String> tooLarge = ComposeLimits.refusal(files);
+    if (tooLarge.isPresent()) {
+      throw EnvironmentException.refusal(tooLarge.get());
     }
     List<String> compose = command("ordeal");
     Value all = Yaml.parse(toString(), config(compose, "config")).entries().get("services");
