@@ -68,9 +68,17 @@ public record SimulatorJvm(Path java) {
    * Finds JDK 25: where the property or the variable says, beside the JDK that runs this, or where
    * GitHub Actions has it.
    *
-   * @throws IllegalStateException if there is none; the message says how to get it
+   * @throws IllegalStateException if there is none, or this is not Linux; the message says what to
+   *     do
    */
   public static SimulatorJvm find() {
+    String system = System.getProperty("os.name");
+    if (!system.equals("Linux")) {
+      throw new IllegalStateException(
+          "simulating Java programs needs Linux, not "
+              + system
+              + ": run Ordeal in a Linux container or virtual machine");
+    }
     String named = System.getProperty(PROPERTY, System.getenv(VARIABLE));
     if (named != null) {
       Path home = Path.of(named);
