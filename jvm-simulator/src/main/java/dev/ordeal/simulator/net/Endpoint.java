@@ -16,10 +16,9 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.channels.NotYetConnectedException;
 import java.nio.channels.SelectionKey;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** One side of a TCP connection. All calls come from the one running thread, so it has no locks. */
 final class Endpoint extends Waiters implements Awaited {
@@ -27,33 +26,30 @@ final class Endpoint extends Waiters implements Awaited {
     NEW,
     CONNECTING,
     CONNECTED,
-    REFUSED
+    FAILED
   }
 
   /** How often TCP asks whether a full window has opened. */
   private static final long PROBE_NANOS = 1_000_000_000L;
 
-  /** After this time Linux gives up to connect. */
-  private static final long CONNECT_NANOS = 127_000_000_000L;
-
+  private final SocketOptionValues options;
+  private final ReceivedBytes received = new ReceivedBytes();
   private HostNetwork host;
   private HostNetwork remoteHost;
   private InetSocketAddress local;
   private InetSocketAddress remote;
   private Endpoint peer;
   private State state = State.NEW;
+  private Handshake handshake;
+  private Sender sender;
+  private KeepAlive keepAlive;
+  private Window window;
 
-  /** Received data that was not read yet; the first array is read up to an offset. */
-  private final Deque<byte[]> received = new ArrayDeque<>();
+  /** Why it could not connect. */
+  private String failure;
 
-  private int offset;
-  private int available;
-
-  /** Bytes on their way to the peer, or not read there. */
-  private int unread;
-
-  /** When the last packet arrives, because TCP keeps the order. */
-  private long lastArrival;
+  /** Whether a time-out is still to be reported, which Linux does to one call only. */
+  private boolean timedOut;
 
   /** Whether the program has begun to connect, and does not know yet that it is connected. */
   private boolean unfinished;
@@ -70,6 +66,28 @@ final class Endpoint extends Waiters implements Awaited {
   private boolean outputShut;
   private boolean inputShut;
 
+  Endpoint() {
+    this(new SocketOptionValues());
+  }
+
+  Endpoint(SocketOptionValues options) {
+    this.options = options;
+    options.onChange(this::applyOptions);
+  }
+
+  SocketOptionValues options() {
+    return options;
+  }
+
+  Sender sender() {
+    return sender;
+  }
+
+  /** Returns whether the program has closed it, but the kernel still has it. */
+  boolean isOrphan() {
+    return closed && !vanished;
+  }
+
   @Override
   public Optional<String> awaitedHost() {
     return Optional.ofNullable(remoteHost).map(HostNetwork::name);
@@ -84,7 +102,7 @@ final class Endpoint extends Waiters implements Awaited {
   }
 
   int available() {
-    return available;
+    return received.available();
   }
 
   boolean isConnected() {
@@ -127,41 +145,65 @@ final class Endpoint extends Waiters implements Awaited {
     state = State.CONNECTING;
     unfinished = true;
     host.opened(this);
-    lastArrival = host.to(remoteHost).connect(this::arrive);
+    handshake = new Handshake(this, host, remoteHost);
+    handshake.begin();
   }
 
-  /** Runs at the other host when the request to connect arrives. */
-  private void arrive() {
-    Listener listener = remoteHost.listener(remote.getPort());
-    if (listener == null || !listener.isAt(remote.getAddress())) {
-      remoteHost.to(host).send(0, this::refused);
-      return;
+  /** Repeats its request to connect, if that is still unanswered. */
+  void repeatHandshake() {
+    if (handshake != null) {
+      handshake.repeat();
     }
-    Endpoint other = new Endpoint();
+  }
+
+  /** Creates the server's side, which inherits the options of the socket that listens. */
+  Endpoint createPeer(SocketOptionValues inherited) {
+    Endpoint other = new Endpoint(inherited.copy());
     other.host = remoteHost;
     other.remoteHost = host;
     other.local = remote;
     other.remote = local;
-    other.peer = this;
-    other.state = State.CONNECTED;
-    remoteHost.opened(other);
-    other.send(() -> accepted(other));
-    listener.connected(other);
+    other.pairWith(this);
+    pairWith(other);
+    return other;
   }
 
-  private void refused() {
-    state = State.REFUSED;
-    changed();
-  }
-
-  private void accepted(Endpoint other) {
+  private void pairWith(Endpoint other) {
     peer = other;
-    if (closed) {
-      other.wasReset();
-      return;
+    sender = new Sender(this, host.to(remoteHost));
+    keepAlive = new KeepAlive(this, host.to(remoteHost));
+    window = new Window(host, options, other.options);
+  }
+
+  void established() {
+    if (!closed) {
+      state = State.CONNECTED;
+      applyOptions();
+      changed();
     }
-    state = State.CONNECTED;
+  }
+
+  void notEstablished(String reason) {
+    state = State.FAILED;
+    failure = reason;
     changed();
+  }
+
+  private void applyOptions() {
+    if (isConnected() && !isGone() && !reset) {
+      keepAlive.configure();
+      changeWindow(Window::resize);
+      peer.changeWindow(Window::resize);
+    }
+  }
+
+  private void changeWindow(Consumer<Window> change) {
+    boolean wasFull = window.isFull();
+    change.accept(window);
+    if (wasFull && !window.isFull()) {
+      changed();
+    }
+    watchWindow();
   }
 
   /**
@@ -171,15 +213,11 @@ final class Endpoint extends Waiters implements Awaited {
    */
   void connect(InetSocketAddress to, long timeoutMillis) throws IOException {
     open(to);
-    long limit = timeoutMillis > 0 ? timeoutMillis * 1_000_000 : CONNECT_NANOS;
-    long deadline = CurrentLoop.get().now() + limit;
+    long deadline = timeoutMillis > 0 ? CurrentLoop.get().now() + timeoutMillis * 1_000_000 : 0;
     while (state == State.CONNECTING && !closed) {
       if (!await(deadline)) {
         close(false);
-        if (timeoutMillis > 0) {
-          throw new SocketTimeoutException("Connect timed out");
-        }
-        throw new ConnectException("Connection timed out");
+        throw new SocketTimeoutException("Connect timed out");
       }
     }
     finishConnect();
@@ -190,9 +228,9 @@ final class Endpoint extends Waiters implements Awaited {
     if (closed) {
       throw new SocketException("Socket closed");
     }
-    if (state == State.REFUSED) {
+    if (state == State.FAILED) {
       close(false);
-      throw new ConnectException("Connection refused");
+      throw new ConnectException(failure);
     }
     if (state == State.CONNECTED && unfinished) {
       unfinished = false;
@@ -220,9 +258,10 @@ final class Endpoint extends Waiters implements Awaited {
       if (inputShut) {
         return -1;
       }
-      if (available > 0 || length == 0) {
+      if (available() > 0 || length == 0) {
         break;
       }
+      reportTimeOut();
       if (reset) {
         throw new SocketException("Connection reset");
       }
@@ -236,33 +275,16 @@ final class Endpoint extends Waiters implements Awaited {
         throw new SocketTimeoutException("Read timed out");
       }
     }
-    int read = take(into, from, length);
+    int read = received.take(into, from, length);
     if (peer != null) {
       peer.wasRead(read);
     }
     return read;
   }
 
-  private int take(byte[] into, int from, int length) {
-    int read = 0;
-    while (read < length && available > 0) {
-      byte[] first = received.element();
-      int count = Math.min(length - read, first.length - offset);
-      System.arraycopy(first, offset, into, from + read, count);
-      read += count;
-      offset += count;
-      available -= count;
-      if (offset == first.length) {
-        received.remove();
-        offset = 0;
-      }
-    }
-    return read;
-  }
-
   private void wasRead(int bytes) {
-    boolean full = unread >= host.window();
-    unread -= bytes;
+    boolean full = window.isFull();
+    window.read(bytes);
     if (full) {
       changed();
     }
@@ -275,13 +297,13 @@ final class Endpoint extends Waiters implements Awaited {
       return 0;
     }
     checkWritable();
-    boolean watched = (block || unread < host.window()) && Events.areWatched();
+    boolean watched = (block || !window.isFull()) && Events.areWatched();
     if (watched) {
-      Events.send(false, sender(), remoteHost.toString());
+      Events.send(false, threadName(), remoteHost.toString());
     }
     int written = block ? writeAlone(data, from, length) : put(data, from, length, false);
     if (watched && written > 0) {
-      Events.send(true, sender(), remoteHost.toString());
+      Events.send(true, threadName(), remoteHost.toString());
     }
     return written;
   }
@@ -310,19 +332,17 @@ final class Endpoint extends Waiters implements Awaited {
     int written = 0;
     while (written < length) {
       checkWritable();
-      int count = Math.min(length - written, host.window() - unread);
+      int count = Math.min(length - written, window.free());
       if (count > 1 && host.splitsPackets()) {
         count = host.to(remoteHost).firstPart(count);
       }
       if (count > 0) {
         byte[] packet = Arrays.copyOfRange(data, from + written, from + written + count);
         written += count;
-        unread += count;
+        window.written(count);
         Endpoint to = peer;
-        send(() -> to.receive(packet));
-        if (!probing) {
-          probeWhileFull();
-        }
+        sender.send(() -> to.receive(packet));
+        watchWindow();
       } else if (block) {
         await(0);
       } else {
@@ -332,20 +352,50 @@ final class Endpoint extends Waiters implements Awaited {
     return written;
   }
 
-  /** Otherwise a writer with a full window would never learn that its peer has lost power. */
-  private void probeWhileFull() {
-    probing = unread >= host.window() && !closed && !reset;
-    if (probing) {
-      Endpoint to = peer;
-      if (to.closed) {
-        send(() -> to.receive(new byte[0]));
+  private void watchWindow() {
+    if (!probing && window.isFull() && !isGone() && !reset) {
+      probing = true;
+      // Otherwise a writer with a full window would never learn that its peer has lost power.
+      if (peer.isGone()) {
+        sender.send(() -> peer.receive(new byte[0]));
       }
+      sender.expectAcknowledgement();
       ThreadLoop loop = CurrentLoop.get();
-      loop.at(loop.later(PROBE_NANOS), this::probeWhileFull);
+      loop.at(loop.later(PROBE_NANOS), this::probeWindow);
     }
   }
 
-  private static String sender() {
+  private void probeWindow() {
+    probing = false;
+    if (window.isFull()) {
+      changeWindow(Window::grow);
+    }
+  }
+
+  /** Lets a probe reach the peer's host, which answers with a reset if the socket is gone. */
+  void probePeer() {
+    if (peer.isGone() && !ended) {
+      peer.sender.send(
+          () -> {
+            if (!ended) {
+              wasReset();
+            }
+          });
+    }
+  }
+
+  private boolean isGone() {
+    return closed || vanished;
+  }
+
+  private void reportTimeOut() throws SocketException {
+    if (timedOut) {
+      timedOut = false;
+      throw new SocketException("Connection timed out");
+    }
+  }
+
+  private static String threadName() {
     return CurrentLoop.get().current().visible().getName();
   }
 
@@ -356,6 +406,7 @@ final class Endpoint extends Waiters implements Awaited {
     if (state != State.CONNECTED) {
       throw new NotYetConnectedException();
     }
+    reportTimeOut();
     if (reset) {
       throw new SocketException("Connection reset by peer");
     }
@@ -364,29 +415,34 @@ final class Endpoint extends Waiters implements Awaited {
     }
   }
 
-  private void send(Runnable arrive) {
-    lastArrival = host.to(remoteHost).send(lastArrival, arrive);
-  }
-
   private void receive(byte[] packet) {
-    if (closed) {
-      Endpoint sender = peer;
-      send(sender::wasReset);
+    if (isGone()) {
+      sendReset();
       return;
     }
+    keepAlive.heard();
+    peer.keepAlive.heard();
     received.add(packet);
-    available += packet.length;
     changed();
+  }
+
+  void sendReset() {
+    sender.send(peer::wasReset);
   }
 
   private void wasReset() {
-    reset = true;
-    changed();
+    if (!vanished) {
+      reset = true;
+      if (peer != null) {
+        keepAlive.stop();
+      }
+      changed();
+    }
   }
 
   private void receiveEnd() {
     if (vanished) {
-      send(peer::wasReset);
+      sendReset();
       return;
     }
     ended = true;
@@ -401,9 +457,9 @@ final class Endpoint extends Waiters implements Awaited {
   }
 
   void shutOutput() {
-    if (!outputShut && state == State.CONNECTED) {
+    if (!outputShut && peer != null) {
       outputShut = true;
-      send(peer::receiveEnd);
+      sender.send(peer::receiveEnd);
     }
   }
 
@@ -416,14 +472,46 @@ final class Endpoint extends Waiters implements Awaited {
     if (host != null) {
       host.closed(this);
     }
-    if (state == State.CONNECTED) {
-      if (abruptly || available > 0) {
-        send(peer::wasReset);
-      } else {
+    stopTimers();
+    if (peer != null && !vanished) {
+      Link link = host.to(remoteHost);
+      if (!abruptly && available() == 0) {
         shutOutput();
+      } else if (link.backsOff() && !link.isOpen()) {
+        // Linux does not repeat a reset.
+        forget();
+      } else {
+        sendReset();
       }
     }
     changed();
+  }
+
+  /** Gives up on a peer that does not answer, without telling it. */
+  void timeOut() {
+    timedOut = !reset && !vanished;
+    ended = true;
+    outputShut = true;
+    forget();
+    changed();
+  }
+
+  /** From now on, the kernel answers the peer as if the connection had never existed. */
+  private void forget() {
+    vanished = true;
+    stopTimers();
+    if (peer != null) {
+      sender.discard();
+    }
+  }
+
+  private void stopTimers() {
+    if (handshake != null) {
+      handshake.end();
+    }
+    if (peer != null) {
+      keepAlive.stop();
+    }
   }
 
   /** Breaks the connection on both sides, as a middlebox does that forgot it. */
@@ -437,19 +525,19 @@ final class Endpoint extends Waiters implements Awaited {
   /** Disappears with its machine, which sends nothing any more. */
   void vanish() {
     closed = true;
-    vanished = true;
+    forget();
   }
 
   /** Returns the operations that would not block, as {@link SelectionKey} has them. */
   int readyOperations() {
     int ready = 0;
-    if (available > 0 || ended || reset || closed) {
+    if (available() > 0 || ended || reset || closed) {
       ready |= SelectionKey.OP_READ;
     }
-    if ((isConnected() && unread < host.window()) || reset) {
+    if ((isConnected() && !window.isFull()) || reset || vanished) {
       ready |= SelectionKey.OP_WRITE;
     }
-    if (isConnected() || state == State.REFUSED) {
+    if (isConnected() || state == State.FAILED) {
       ready |= SelectionKey.OP_CONNECT;
     }
     return ready;

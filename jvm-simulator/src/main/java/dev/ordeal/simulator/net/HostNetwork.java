@@ -7,9 +7,8 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** The network of one host, as its kernel has it: ports, connections and links to other hosts. */
 public final class HostNetwork {
@@ -34,13 +33,14 @@ public final class HostNetwork {
   private final int index;
   private final InetAddress address;
   private final List<Link> links = new ArrayList<>();
-  private final Map<Integer, Listener> listeners = new TreeMap<>();
+  private final List<Listener> listeners = new ArrayList<>();
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<DatagramPort> datagramPorts = new ArrayList<>();
   private int nextPort = FIRST_FREE_PORT;
   private boolean down;
   private int window = USUAL_WINDOW;
   private boolean splitsPackets;
+  private boolean backsOff = true;
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
     this.internet = internet;
@@ -85,7 +85,7 @@ public final class HostNetwork {
 
   /** Returns whether a program listens on the port. */
   public boolean listens(int port) {
-    return listeners.containsKey(port);
+    return listeners.stream().anyMatch(listener -> listener.port() == port);
   }
 
   /** Returns the number of connections that are open or half open. */
@@ -93,7 +93,7 @@ public final class HostNetwork {
     return endpoints.size();
   }
 
-  /** Sets how many bytes its programs may send before the other side reads them. */
+  /** Sets how many unread bytes a new connection takes at first, unless its buffers are set. */
   public void setWindow(int bytes) {
     window = bytes;
   }
@@ -111,35 +111,63 @@ public final class HostNetwork {
     return splitsPackets;
   }
 
-  Listener listen(InetAddress at, int port) throws BindException {
+  /**
+   * Sets whether TCP doubles its wait after each retry, as it does unless told otherwise. Without
+   * that, all connections go on 200 ms after a heal.
+   */
+  public void setBackOff(boolean on) {
+    backsOff = on;
+  }
+
+  boolean backsOff() {
+    return backsOff;
+  }
+
+  /** Lets the connections that have backed off try again now. */
+  public void retransmit() {
+    if (backsOff) {
+      links.forEach(Link::resumeSenders);
+      endpoints.forEach(Endpoint::repeatHandshake);
+    }
+  }
+
+  Listener listen(InetAddress at, int port, int backlog, SocketOptionValues options)
+      throws BindException {
     int chosen = port == 0 ? freePort() : port;
     if (at != null && !has(at)) {
       throw new BindException("Cannot assign requested address: " + at);
     }
-    if (listeners.containsKey(chosen)) {
+    Listener listener = new Listener(this, new InetSocketAddress(at, chosen), backlog, options);
+    if (listeners.stream().anyMatch(listener::conflictsWith)) {
       throw new BindException("Address already in use");
     }
-    Listener listener =
-        new Listener(
-            this, at == null ? new InetSocketAddress(chosen) : new InetSocketAddress(at, chosen));
-    listeners.put(chosen, listener);
+    listeners.add(listener);
+    listeners.sort(Comparator.comparingInt(Listener::port));
     return listener;
   }
 
   void closed(Listener listener) {
-    listeners.remove(listener.port());
+    listeners.remove(listener);
   }
 
   int freePort() {
     do {
       nextPort = nextPort == LAST_PORT ? FIRST_FREE_PORT : nextPort + 1;
-    } while (listeners.containsKey(nextPort)
+    } while (listens(nextPort)
         || datagramPorts.stream().anyMatch(port -> port.local().getPort() == nextPort));
     return nextPort;
   }
 
-  Listener listener(int port) {
-    return listeners.get(port);
+  /** Returns who gets a connection; null if nobody. Those who share a port each get some. */
+  Listener listener(InetSocketAddress at, int clientPort) {
+    List<Listener> found = listeners.stream().filter(each -> each.address().equals(at)).toList();
+    if (found.isEmpty()) {
+      found =
+          listeners.stream()
+              .filter(each -> each.port() == at.getPort() && each.isAtAllAddresses())
+              .toList();
+    }
+    return found.isEmpty() ? null : found.get(clientPort % found.size());
   }
 
   void opened(Endpoint endpoint) {
@@ -195,7 +223,7 @@ public final class HostNetwork {
 
   /** Closes all sockets, as the kernel does when a process ends. */
   public void processEnded() {
-    for (Listener listener : List.copyOf(listeners.values())) {
+    for (Listener listener : List.copyOf(listeners)) {
       listener.close();
     }
     for (Endpoint endpoint : List.copyOf(endpoints)) {
@@ -207,7 +235,7 @@ public final class HostNetwork {
   /** Forgets all sockets without a word to anybody, as a machine without power. */
   public void powerOff() {
     setDown(true);
-    List.copyOf(listeners.values()).forEach(Listener::vanish);
+    List.copyOf(listeners).forEach(Listener::vanish);
     List.copyOf(endpoints).forEach(Endpoint::vanish);
     listeners.clear();
     endpoints.clear();

@@ -34,9 +34,12 @@ public final class Internet {
       hosts.add(host);
       List<Link> outgoing = new ArrayList<>();
       for (HostNetwork other : hosts) {
-        outgoing.add(new Link(loop, random.split(), other == host));
+        Link out = new Link(loop, random.split(), host, other == host);
+        outgoing.add(out);
         if (other != host) {
-          other.links().add(new Link(loop, random.split(), false));
+          Link back = new Link(loop, random.split(), other, false);
+          back.pairWith(out);
+          other.links().add(back);
         }
       }
       host.links().addAll(outgoing);

@@ -2,13 +2,14 @@ package dev.ordeal.simulator.net;
 
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
  * One direction between two hosts. What is sent while it is cut arrives after it is healed, since
- * TCP sends it again.
+ * TCP sends it again: at the next retry of each {@link Sender}, or without back-off all at once.
  */
 final class Link {
   private static final long FASTEST_NANOS = 100_000;
@@ -16,16 +17,19 @@ final class Link {
   private static final long TO_ITSELF_NANOS = 10_000;
 
   /** The time after which TCP sends a lost packet again, at first. */
-  private static final long RETRANSMISSION_NANOS = 200_000_000;
+  static final long RETRANSMISSION_NANOS = 200_000_000;
 
   private static final int MOST_RETRANSMISSIONS = 8;
   private static final int SPLIT_ONE_IN = 4;
 
   private final ThreadLoop loop;
   private final SplittableRandom random;
+  private final HostNetwork from;
   private final boolean toItself;
   private final Deque<Runnable> held = new ArrayDeque<>();
   private final Storm storm = new Storm();
+  private final List<Sender> stalled = new ArrayList<>();
+  private Link back = this;
   private boolean cut;
   private boolean down;
   private int changes;
@@ -42,17 +46,23 @@ final class Link {
    */
   private long lastDatagram;
 
-  Link(ThreadLoop loop, SplittableRandom random, boolean toItself) {
+  Link(ThreadLoop loop, SplittableRandom random, HostNetwork from, boolean toItself) {
     this.loop = loop;
     this.random = random;
+    this.from = from;
     this.toItself = toItself;
   }
 
+  void pairWith(Link opposite) {
+    back = opposite;
+    opposite.back = this;
+  }
+
   /**
-   * Sends a packet.
+   * Lets a packet travel. The caller decides at its arrival what a cut does to it.
    *
    * @param notBefore when the previous packet of the same stream arrives
-   * @return when it arrives, unless the link is cut then
+   * @return when it arrives
    */
   long send(long notBefore, Runnable arrive) {
     long at = Math.max(notBefore + 1, loop.now() + latency());
@@ -61,15 +71,22 @@ final class Link {
         at,
         () -> {
           if (failures == before) {
-            arrived(arrive);
+            arrive.run();
           }
         });
     return at;
   }
 
-  /** Sends the first packet of a connection, and returns when it arrives. */
-  long connect(Runnable arrive) {
-    return send(loop.now() + storm.connect(loop.now()), arrive);
+  /** Sends a packet that arrives even if the sender's power fails, and returns when. */
+  long sendSurely(Runnable arrive) {
+    long at = loop.now() + latency();
+    loop.at(at, arrive);
+    return at;
+  }
+
+  /** Sends the first packet of a connection. */
+  void connect(Runnable arrive) {
+    send(loop.now() + storm.connect(loop.now()), arrive);
   }
 
   /** Returns how many of at least two bytes travel in the first packet; mostly all. */
@@ -92,11 +109,46 @@ final class Link {
     return nanos;
   }
 
-  private void arrived(Runnable packet) {
-    if (cut || down || !held.isEmpty()) {
-      held.add(packet);
-    } else {
-      packet.run();
+  boolean isOpen() {
+    return !cut && !down;
+  }
+
+  boolean isOpenBothWays() {
+    return isOpen() && back.isOpen();
+  }
+
+  /** Returns whether a packet arrives within the usual time. */
+  boolean isHealthy() {
+    return !holdsPackets() && delay == 0 && jitter == 0 && loss == 0;
+  }
+
+  /** Draws whether a single packet and its answer both get through. */
+  boolean answersProbe() {
+    return isOpenBothWays() && !happens(loss) && !back.happens(back.loss);
+  }
+
+  boolean backsOff() {
+    return from.backsOff();
+  }
+
+  boolean holdsPackets() {
+    return !isOpen() || !held.isEmpty();
+  }
+
+  /** Keeps a packet until shortly after the heal. */
+  void hold(Runnable packet) {
+    held.add(packet);
+  }
+
+  /** Returns the senders that wait for an acknowledgement. */
+  List<Sender> stalled() {
+    return stalled;
+  }
+
+  /** Lets those senders go on now, if they can. */
+  void resumeSenders() {
+    if (isOpenBothWays()) {
+      List.copyOf(stalled).forEach(Sender::resume);
     }
   }
 
@@ -116,6 +168,7 @@ final class Link {
   /** Loses what is on its way and what the sender would send again, since its power failed. */
   void forget() {
     failures++;
+    List.copyOf(stalled).forEach(Sender::discard);
     held.clear();
   }
 
@@ -140,6 +193,11 @@ final class Link {
       List<Runnable> packets = List.copyOf(held);
       held.clear();
       packets.forEach(Runnable::run);
+      for (Link link : List.of(this, back)) {
+        if (!link.backsOff()) {
+          link.resumeSenders();
+        }
+      }
     }
   }
 

@@ -1,20 +1,34 @@
 package dev.ordeal.simulator.net;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** A port on which a program accepts connections. */
 final class Listener extends Waiters {
+  /** What the JDK asks for if the program names no backlog. */
+  private static final int USUAL_BACKLOG = 50;
+
+  /** Linux's {@code somaxconn}. */
+  private static final int LARGEST_BACKLOG = 4096;
+
   private final HostNetwork host;
   private final InetSocketAddress address;
   private final Deque<Endpoint> backlog = new ArrayDeque<>();
+  private final int limit;
+  private final SocketOptionValues options;
   private boolean closed;
 
-  Listener(HostNetwork host, InetSocketAddress address) {
+  Listener(HostNetwork host, InetSocketAddress address, int limit, SocketOptionValues options) {
     this.host = host;
     this.address = address;
+    this.limit = limit < 1 ? USUAL_BACKLOG : Math.min(limit, LARGEST_BACKLOG);
+    this.options = options;
+  }
+
+  SocketOptionValues options() {
+    return options;
   }
 
   int port() {
@@ -25,9 +39,23 @@ final class Listener extends Waiters {
     return address;
   }
 
-  /** Returns whether it accepts connections to the given address of its host. */
-  boolean isAt(InetAddress at) {
-    return address.getAddress().isAnyLocalAddress() || address.getAddress().equals(at);
+  boolean isAtAllAddresses() {
+    return address.getAddress().isAnyLocalAddress();
+  }
+
+  boolean conflictsWith(Listener other) {
+    return port() == other.port()
+        && (isAtAllAddresses() || other.isAtAllAddresses() || address.equals(other.address))
+        && !(sharesPort() && other.sharesPort());
+  }
+
+  private boolean sharesPort() {
+    return options.get(StandardSocketOptions.SO_REUSEPORT);
+  }
+
+  /** Linux queues one connection more than it was asked to. */
+  boolean isFull() {
+    return backlog.size() > limit;
   }
 
   boolean isClosed() {
@@ -44,6 +72,13 @@ final class Listener extends Waiters {
   }
 
   void connected(Endpoint endpoint) {
+    if (closed) {
+      endpoint.vanish();
+      endpoint.sendReset();
+      return;
+    }
+    host.opened(endpoint);
+    endpoint.established();
     backlog.add(endpoint);
     changed();
   }

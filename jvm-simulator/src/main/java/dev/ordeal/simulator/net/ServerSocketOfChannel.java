@@ -15,7 +15,8 @@ final class ServerSocketOfChannel extends ServerSocket {
   private final SimulatedServerSocketChannel channel;
   private int timeoutMillis;
 
-  ServerSocketOfChannel(SimulatedServerSocketChannel channel) throws IOException {
+  ServerSocketOfChannel(SimulatedServerSocketChannel channel, SocketOptionValues options) {
+    super(new SimulatedSocket(options));
     this.channel = channel;
   }
 
@@ -82,10 +83,4 @@ final class ServerSocketOfChannel extends ServerSocket {
   public synchronized int getSoTimeout() {
     return timeoutMillis;
   }
-
-  @Override
-  public void setReuseAddress(boolean on) {}
-
-  @Override
-  public void setReceiveBufferSize(int size) {}
 }

@@ -2,7 +2,6 @@ package dev.ordeal.simulator.net;
 
 import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketAddress;
@@ -49,7 +48,11 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
     InetSocketAddress at = (InetSocketAddress) address;
     listener =
         HostNetwork.here()
-            .listen(at == null ? null : at.getAddress(), at == null ? 0 : at.getPort());
+            .listen(
+                at == null ? null : at.getAddress(),
+                at == null ? 0 : at.getPort(),
+                backlog,
+                options);
     beforeBinding.moveTo(listener);
     return this;
   }
@@ -113,11 +116,7 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
   @Override
   public ServerSocket socket() {
     if (socket == null) {
-      try {
-        socket = new ServerSocketOfChannel(this);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      socket = new ServerSocketOfChannel(this, options);
     }
     return socket;
   }

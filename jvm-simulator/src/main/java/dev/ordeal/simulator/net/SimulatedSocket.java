@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** A socket of {@code java.net} in the simulated network. */
 public final class SimulatedSocket extends SocketImpl {
-  private final SocketOptionValues options;
+  private SocketOptionValues options;
   private int timeoutMillis;
   private boolean urgentInline;
   private Endpoint endpoint;
@@ -49,7 +49,7 @@ public final class SimulatedSocket extends SocketImpl {
 
   @Override
   protected void listen(int backlog) throws IOException {
-    listener = HostNetwork.here().listen(bound, localport);
+    listener = HostNetwork.here().listen(bound, localport, backlog, options);
     localport = listener.port();
     // For a server, this is its own address.
     address = bound;
@@ -70,7 +70,7 @@ public final class SimulatedSocket extends SocketImpl {
     if (closed) {
       throw new SocketException("Socket closed");
     }
-    endpoint = new Endpoint();
+    endpoint = new Endpoint(options);
     if (localport != 0) {
       endpoint.bind(new InetSocketAddress(bound, localport));
     }
@@ -98,6 +98,7 @@ public final class SimulatedSocket extends SocketImpl {
     }
     SimulatedSocket socket = (SimulatedSocket) accepted;
     socket.endpoint = listener.next();
+    socket.options = socket.endpoint.options();
     socket.showAddresses();
   }
 

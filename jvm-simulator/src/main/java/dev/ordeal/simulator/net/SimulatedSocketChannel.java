@@ -23,7 +23,7 @@ import java.util.Set;
 final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   private static final int MOST_AT_ONCE = 1 << 16;
 
-  private final SocketOptionValues options = new SocketOptionValues();
+  private final SocketOptionValues options;
   private final Endpoint endpoint;
   private Socket socket;
 
@@ -33,6 +33,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   SimulatedSocketChannel(SelectorProvider provider, Endpoint endpoint) {
     super(provider);
     this.endpoint = endpoint;
+    this.options = endpoint.options();
   }
 
   Endpoint endpoint() {

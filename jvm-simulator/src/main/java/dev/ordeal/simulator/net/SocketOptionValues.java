@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
-/** A socket's options: remembered, though only SO_LINGER and those of UDP have an effect. */
+/** A socket's options. TCP ignores TCP_NODELAY, TCP_QUICKACK, SO_REUSEADDR and IP_TOS. */
 final class SocketOptionValues {
   static final Set<SocketOption<?>> SUPPORTED =
       Set.of(
@@ -44,6 +44,7 @@ final class SocketOptionValues {
 
   private final Map<String, Object> values = new HashMap<>();
   private Set<SocketOption<?>> supported = SUPPORTED;
+  private Runnable changed = () -> {};
 
   static SocketOptionValues ofDatagrams() {
     SocketOptionValues options = new SocketOptionValues();
@@ -58,6 +59,21 @@ final class SocketOptionValues {
   <T> void set(SocketOption<T> option, T value) {
     check(option);
     values.put(option.name(), value);
+    changed.run();
+  }
+
+  void onChange(Runnable listener) {
+    changed = listener;
+  }
+
+  boolean isSet(SocketOption<?> option) {
+    return values.containsKey(option.name());
+  }
+
+  SocketOptionValues copy() {
+    SocketOptionValues copy = new SocketOptionValues();
+    copy.values.putAll(values);
+    return copy;
   }
 
   <T> T get(SocketOption<T> option) {

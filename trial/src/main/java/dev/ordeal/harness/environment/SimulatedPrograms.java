@@ -15,6 +15,12 @@ public interface SimulatedPrograms {
   /** Stops all threads of the clients until {@code untilNanos}, in the loop's time. */
   void pauseClients(long untilNanos);
 
+  /**
+   * Lets TCP try again now wherever it has backed off. Call it before judging a recovery, since the
+   * next retry can be two minutes away.
+   */
+  default void retransmit() {}
+
   /** Makes the next question for the leaders go to the nodes, however recent the last one was. */
   void forgetLeaders();
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
@@ -20,6 +21,9 @@ final class Patience {
 
   /** A system need not work with slow disks and links, so they end after this time. */
   private static final long SLOW_NANOS = 30 * SECOND;
+
+  /** Nor is it to blame for the back-off of TCP, which ends after this time. */
+  private static final long BACK_OFF_NANOS = 10 * SECOND;
 
   /** How long to wait where no answer is promised. */
   private static final long SHORT_PATIENCE_NANOS = 20 * SECOND;
@@ -159,6 +163,9 @@ final class Patience {
       if (waited() >= (isPromised ? Standstill.PATIENCE_NANOS : SHORT_PATIENCE_NANOS)) {
         served.accept(false);
         return;
+      }
+      if (waited() > BACK_OFF_NANOS && deployment instanceof SimulatedPrograms programs) {
+        programs.retransmit();
       }
       long pause = Math.min(FIRST_PAUSE_NANOS << Math.min(tries - 1, 4), SECOND);
       if (waited() > SLOW_NANOS) {

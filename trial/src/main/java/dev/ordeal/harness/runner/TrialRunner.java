@@ -374,6 +374,9 @@ final class TrialRunner {
     phase = "settling";
     healed = script.heal().core(deployment.cluster().nodes());
     boolean promised = script.heal().isOfAll() || Standstill.servesWithMajority(target);
+    if (deployment instanceof SimulatedPrograms programs) {
+      programs.retransmit();
+    }
     if (deployment instanceof SimulatedPrograms && promised) {
       new Recovery(scheduler, deployment, readiness, healed)
           .await(

@@ -389,6 +389,9 @@ final class Walker implements Walk.Position {
                 clients.change(),
                 "write",
                 served -> read(node, clients.missingReads(node), rest));
+    if (trial.deployment() instanceof SimulatedPrograms programs) {
+      programs.retransmit();
+    }
     after(CATCH_UP_NANOS, () -> each(lacking, writeAndRead, done));
   }
 

@@ -50,7 +50,8 @@ class SimEnvironmentTests {
       }
     }
     assertThat(names)
-        .containsExactly("asserts", "disk", "interleaving", "shortReads", "steps", "window");
+        .containsExactly(
+            "asserts", "backOff", "disk", "interleaving", "shortReads", "steps", "window");
     assertThat(new SimEnvironment().quieter(program)).isEmpty();
   }
 

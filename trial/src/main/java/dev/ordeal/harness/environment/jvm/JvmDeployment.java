@@ -51,6 +51,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final ClientHost clients;
   private final Map<String, JvmMachine> machines = new LinkedHashMap<>();
   private final Map<String, Host> hosts = new LinkedHashMap<>();
+  private final Host clientHost;
   private final JvmNetwork network;
   private final JvmCluster cluster;
   private final ProgramWorld world;
@@ -73,7 +74,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       this.losesPower = isTest || plan.losesPower();
       addHosts(nodes);
       String own = isTest ? TestBed.HOST : "clients";
-      Host clientHost = simulation.addHost(own, directory.nodeDirectory(own));
+      this.clientHost = simulation.addHost(own, directory.nodeDirectory(own));
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
       Target fresh;
@@ -292,6 +293,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public String blame(String node) {
     return machines.get(node).blame();
+  }
+
+  @Override
+  public void retransmit() {
+    hosts.values().forEach(host -> host.network().retransmit());
+    clientHost.network().retransmit();
   }
 
   @Override

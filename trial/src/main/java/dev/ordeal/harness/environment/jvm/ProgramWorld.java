@@ -17,12 +17,13 @@ import java.util.SplittableRandom;
  * How the simulated world of Java programs behaves without faults.
  *
  * @param interleaving how threads take turns
- * @param window how many bytes a connection takes before the other side reads them
+ * @param window how many bytes a connection takes at first before the other side reads them
  * @param shortReads whether some writes travel in several packets
  * @param ext4 whether a power failure leaves what it may on ext4, instead of what was forced
  * @param asserts whether assertions are on in all nodes
  * @param steps the budget, after which a trial is given up
  * @param date the day on which the simulation starts, at midnight UTC
+ * @param backOff whether a connection waits for its next retry after a heal, instead of 200 ms
  */
 public record ProgramWorld(
     InterleavingKind interleaving,
@@ -31,7 +32,8 @@ public record ProgramWorld(
     boolean ext4,
     boolean asserts,
     long steps,
-    LocalDate date) {
+    LocalDate date,
+    boolean backOff) {
 
   /** The world of a trial that says nothing else. */
   public static final ProgramWorld DEFAULT =
@@ -54,6 +56,18 @@ public record ProgramWorld(
   private static final List<Integer> SMALL_WINDOWS = List.of(8 << 10, 64 << 10);
   private static final long STEPS_OF_SEARCH = 3_000_000;
 
+  /** Creates a world without back-off. */
+  public ProgramWorld(
+      InterleavingKind interleaving,
+      int window,
+      boolean shortReads,
+      boolean ext4,
+      boolean asserts,
+      long steps,
+      LocalDate date) {
+    this(interleaving, window, shortReads, ext4, asserts, steps, date, false);
+  }
+
   /** Returns a world for one trial of a search. */
   public static ProgramWorld drawn(SplittableRandom random) {
     return new ProgramWorld(
@@ -65,7 +79,8 @@ public record ProgramWorld(
         random.nextBoolean(),
         random.nextInt(4) == 0,
         STEPS_OF_SEARCH,
-        DEFAULT.date);
+        DEFAULT.date,
+        random.nextInt(4) == 0);
   }
 
   private Map<String, Object> all() {
@@ -77,6 +92,7 @@ public record ProgramWorld(
     all.put("asserts", asserts);
     all.put("steps", steps);
     all.put("date", date.toString());
+    all.put("backOff", backOff);
     return all;
   }
 
@@ -107,12 +123,13 @@ public record ProgramWorld(
         disk.equals("ext4"),
         flag(all, "asserts"),
         number(all, "steps", 1, Long.MAX_VALUE),
-        date(all.get("date")));
+        date(all.get("date")),
+        flag(all, "backOff"));
   }
 
   /** Returns a copy with another interleaving. */
   public ProgramWorld with(InterleavingKind other) {
-    return new ProgramWorld(other, window, shortReads, ext4, asserts, steps, date);
+    return new ProgramWorld(other, window, shortReads, ext4, asserts, steps, date, backOff);
   }
 
   private static long number(Map<String, Object> all, String name, long least, long most) {
@@ -164,6 +181,7 @@ public record ProgramWorld(
   void prepare(Host host) {
     host.setBeginning(date.atStartOfDay(ZoneOffset.UTC).toInstant());
     host.network().setWindow(window);
+    host.network().setBackOff(backOff);
     if (shortReads) {
       host.network().splitPackets();
     }

@@ -76,6 +76,13 @@ public final class TestBed {
     return others(node).mapToInt(network::resetConnections).sum();
   }
 
+  /** Turns the back-off of a node's TCP off for good. */
+  public void endBackOff(String node) {
+    HostNetwork network = deployment.host(node).network();
+    network.retransmit();
+    network.setBackOff(false);
+  }
+
   /** Returns whether a node has a connection to another host. */
   public boolean hasConnections(String node) {
     return others(node).anyMatch(deployment.host(node).network()::isConnectedTo);

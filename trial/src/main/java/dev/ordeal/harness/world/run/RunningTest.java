@@ -150,7 +150,7 @@ final class RunningTest {
     incidents.close(
         () -> {
           stage.faults().release(nodes, nodes, () -> {});
-          stage.faults().back(nodes, () -> {});
+          stage.faults().back(nodes, stage.deployment()::retransmit);
           stage.record(new Operation("heal", null, null), Completion.ok(null));
           awaitReady(nodes, then);
         });

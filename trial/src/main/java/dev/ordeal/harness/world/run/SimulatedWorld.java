@@ -72,6 +72,10 @@ record SimulatedWorld(RunningTest test) implements World {
 
   @Override
   public void hold(Service from, Service to) {
+    // With back-off, the other direction would stop too, and the release would come late.
+    for (Service each : List.of(from, to)) {
+      names(each).forEach(test.stage().deployment().testBed()::endBackOff);
+    }
     await(then -> test.stage().faults().hold(names(from), names(to), then));
   }
 
@@ -82,6 +86,7 @@ record SimulatedWorld(RunningTest test) implements World {
 
   @Override
   public void eventually(Duration limit, Check check) {
+    test.stage().deployment().retransmit();
     long end = test.stage().now() + limit.toNanos();
     for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
       try {

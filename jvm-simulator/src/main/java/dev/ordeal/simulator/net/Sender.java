@@ -1,0 +1,115 @@
+package dev.ordeal.simulator.net;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sends the packets of one side of a connection in order, repeats them, and gives up when Linux
+ * does. No acknowledgements travel: a packet counts as acknowledged if the link is open both ways.
+ */
+final class Sender {
+  private static final long LONGEST_WAIT_NANOS = 120_000_000_000L;
+
+  /** Linux's {@code tcp_retries2}, which amounts to 924.6 s. */
+  private static final int RETRIES = 15;
+
+  /** The retries of a socket that its program has closed, which amount to 102.2 s. */
+  private static final int ORPHAN_RETRIES = 8;
+
+  private final Endpoint endpoint;
+  private final Link link;
+  private final SocketTimer timer = new SocketTimer(this::retry);
+
+  /** The packets that wait for the next retry. Without back-off, the link holds them instead. */
+  private final List<Runnable> waiting = new ArrayList<>();
+
+  private long lastArrival;
+  private boolean stalled;
+  private boolean acknowledgementLost;
+  private int retries;
+  private int discards;
+
+  Sender(Endpoint endpoint, Link link) {
+    this.endpoint = endpoint;
+    this.link = link;
+  }
+
+  void send(Runnable packet) {
+    int before = discards;
+    lastArrival = link.send(lastArrival, () -> arrived(packet, before));
+  }
+
+  /** Sends a packet that no later fault can stop. */
+  void sendSurely(Runnable packet) {
+    lastArrival = link.sendSurely(packet);
+  }
+
+  private void arrived(Runnable packet, int before) {
+    if (before != discards) {
+      return;
+    }
+    expectAcknowledgement();
+    if (!waiting.isEmpty() || (stalled && link.backsOff() && (!link.isOpen() || retries > 0))) {
+      waiting.add(packet);
+    } else if (link.holdsPackets()) {
+      link.hold(
+          () -> {
+            if (before == discards) {
+              packet.run();
+            }
+          });
+    } else {
+      acknowledgementLost |= stalled;
+      packet.run();
+    }
+  }
+
+  /** Begins to count retries if no acknowledgement can come. */
+  void expectAcknowledgement() {
+    if (!stalled && !link.isOpenBothWays()) {
+      stalled = true;
+      retries = 0;
+      link.stalled().add(this);
+      timer.set(Link.RETRANSMISSION_NANOS);
+    }
+  }
+
+  boolean isStalled() {
+    return stalled;
+  }
+
+  private void retry() {
+    if (retries >= (link.backsOff() && endpoint.isOrphan() ? ORPHAN_RETRIES : RETRIES)) {
+      endpoint.timeOut();
+    } else if (link.isOpenBothWays()) {
+      resume();
+    } else {
+      retries++;
+      timer.set(Math.min(Link.RETRANSMISSION_NANOS << retries, LONGEST_WAIT_NANOS));
+    }
+  }
+
+  /** Delivers what has waited, now that the link is open both ways. */
+  void resume() {
+    List<Runnable> packets = List.copyOf(waiting);
+    if (acknowledgementLost) {
+      endpoint.probePeer();
+    }
+    endStall();
+    packets.forEach(Runnable::run);
+  }
+
+  /** Drops all packets that have not arrived. */
+  void discard() {
+    discards++;
+    endStall();
+  }
+
+  private void endStall() {
+    stalled = false;
+    acknowledgementLost = false;
+    waiting.clear();
+    timer.cancel();
+    link.stalled().remove(this);
+  }
+}
