@@ -346,7 +346,6 @@ public final class Host {
       defects.addAll(StuckThreads.of(loop, process));
       process.end(SimulatedProcess.KILLED);
     }
-    disk.commit();
   }
 
   /**

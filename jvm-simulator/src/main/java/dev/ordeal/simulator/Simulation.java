@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * {@link #run}. A JVM has one at a time, and must have been started by {@link SimulatorJvm}.
  */
 public final class Simulation implements AutoCloseable {
-  /** How often files that no longer change are written to disk. */
+  /** How often disks write back what was not forced. */
   private static final long WRITE_BACK_NANOS = 10_000_000_000L;
 
   /** Set by the agent when it has prepared this JVM. */

@@ -71,8 +71,48 @@ class DiskTests {
   void a_lock_ends_with_its_process() throws Exception {
     assertThat(
             Script.run(
-                "start n1 Disk lock", "wait 100", "kill n1", "start n1 Disk lock", "wait 100"))
+                "start n1 Disk lock",
+                "wait 100",
+                "kill n1",
+                "start n1 Disk lock-asynchronously",
+                "wait 100",
+                "kill n1",
+                "start n1 Disk lock",
+                "wait 100"))
         .filteredOn("n1: locked true"::equals)
-        .hasSize(2);
+        .hasSize(3);
+  }
+
+  @Test
+  void a_file_that_keeps_changing_loses_at_most_twenty_seconds() throws Exception {
+    assertThat(
+            Script.run(
+                "host n1",
+                "wait 500",
+                "start n1 Disk log",
+                "wait 59000",
+                "power-off n1",
+                "start n1 Disk size",
+                "wait 100"))
+        .contains("n1: size 40");
+  }
+
+  @Test
+  void a_full_disk_spares_files_outside_its_folder() throws Exception {
+    assertThat(Script.run("full n1", "start n1 Disk outside", "wait 100")).contains("n1: size 1");
+  }
+
+  @Test
+  void a_slow_disk_holds_up_dsync_writes_and_a_force_on_it_can_be_interrupted() throws Exception {
+    assertThat(
+            Script.run(
+                "slow n1",
+                "slow n3",
+                "start n1 Disk through",
+                "start n2 Disk through",
+                "start n3 Disk interrupt",
+                "wait 390"))
+        .contains("n2: wrote", "n3: closed by the interrupt")
+        .doesNotContain("n1: wrote");
   }
 }

@@ -36,7 +36,7 @@ class PowerFailureTests {
   }
 
   @Test
-  void ext4_commits_all_names_at_any_force_and_after_five_seconds() throws Exception {
+  void ext4_commits_all_names_at_a_force_of_any_folder_and_after_five_seconds() throws Exception {
     assertThat(outcomesOnExt4("names-and-force", 100)).containsExactly("file=2b");
     assertThat(outcomesOnExt4("names", 5_100)).containsExactly("file=2b");
   }

@@ -30,7 +30,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
     CALL_FIRST,
     /** The same; then returns at once if the hook returned true. */
     RETURN_IF_TRUE,
-    /** The same; then returns what the hook returned, unless that is null. */
+    /** The same; then returns what the hook returned, unboxed if need be, unless that is null. */
     RETURN_UNLESS_NULL,
     /** Leaves the whole method to the hook if the thread that it concerns is simulated. */
     REPLACE_IF_SIMULATED,
@@ -65,6 +65,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
   private static final String ASYNCHRONOUS_FILE = "sun/nio/ch/SimpleAsynchronousFileChannelImpl";
   private static final String FILE_ATTRIBUTES = "sun/nio/fs/UnixFileAttributes";
   private static final String FILE_CALLS = "sun/nio/fs/UnixNativeDispatcher";
+  private static final String FILE_CHANNEL = "sun/nio/ch/FileChannelImpl";
+  private static final String LINUX_FILES = "sun/nio/fs/LinuxFileSystem";
   private static final String FILE_COPIES = "sun/nio/ch/FileDispatcherImpl";
   private static final String FILE_WRITES = "sun/nio/ch/UnixFileDispatcherImpl";
   private static final String OLDER_FILES = "java/io/UnixFileSystem";
@@ -384,22 +386,18 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(RESOLVER, "lookupByAddress", RETURN_UNLESS_NULL, "NetworkHooks.lookupByAddress"),
           at("java/nio/file/TempFileHelper", "*", "tmpdir", PASS_RESULT, "FileHooks.temporaryPath"),
           at("java/io/File$TempDirectory", "*", "TMPDIR", PASS_RESULT, "FileHooks.temporaryFile"),
-          first("sun/nio/ch/FileChannelImpl", "force", RETURN_IF_TRUE, "FileHooks.forceChannel"),
-          first("sun/nio/ch/FileChannelImpl", "lock", PASS_RETURN, "FileHooks.locked"),
-          first("sun/nio/ch/FileChannelImpl", "tryLock", PASS_RETURN, "FileHooks.locked"),
+          first(FILE_WRITES, "force", RETURN_UNLESS_NULL, "FileHooks.forcing"),
+          first(FILE_CHANNEL, "lock", PASS_RETURN, "FileHooks.locked"),
+          first(FILE_CHANNEL, "tryLock", PASS_RETURN, "FileHooks.locked"),
           first("java/io/FileDescriptor", "sync", RETURN_IF_TRUE, "FileHooks.force"),
           first("java/nio/MappedMemoryUtils", "force", RETURN_IF_TRUE, "FileHooks.forceMapped"),
-          at(ASYNCHRONOUS_FILE, "implForce", "fdObj", PASS_RESULT, "FileHooks.forceFirst"),
-          first(ASYNCHRONOUS_FILE, "open", CALL_FIRST, "FileHooks.openedFile"),
+          first(FILE_WRITES, "map", PASS_RETURN, "MappingHooks.mapped"),
+          first(
+              "sun/nio/ch/AsynchronousFileChannelImpl",
+              "addToFileLockTable",
+              PASS_RETURN,
+              "FileHooks.locked"),
           at(ASYNCHRONOUS_FILE, "open", "defaultExecutor", PASS_RESULT, "ThreadHooks.filePool"),
-          first("sun/nio/ch/FileChannelImpl", "open", CALL_FIRST, "FileHooks.openedChannel"),
-          at(
-              "java/io/RandomAccessFile",
-              "<init>",
-              "register",
-              PASS_ARGUMENT_AND_RESULT,
-              "FileHooks.openedFile"),
-          first("sun/nio/ch/FileChannelImpl", "write", CALL_FIRST, "FileHooks.checkSpace"),
           first("java/io/FileOutputStream", "write", CALL_FIRST, "FileHooks.writing"),
           first("java/io/RandomAccessFile", "write", CALL_FIRST, "FileHooks.writingAnywhere"),
           at("java/io/File", "normalizedList", "list", PASS_RESULT, "FileHooks.sortedNames"),
@@ -487,6 +485,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(FILE_WRITES, "pwrite", CALL_FIRST, "FileTimeHooks.changing"),
           first(FILE_WRITES, "writev", CALL_FIRST, "FileTimeHooks.changing"),
           first(FILE_WRITES, "truncate", CALL_FIRST, "FileTimeHooks.changing"),
+          first(FILE_COPIES, "transferTo", RETURN_UNLESS_NULL, "WriteHooks.transferringTo"),
+          first(FILE_COPIES, "transferFrom", RETURN_UNLESS_NULL, "WriteHooks.transferringFrom"),
           first(FILE_COPIES, "transferTo", CALL_FIRST, "FileTimeHooks.copyingTo"),
           first(FILE_COPIES, "transferFrom", CALL_FIRST, "FileTimeHooks.copyingFrom"),
           first(
@@ -508,6 +508,18 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(OLDER_FILES, "delete", PASS_RETURN, "FolderHooks.deletedFile"),
           first(OLDER_FILES, "rename", PASS_RETURN, "FolderHooks.renamedFile"),
 
+          // A full disk refuses what needs more space.
+          first(OUTPUT, "write(I)V", CALL_FIRST, "SpaceHooks.streamingByte"),
+          first(OUTPUT, "write([B)V", CALL_FIRST, "SpaceHooks.streamingAll"),
+          first(OUTPUT, "write([BII)V", CALL_FIRST, "SpaceHooks.streamingPart"),
+          first(RANDOM_ACCESS, "write(I)V", CALL_FIRST, "SpaceHooks.puttingByte"),
+          first(RANDOM_ACCESS, "writeBytes([BII)V", CALL_FIRST, "SpaceHooks.puttingPart"),
+          first(FILE_WRITES, "write", RETURN_UNLESS_NULL, "SpaceHooks.writing"),
+          first(FILE_WRITES, "pwrite", RETURN_UNLESS_NULL, "SpaceHooks.writingAt"),
+          first(LINUX_FILES, "directCopy", CALL_FIRST, "SpaceHooks.copying"),
+          first(FILE_CALLS, "mkdir", CALL_FIRST, "SpaceHooks.making"),
+          first(OLDER_FILES, "createDirectory", RETURN_UNLESS_NULL, "SpaceHooks.makingFolder"),
+
           // A disk knows which parts of its files have changed.
           first(OUTPUT, "write(I)V", PASS_RETURN, "WriteHooks.streamedByte"),
           first(OUTPUT, "write([B)V", PASS_RETURN, "WriteHooks.streamedAll"),
@@ -518,6 +530,12 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(FILE_WRITES, "writev", PASS_RETURN, "WriteHooks.wroteMany"),
           first(FILE_WRITES, "pwrite", PASS_RETURN, "WriteHooks.wroteAt"),
           first(FILE_WRITES, "map", CALL_FIRST, "WriteHooks.mapping"),
+          first(LINUX_FILES, "directCopy", CALL_FIRST, "WriteHooks.copyingFile"),
+          first(
+              FILE_CHANNEL,
+              "write([Ljava/nio/ByteBuffer;II)J",
+              RETURN_UNLESS_NULL,
+              "WriteHooks.gathering"),
           first(FILE_CALLS, "openat", CALL_FIRST, "WriteHooks.openingWithin"),
           first(FILE_CALLS, "unlinkat", CALL_FIRST, "WriteHooks.changingName"),
           first(FILE_CALLS, "renameat", CALL_FIRST, "WriteHooks.changingName"),

@@ -194,7 +194,7 @@ final class JdkRewriter {
           hook.call(mv);
           mv.visitInsn(Opcodes.DUP);
           mv.visitJumpInsn(Opcodes.IFNULL, rest);
-          mv.visitInsn(Opcodes.ARETURN);
+          returnUnboxed(Type.getReturnType(hook.descriptor()));
           mv.visitLabel(rest);
           mv.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {"java/lang/Object"});
           mv.visitInsn(Opcodes.POP);
@@ -231,6 +231,20 @@ final class JdkRewriter {
 
     private int firstArgument() {
       return (access & Opcodes.ACC_STATIC) == 0 ? 1 : 0;
+    }
+
+    private void returnUnboxed(Type box) {
+      Type result = Type.getReturnType(descriptor);
+      if (result.getSort() < Type.ARRAY) {
+        String name = result.getClassName() + "Value";
+        mv.visitMethodInsn(
+            Opcodes.INVOKEVIRTUAL,
+            box.getInternalName(),
+            name,
+            Type.getMethodDescriptor(result),
+            false);
+      }
+      mv.visitInsn(result.getOpcode(Opcodes.IRETURN));
     }
 
     private void returnNothing() {

@@ -18,9 +18,6 @@ import java.nio.file.Path;
  * @param number its file descriptor
  */
 record OpenFile(int number) {
-  /** The flag of Linux for files whose writes are forced at once. */
-  private static final int O_DSYNC = 0x1000;
-
   /** Reaches private parts of the JDK; looked up on first use, since few programs need it. */
   private static final class Field {
     private static final VarHandle NUMBER;
@@ -50,8 +47,13 @@ record OpenFile(int number) {
 
   /** Returns where the next write to a descriptor goes. */
   static long position(FileDescriptor descriptor) throws IOException {
+    return seek(descriptor, -1);
+  }
+
+  /** Sets where the next write to a descriptor goes. */
+  static long seek(FileDescriptor descriptor, long position) throws IOException {
     try {
-      return (long) Field.SEEK.invokeExact(descriptor, -1L);
+      return (long) Field.SEEK.invokeExact(descriptor, position);
     } catch (IOException | RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
@@ -69,13 +71,13 @@ record OpenFile(int number) {
     return Files.readSymbolicLink(link());
   }
 
-  /** Returns whether all writes are forced at once. */
-  boolean isWrittenThrough() throws IOException {
+  /** Returns the flags with which it was opened. */
+  int flags() throws IOException {
     try (InputStream in = new FileInputStream("/proc/self/fdinfo/" + number)) {
-      return new String(in.readAllBytes(), StandardCharsets.US_ASCII)
-          .lines()
-          .filter(line -> line.startsWith("flags:"))
-          .anyMatch(line -> (Long.parseLong(line.substring(6).strip(), 8) & O_DSYNC) != 0);
+      // They are on the second line, after the position.
+      String text = new String(in.readNBytes(64), StandardCharsets.US_ASCII);
+      int from = text.indexOf("flags:") + "flags:".length();
+      return Integer.parseInt(text.substring(from, text.indexOf('\n', from)).strip(), 8);
     }
   }
 }

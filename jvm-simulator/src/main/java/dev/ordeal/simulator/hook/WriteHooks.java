@@ -1,17 +1,32 @@
 package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.DiskChanges;
+import dev.ordeal.simulator.process.ForceRequest;
 import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
-/** Tells a disk where files are written, so that a force need not read all of a file. */
+/**
+ * Tells a disk where files are written, so that a force need not read all of a file. Forces the
+ * writes to descriptors that were opened so.
+ */
 public final class WriteHooks {
   /** The flag of the JDK for memory through which a file is written. */
   private static final int MAP_READ_WRITE = 1;
+
+  /** Tells the JDK that Linux cannot transfer between these files. */
+  private static final long UNSUPPORTED_CASE = -6;
 
   private WriteHooks() {}
 
@@ -58,9 +73,15 @@ public final class WriteHooks {
 
   /** The same for several buffers. */
   public static long wroteMany(long count, Object writer, FileDescriptor file) throws IOException {
-    if (count > 0 && isFollowed(file)) {
+    if (count > 0 && (isFollowed(file) || isWrittenThrough(file))) {
       long end = OpenFile.position(file);
-      changes().wrote(WrittenFile.of(file).key(), end - count, end);
+      try {
+        wroteRange(file, end - count, end);
+      } catch (IOException e) {
+        // A write that fails does not move the position.
+        OpenFile.seek(file, end - count);
+        throw e;
+      }
     }
     return count;
   }
@@ -69,13 +90,74 @@ public final class WriteHooks {
   public static int wroteAt(
       int count, Object writer, FileDescriptor file, long address, int length, long position)
       throws IOException {
-    if (count > 0 && isFollowed(file)) {
-      changes().wrote(WrittenFile.of(file).key(), position, position + count);
+    if (count > 0 && (isFollowed(file) || isWrittenThrough(file))) {
+      // Linux ignores the position if the file was opened for appending.
+      long end =
+          WrittenFile.of(file).appends() ? Files.size(OpenFile.of(file).link()) : position + count;
+      wroteRange(file, end - count, end);
     }
     return count;
   }
 
+  private static void wroteRange(FileDescriptor descriptor, long from, long to) throws IOException {
+    WrittenFile file = WrittenFile.of(descriptor);
+    if (changes().follows(file.key())) {
+      changes().wrote(file.key(), from, to);
+    }
+    if (file.isWrittenThrough()) {
+      Path name = OpenFile.of(descriptor).name();
+      Running.process()
+          .disk()
+          .force(new ForceRequest(name, file.key(), from, to, file.forcesMetadata()));
+    }
+  }
+
   // ---- called at the beginning of a method
+
+  /** Makes the JDK transfer bytes by plain writes if that is needed, and returns null if not. */
+  public static Long transferringFrom(Object writer, FileDescriptor from, FileDescriptor to)
+      throws IOException {
+    return needsPlainWrites(to) ? UNSUPPORTED_CASE : null;
+  }
+
+  /** The same for {@link FileChannel#transferTo}. */
+  public static Long transferringTo(
+      Object writer, FileDescriptor from, long position, long count, FileDescriptor to)
+      throws IOException {
+    return transferringFrom(writer, from, to);
+  }
+
+  /** Writes several buffers as one if that is needed; returns null to leave them to the JDK. */
+  public static Long gathering(FileChannel channel, ByteBuffer[] buffers, int from, int count)
+      throws IOException {
+    if (Running.process() == null || !needsPlainWrites(FileHooks.descriptor(channel))) {
+      return null;
+    }
+    Objects.checkFromIndexSize(from, count, buffers.length);
+    List<ByteBuffer> parts = Arrays.asList(buffers).subList(from, from + count);
+    ByteBuffer all = ByteBuffer.allocate(parts.stream().mapToInt(ByteBuffer::remaining).sum());
+    parts.forEach(part -> all.put(part.duplicate()));
+    int written = channel.write(all.flip());
+    int left = written;
+    for (ByteBuffer part : parts) {
+      int taken = Math.min(left, part.remaining());
+      part.position(part.position() + taken);
+      left -= taken;
+    }
+    return (long) written;
+  }
+
+  /** {@link Files#copy} fills the new file with this descriptor. */
+  public static void copyingFile(Object system, int target) throws IOException {
+    if (Running.process() != null && Running.process().disk().canLosePower()) {
+      OpenFile file = new OpenFile(target);
+      Object key = Files.readAttributes(file.link(), BasicFileAttributes.class).fileKey();
+      changes().beginsToWrite(file.name());
+      if (changes().follows(key)) {
+        changes().writesAnywhere(key);
+      }
+    }
+  }
 
   /** A file is mapped to memory. */
   public static void mapping(Object mapper, FileDescriptor file, int protection)
@@ -104,6 +186,18 @@ public final class WriteHooks {
     if ((flags & FileTimeHooks.O_ACCMODE) != 0) {
       changingName();
     }
+  }
+
+  /**
+   * Only a plain write can be cut short, or wait for the disk: the JDK keeps the buffers of a
+   * gathering one in a list that all simulated threads share.
+   */
+  private static boolean needsPlainWrites(FileDescriptor file) throws IOException {
+    return isWrittenThrough(file) || SpaceHooks.isFull(file);
+  }
+
+  private static boolean isWrittenThrough(FileDescriptor file) throws IOException {
+    return Running.process() != null && file.valid() && WrittenFile.of(file).isWrittenThrough();
   }
 
   private static boolean isFollowed(FileDescriptor file) throws IOException {

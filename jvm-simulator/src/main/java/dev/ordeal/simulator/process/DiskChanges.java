@@ -31,6 +31,13 @@ public final class DiskChanges {
     files.at(path);
   }
 
+  /** The same for a file that may have lost this path. */
+  public void beginsToWrite(Object key, Path path) throws IOException {
+    if (files.at(path).isEmpty()) {
+      files.opened(key, path);
+    }
+  }
+
   /** Returns whether it matters where a file is written. */
   public boolean follows(Object key) {
     return files.withKey(key) != null;
@@ -48,8 +55,8 @@ public final class DiskChanges {
   /** Such a file is about to be written in a way that does not tell where. */
   public void writesAnywhere(Object key) throws IOException {
     files.withKey(key).wroteAnywhere();
-    if (files.withKey(key).isWrittenThrough()) {
-      commit();
+    if (journal != null) {
+      journal.touch(files.withKey(key));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.process;
 
 import static dev.ordeal.simulator.process.FileContent.PAGE;
+import static dev.ordeal.simulator.process.FileContent.pagesFor;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,34 +25,51 @@ final class DiskFile {
     }
   }
 
+  /** Counts the files of its disk. */
+  private final int index;
+
   /** Another name of the file, which keeps its number from being given to a new file. */
   private final Path link;
 
   /** The pages that programs have written since the file was last read. */
   private final BitSet changed = new BitSet();
 
+  /** The pages that take no space, since they were skipped or added by a new length. */
+  private final BitSet holes = new BitSet();
+
+  /** The holes that were written and not forced since. */
+  private final BitSet filled = new BitSet();
+
+  /** The pages that were cut off and not forced since. */
+  private final BitSet cutOff = new BitSet();
+
+  private final DurableContent durable = new DurableContent();
+
   private State latest = new State(this, FileContent.NOTHING, 0);
   private long size;
   private boolean unknown;
+  private boolean copiedTo;
   private boolean mapped;
   private boolean writtenThrough;
 
-  /** What is on the disk; null if nothing ever got there. */
-  private State kept;
+  /** The length that a program gave it last. Any force keeps that. */
+  private long givenLength;
 
-  /** What it held when it could not be forced; null if it always could. */
-  private FileContent failed;
-
-  /** The pages that programs have written since then. */
-  private final BitSet rewritten = new BitSet();
+  /** What it held at the last {@link #writeBack}; null before the first one. */
+  private State seen;
 
   /** What it held after one of the writes since the last force, each with the same chance. */
   private State between;
 
   private int writes;
 
-  DiskFile(Path link) {
+  DiskFile(int index, Path link) {
+    this.index = index;
     this.link = link;
+  }
+
+  int index() {
+    return index;
   }
 
   Path link() {
@@ -67,32 +85,66 @@ final class DiskFile {
   }
 
   void wrote(long from, long to) {
-    changed.set((int) (from / PAGE), (int) ((to - 1) / PAGE) + 1);
-    if (failed != null) {
-      rewritten.set((int) (from / PAGE), (int) ((to - 1) / PAGE) + 1);
+    int first = (int) (from / PAGE);
+    int end = pagesFor(to);
+    changed.set(first, end);
+    durable.rewrote(first, end);
+    growTo(from);
+    for (int page = first; page < Math.min(end, holes.length()); page++) {
+      if (holes.get(page)) {
+        filled.set(page);
+      }
     }
+    holes.clear(first, end);
     size = Math.max(size, to);
   }
 
   void resized(long newSize) {
     if (newSize < size) {
-      wrote(newSize, size);
+      int first = (int) (newSize / PAGE);
+      changed.set(first, pagesFor(size));
+      cutOff.set(first, pagesFor(size));
+      durable.rewrote(first, pagesFor(size));
     }
+    growTo(newSize);
     size = newSize;
+    givenLength = newSize;
+  }
+
+  private void growTo(long length) {
+    // After a write that was missed, the file may be longer than it seems.
+    if (length > size && !unknown) {
+      holes.set(pagesFor(size), pagesFor(length));
+    }
   }
 
   void wroteAnywhere() {
     unknown = true;
+    copiedTo = true;
+    filled.or(holes);
+    holes.clear();
+    durable.forgetFailure();
   }
 
   /** From now on it may change at any time. */
   void wasMapped() {
     mapped = true;
+    durable.forgetFailure();
+  }
+
+  boolean isMapped() {
+    return mapped;
+  }
+
+  /** Returns the first page in this range that is certainly a hole, or else the range's end. */
+  int nextHole(int fromPage, int toPage) {
+    int hole = holes.nextSetBit(fromPage);
+    return mapped || hole < 0 ? toPage : Math.min(hole, toPage);
   }
 
   /** Returns whether it has a content that is new to the disk, and that no program has written. */
   boolean isForeign() {
-    return unknown && latest.number() == 0 && changed.isEmpty();
+    return unknown && !copiedTo && latest.number() == 0 && changed.isEmpty();
   }
 
   boolean isWrittenThrough() {
@@ -120,23 +172,86 @@ final class DiskFile {
   // ---- the disk
 
   private void keep(State state) {
-    if (kept == null || kept.number() < state.number()) {
-      FileContent content =
-          failed == null
-              ? state.content()
-              : state.content().without(failed, rewritten, onDisk().orElse(FileContent.NOTHING));
-      kept = new State(this, content, state.number());
+    if (durable.isOlderThan(state)) {
+      durable.keep(state);
       writes = 0;
     }
   }
 
-  void failedToKeep(State state) {
-    failed = state.content();
-    rewritten.clear();
+  /** Puts a file on the disk that is not there yet, without its data. */
+  void keepName() {
+    durable.keepName();
+  }
+
+  /** A force that has begun. It concerns what the file held then. */
+  final class Force {
+    private final State state;
+    private final BitSet pages = new BitSet();
+    private final boolean isWhole;
+    private final long length = givenLength;
+
+    private Force(long from, long to) throws IOException {
+      state = read();
+      isWhole = from < PAGE && to >= size;
+      pages.set((int) (Math.min(from, size) / PAGE), pagesFor(Math.min(to, size)));
+      pages.or(cutOff);
+    }
+
+    DiskFile file() {
+      return DiskFile.this;
+    }
+
+    boolean isWhole() {
+      return isWhole;
+    }
+
+    /** Returns whether the file is new to the disk, or needs other space there than it has. */
+    boolean allocates() {
+      return onDisk().isEmpty()
+          || state.content().size() != durable.content().size()
+          || pages.intersects(filled)
+          || (mapped && pages.intersects(holes));
+    }
+
+    void succeed() {
+      if (isWhole) {
+        keep(state);
+      } else if (durable.isOlderThan(state)) {
+        durable.keep(state, pages, length);
+      }
+      // Otherwise they may stand for changes that came during this force.
+      if (state.number() == latest.number() && changed.isEmpty()) {
+        filled.andNot(pages);
+        cutOff.clear();
+      }
+    }
+
+    void fail() {
+      // Nothing shows whether a program writes the same bytes to a mapping again.
+      if (!mapped) {
+        durable.failedToKeep(state.content(), pages);
+      }
+    }
+  }
+
+  Force beginForce(long from, long to) throws IOException {
+    return new Force(from, to);
+  }
+
+  /** Puts on the disk what it held at the last call; returns whether it still holds that. */
+  boolean writeBack() throws IOException {
+    State before = seen;
+    seen = read();
+    if (before == null) {
+      return false;
+    }
+    boolean isSame = before.content().isSame(seen.content());
+    keep(isSame ? seen : before);
+    return isSame;
   }
 
   Optional<FileContent> onDisk() {
-    return Optional.ofNullable(kept).map(State::content);
+    return durable.ifExists();
   }
 
   /** Keeps the file's content after one randomly chosen write, for {@link #keepSome}. */
@@ -148,24 +263,28 @@ final class DiskFile {
 
   /** Puts none, some or all of its writes on the disk. */
   void keepSome(SplittableRandom random) throws IOException {
-    List<State> states = new ArrayList<>();
-    states.add(kept == null ? new State(this, FileContent.NOTHING, 0) : kept);
-    if (between != null && between.number() > states.get(0).number()) {
-      states.add(between);
+    List<FileContent> contents = new ArrayList<>(List.of(durable.content()));
+    if (between != null && durable.isOlderThan(between)) {
+      contents.add(durable.after(between));
     }
-    states.add(read());
-    int index = random.nextInt(states.size());
-    FileContent content = states.get(index).content();
-    if (index + 1 < states.size() && random.nextBoolean()) {
-      content = content.tornTowards(states.get(index + 1).content(), random);
+    contents.add(durable.after(read()));
+    int chosen = random.nextInt(contents.size());
+    FileContent content = contents.get(chosen);
+    if (chosen + 1 < contents.size() && random.nextBoolean()) {
+      content = content.tornTowards(contents.get(chosen + 1), random);
     }
-    keep(new State(this, content, latest.number()));
+    keep(new State(this, durable.content().reorderedTowards(content, random), latest.number()));
   }
 
   /** Gives it this content again; returns whether it held another one. */
   boolean restore(FileContent content) throws IOException {
     FileContent present = read().content();
     between = null;
+    seen = null;
+    givenLength = 0;
+    // A truncation that is taken back leaves data where holes were made since.
+    holes.andNot(cutOff);
+    cutOff.clear();
     if (content.isSame(present)) {
       return false;
     }

@@ -15,6 +15,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,6 +34,18 @@ final class DiskFiles {
   /** Returns the file with this key; null if nobody has asked for it by its name yet. */
   DiskFile withKey(Object key) {
     return byKey.get(key);
+  }
+
+  /** Returns an open file; empty if it is no regular file with a name on this disk. */
+  Optional<DiskFile> opened(Object key, Path name) throws IOException {
+    if (!byKey.containsKey(key)
+        && name.startsWith(directory)
+        && at(name).isEmpty()
+        && !Files.exists(name)) {
+      // It has lost the name under which it was opened, but may have another one.
+      all();
+    }
+    return Optional.ofNullable(byKey.get(key));
   }
 
   /** Returns the file with this real path; empty if it is no regular file of this disk. */
@@ -58,7 +71,8 @@ final class DiskFiles {
       if (count == 0) {
         Files.createDirectories(links);
       }
-      file = new DiskFile(Files.createLink(links.resolve("file-" + count++), path));
+      int index = count++;
+      file = new DiskFile(index, Files.createLink(links.resolve("file-" + index), path));
       byKey.put(attributes.fileKey(), file);
     }
     file.hasSize(attributes.size());
@@ -67,10 +81,21 @@ final class DiskFiles {
 
   /** Returns all files by their paths. */
   SortedMap<Path, DiskFile> all() throws IOException {
+    return below(directory, Integer.MAX_VALUE);
+  }
+
+  /** Returns the files that have a name in this very folder. */
+  SortedMap<Path, DiskFile> in(Path folder) throws IOException {
+    return below(folder, 1);
+  }
+
+  private SortedMap<Path, DiskFile> below(Path folder, int depth) throws IOException {
     SortedMap<Path, DiskFile> all = new TreeMap<>();
-    if (Files.exists(directory)) {
+    if (folder.startsWith(directory) && Files.exists(folder)) {
       Files.walkFileTree(
-          directory,
+          folder,
+          Set.of(),
+          depth,
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path path, BasicFileAttributes attributes)

@@ -33,13 +33,13 @@ public final class DiskTrouble {
     forces = 0;
   }
 
-  /** Lets all writes fail, or succeed again; restarts the count of refusals. */
+  /** Lets writes fail that need more space, or succeed again; restarts the count of refusals. */
   public void setFull(boolean isFull) {
     full = isFull;
     refusals = 0;
   }
 
-  /** Returns whether all writes fail. */
+  /** Returns whether writes fail that need more space. */
   public boolean isFull() {
     return full;
   }
@@ -60,6 +60,11 @@ public final class DiskTrouble {
       refusals++;
       throw new IOException("No space left on device");
     }
+  }
+
+  /** Counts a call that was refused or cut short for lack of space. */
+  public void countRefusal() {
+    refusals++;
   }
 
   /** Returns how long the next force takes. */

@@ -51,7 +51,7 @@ final class FileContent {
         long start = (long) i * BLOCK;
         int length = (int) Math.min(BLOCK, size - start);
         byte[] old = block(i);
-        byte[] block = old.length == length ? old : Arrays.copyOf(old, length);
+        byte[] block = withLength(old, length);
         BitSet pages = changed.get(i * (BLOCK / PAGE), (i + 1) * (BLOCK / PAGE));
         int from = pages.nextSetBit(0) * PAGE;
         int to = Math.min(pages.length() * PAGE, length);
@@ -71,6 +71,42 @@ final class FileContent {
       }
     }
     return new FileContent(updated);
+  }
+
+  /** Returns how many pages it takes to hold so many bytes. */
+  static int pagesFor(long bytes) {
+    return Math.toIntExact((bytes + PAGE - 1) / PAGE);
+  }
+
+  /** Returns this with some pages of another content, cut off or filled with zeros to a size. */
+  FileContent with(FileContent other, BitSet pages, long size) {
+    List<byte[]> mixed = new ArrayList<>();
+    for (int i = 0; (long) i * BLOCK < size; i++) {
+      int length = (int) Math.min(BLOCK, size - (long) i * BLOCK);
+      byte[] block = withLength(block(i), length);
+      if (block != other.block(i)) {
+        BitSet taken = pages.get(i * (BLOCK / PAGE), i * (BLOCK / PAGE) + pagesFor(length));
+        block = taken.isEmpty() ? block : mix(block, withLength(other.block(i), length), taken);
+      }
+      mixed.add(block);
+    }
+    return new FileContent(mixed);
+  }
+
+  private static byte[] mix(byte[] block, byte[] other, BitSet taken) {
+    byte[] mixed = other;
+    for (int from = 0; from < block.length; from += PAGE) {
+      int to = Math.min(from + PAGE, block.length);
+      if (!taken.get(from / PAGE) && !isSame(block, other, from, to)) {
+        mixed = mixed == other ? other.clone() : mixed;
+        System.arraycopy(block, from, mixed, from, to - from);
+      }
+    }
+    return mixed;
+  }
+
+  private static byte[] withLength(byte[] block, int length) {
+    return block.length == length ? block : Arrays.copyOf(block, length);
   }
 
   /** Returns zeros beyond the end. */
@@ -171,6 +207,26 @@ final class FileContent {
     }
     torn.addAll(blocks.subList(Math.min(whole + 1, blocks.size()), blocks.size()));
     return new FileContent(torn);
+  }
+
+  /**
+   * Returns a later content, half of the time without some of the pages that it has overwritten.
+   * Those reach the disk in any order, while a file grows only when its new data is there.
+   */
+  FileContent reorderedTowards(FileContent later, SplittableRandom random) {
+    boolean grows = later.size() > size();
+    long end = grows ? size() - size() % PAGE : size();
+    BitSet pages = new BitSet();
+    for (long sector : sectorsThatDiffer(later)) {
+      pages.set((int) (sector / PAGE), sector < end);
+    }
+    if (later.size() < size() || pages.cardinality() < (grows ? 1 : 2) || random.nextBoolean()) {
+      return later;
+    }
+    for (int page = pages.nextSetBit(0); page >= 0; page = pages.nextSetBit(page + 1)) {
+      pages.set(page, random.nextBoolean());
+    }
+    return later.with(this, pages, later.size());
   }
 
   /** Returns where the sectors begin in which a content of at least this size differs. */

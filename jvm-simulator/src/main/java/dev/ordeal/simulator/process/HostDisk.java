@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,16 +36,13 @@ public final class HostDisk {
   private final DiskFiles files;
   private final DiskChanges changes;
 
-  /** What the files held when they were last looked at for {@link #writeBack}. */
-  private Map<Path, FileContent> seen = Map.of();
-
-  /** Names under which files were forced. */
+  /** Names that were forced, with their file or their folder. */
   private final Set<Path> forcedNames = new HashSet<>();
 
   /** Null unless it acts as ext4. */
   private Journal journal;
 
-  /** Whether it keeps track of forced data. That is slow, and only power failures need it. */
+  /** Whether it keeps track of forced data. That is slow, and only some faults need it. */
   private boolean remembers = true;
 
   private String nativeStorage;
@@ -149,34 +147,81 @@ public final class HostDisk {
     return times;
   }
 
-  /** Forces a file, which takes virtual time. Call it in a simulated thread. */
+  /** Returns how many bytes an open file of this size takes at a position without more space. */
+  public long allocatedFrom(Object key, long size, long position) {
+    DiskFile file = files.withKey(key);
+    int pages = FileContent.pagesFor(size);
+    int end = file == null ? pages : file.nextHole((int) (position / FileContent.PAGE), pages);
+    return Math.max(0, (long) end * FileContent.PAGE - position);
+  }
+
+  /** Forces all of the file or folder with this real path. */
   public void force(Path file) throws IOException {
-    String name = String.valueOf(file.getFileName());
+    Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    force(ForceRequest.whole(file, key, true));
+  }
+
+  /** Forces data or a folder's names, which takes virtual time. Call it in a simulated thread. */
+  public void force(ForceRequest request) throws IOException {
+    String name = String.valueOf(request.name().getFileName());
     Events.before(ProgramEvent.Kind.FSYNC, name);
-    Optional<DiskFile> data = remembers ? files.at(file) : Optional.empty();
-    DiskFile.State state = data.isPresent() ? data.get().read() : null;
-    ThreadLoop loop = CurrentLoop.get();
-    long end = loop.later(trouble.forceNanos());
-    boolean interrupted = false;
-    while (loop.now() < end) {
-      LockSupport.parkNanos(end - loop.now());
-      interrupted |= Thread.interrupted();
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
-    changes.commit();
-    if (trouble.forceFails()) {
-      data.ifPresent(each -> each.failedToKeep(state));
+    Optional<DiskFile> file =
+        remembers ? files.opened(request.key(), request.name()) : Optional.empty();
+    if (!(file.isPresent() ? forceData(file.get(), request) : forceNames(request.name()))) {
       throw new IOException("Input/output error");
-    }
-    if (state != null) {
-      keep(file, state);
     }
     Events.after(ProgramEvent.Kind.FSYNC, name);
   }
 
-  /** Regards all writes to a file as forced, since a program has opened it so. */
+  private boolean forceData(DiskFile file, ForceRequest request) throws IOException {
+    DiskFile.Force force = file.beginForce(request.from(), request.to());
+    awaitDevice();
+    if (journal != null && journal.isCommittedBy(force, request.metadata())) {
+      journal.commit();
+    }
+    if (trouble.forceFails()) {
+      force.fail();
+      return false;
+    }
+    force.succeed();
+    forcedNames.add(request.name());
+    if (force.isWhole()) {
+      settled(file);
+    }
+    return true;
+  }
+
+  private boolean forceNames(Path folder) throws IOException {
+    Map<Path, DiskFile> named = remembers && journal == null ? files.in(folder) : Map.of();
+    awaitDevice();
+    changes.commit();
+    if (trouble.forceFails()) {
+      return false;
+    }
+    forcedNames.addAll(named.keySet());
+    named.values().forEach(DiskFile::keepName);
+    return true;
+  }
+
+  /** Like a system call, it uses up neither an interrupt nor an unpark. */
+  private void awaitDevice() {
+    ThreadLoop loop = CurrentLoop.get();
+    long end = loop.later(trouble.forceNanos());
+    boolean interrupted = false;
+    boolean unparked = false;
+    while (loop.now() < end) {
+      LockSupport.parkNanos(end - loop.now());
+      interrupted |= Thread.interrupted();
+      unparked |= loop.now() < end;
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    } else if (unparked) {
+      LockSupport.unpark(Thread.currentThread());
+    }
+  }
+
+  /** Regards all writes to a file as forced, until the next power failure. */
   public void writeThrough(Path file) throws IOException {
     if (remembers && Files.isRegularFile(file)) {
       Path real = file.toRealPath();
@@ -203,9 +248,9 @@ public final class HostDisk {
   public void syncForeign() {
     unchecked(
         () -> {
-          changes.commit();
           for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
             if (file.getValue().isForeign()) {
+              changes.commit();
               keep(file.getKey(), file.getValue().read());
             }
           }
@@ -213,23 +258,25 @@ public final class HostDisk {
   }
 
   /**
-   * Writes back files that no longer change, as an operating system does after some seconds. Called
-   * now and then.
+   * Writes back what files held at the last call, as an operating system does after some seconds.
+   * Called now and then.
    */
   public void writeBack() {
     unchecked(
         () -> {
           changes.commit();
-          Map<Path, FileContent> contents = new HashMap<>();
-          for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
-            Path name = file.getKey();
-            DiskFile.State state = file.getValue().read();
-            contents.put(name, state.content());
-            if (seen.containsKey(name) && state.content().isSame(seen.get(name))) {
-              keep(name, state);
+          BitSet visited = new BitSet();
+          for (Map.Entry<Path, DiskFile> named : all().entrySet()) {
+            DiskFile file = named.getValue();
+            // A file can have several names.
+            if (!visited.get(file.index()) && file.writeBack()) {
+              settled(file);
+            }
+            visited.set(file.index());
+            if (file.onDisk().isPresent()) {
+              forcedNames.add(named.getKey());
             }
           }
-          seen = contents;
           files.dropDeleted().forEach(this::settled);
         });
   }
@@ -260,8 +307,8 @@ public final class HostDisk {
 
   /**
    * Takes back what was not forced: files get the content of their last force, and those that never
-   * were forced are gone. But they are empty if they have replaced a file that was forced, since
-   * its name stays. If it acts as ext4, the journal decides which names and writes stay.
+   * were forced are gone. But they are empty if their folder was forced, or a file that they have
+   * replaced. If it acts as ext4, the journal decides which names and writes stay.
    *
    * @return the names of the files that lost something
    * @throws IllegalStateException after {@link #neverLosesPower}

@@ -3,10 +3,14 @@ package dev.ordeal.simulator.process;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -34,6 +38,12 @@ final class Journal {
    */
   private final List<DiskFile> emptied = new ArrayList<>();
 
+  /** The files, by index, whose names or time stamps have changed since the last commit. */
+  private final BitSet touched = new BitSet();
+
+  /** The files, by index, that were given a length since then. */
+  private final BitSet resized = new BitSet();
+
   Journal(DiskFiles files, SplittableRandom random) {
     this.files = files;
     this.random = random;
@@ -42,7 +52,10 @@ final class Journal {
   // ---- each is called before a change, and returns what to do when that has succeeded
 
   DiskAction creating(Path name) {
-    return () -> add(name, () -> Files.delete(name), Optional.empty());
+    return () -> {
+      files.at(name).ifPresent(this::touch);
+      add(name, () -> Files.delete(name), Optional.empty());
+    };
   }
 
   DiskAction deleting(Path name) throws IOException {
@@ -51,11 +64,12 @@ final class Journal {
   }
 
   DiskAction renaming(Path from, Path to) throws IOException {
+    Optional<DiskFile> file = files.at(from);
+    file.ifPresent(this::touch);
     if (!Files.exists(to, NOFOLLOW_LINKS)) {
       return () -> add(to, () -> moveBack(from, to), Optional.empty());
     }
     Optional<DiskAction> back = restoring(to);
-    Optional<DiskFile> file = files.at(from);
     if (back.isEmpty() || file.isEmpty() || file.equals(files.at(to))) {
       return this::commit;
     }
@@ -73,26 +87,31 @@ final class Journal {
   }
 
   private Optional<DiskAction> restoring(Path name) throws IOException {
-    return Files.isDirectory(name, NOFOLLOW_LINKS)
-        ? Optional.of(() -> Files.createDirectory(name))
-        : files.at(name).map(file -> () -> Files.createLink(name, file.link()));
+    if (Files.isDirectory(name, NOFOLLOW_LINKS)) {
+      return Optional.of(() -> Files.createDirectory(name));
+    }
+    Optional<DiskFile> file = files.at(name);
+    file.ifPresent(this::touch);
+    return file.map(each -> () -> Files.createLink(name, each.link()));
   }
 
   // ---- called after a change
 
   void resized(Path name, DiskFile file, long size) throws IOException {
     add(name, () -> {}, Optional.of(file));
+    resized.set(file.index());
     if (size == 0 && !emptied.contains(file)) {
       emptied.add(file);
     }
   }
 
   void wrote(DiskFile file) throws IOException {
-    if (file.isWrittenThrough()) {
-      commit();
-    } else {
-      file.sample(random);
-    }
+    touch(file);
+    file.sample(random);
+  }
+
+  void touch(DiskFile file) {
+    touched.set(file.index());
   }
 
   private void add(Path name, DiskAction undo, Optional<DiskFile> written) throws IOException {
@@ -107,6 +126,14 @@ final class Journal {
   }
 
   // ---- the disk
+
+  /** Returns whether a force commits, which it does only for a change of its own file's inode. */
+  boolean isCommittedBy(DiskFile.Force force, boolean metadata) {
+    DiskFile file = force.file();
+    return force.allocates()
+        || resized.get(file.index())
+        || (metadata && (touched.get(file.index()) || file.isMapped()));
+  }
 
   /** Puts all changes on the disk. */
   void commit() throws IOException {
@@ -124,6 +151,8 @@ final class Journal {
   private void keep(int count) {
     entries.subList(0, count).forEach(entry -> entry.data().forEach(DiskFile.State::keep));
     entries.clear();
+    touched.clear();
+    resized.clear();
   }
 
   /**
@@ -136,8 +165,13 @@ final class Journal {
     int kept = random.nextBoolean() ? entries.size() : random.nextInt(entries.size() + 1);
     List<Path> undone = new ArrayList<>();
     for (int i = entries.size() - 1; i >= kept; i--) {
-      entries.get(i).undo().run();
-      undone.add(entries.get(i).name());
+      try {
+        entries.get(i).undo().run();
+        undone.add(entries.get(i).name());
+      } catch (NoSuchFileException | FileAlreadyExistsException | DirectoryNotEmptyException e) {
+        // Somebody else than the host's programs has changed that name since.
+        kept = i + 1;
+      }
     }
     keep(kept);
     emptied.clear();

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.programs;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.READ;
@@ -10,6 +11,7 @@ import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -17,6 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Forces files in all ways that the JDK has, or does what the first argument says. */
@@ -48,6 +52,30 @@ public final class Disk {
       }
       case "size" -> System.out.println("size " + Files.size(folder.resolve("file")));
       case "lock" -> lock(folder.resolve("lock"));
+      case "lock-asynchronously" -> {
+        AsynchronousFileChannel channel =
+            AsynchronousFileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+        System.out.println(
+            "locked "
+                + (channel.tryLock(0, 1, false).isValid()
+                    && channel.lock(1, 1, false).get().isValid()));
+        Thread.sleep(60_000);
+        channel.close();
+      }
+      case "log" -> {
+        for (int i = 0; i < 100; i++) {
+          Files.write(folder.resolve("file"), new byte[1], CREATE, APPEND);
+          Thread.sleep(1000);
+        }
+      }
+      case "outside" ->
+          System.out.println(
+              "size " + Files.size(Files.write(folder.resolveSibling("outside"), new byte[1])));
+      case "through" -> {
+        writeThrough(folder);
+        System.out.println("wrote");
+      }
+      case "interrupt" -> interruptForce(folder.resolve("file"));
       case "pages" -> appendPages(folder.resolve("pages"));
       case "rewrite" -> rewrite(folder.resolve("pages"));
       case "content" -> printPages(folder.resolve("pages"));
@@ -93,6 +121,16 @@ public final class Disk {
     }
     Files.write(replacement, new byte[2]);
     Files.move(replacement, file, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private static void interruptForce(Path file) throws IOException {
+    CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
+        .execute(Thread.currentThread()::interrupt);
+    try (FileChannel channel = FileChannel.open(file, CREATE, WRITE)) {
+      channel.force(true);
+    } catch (ClosedByInterruptException e) {
+      System.out.println("closed by the interrupt");
+    }
   }
 
   private static void rewrite(Path file) throws IOException {

@@ -55,7 +55,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final JvmNetwork network;
   private final JvmCluster cluster;
   private final ProgramWorld world;
-  private final boolean losesPower;
+  private final boolean tracksFiles;
   private final Optional<TestBed> testBed;
   private boolean settled;
   private boolean closed;
@@ -71,7 +71,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       this.loop = new SimulationLoop(simulation);
       boolean isTest = target instanceof StartsItsNodes;
       List<String> nodes = isTest ? List.of() : plan.nodes();
-      this.losesPower = isTest || plan.losesPower();
+      // A full disk must know the holes of its files.
+      this.tracksFiles =
+          isTest || plan.losesPower() || plan.faults().contains(Capability.DISK_FULL);
       addHosts(nodes);
       String own = isTest ? TestBed.HOST : "clients";
       this.clientHost = simulation.addHost(own, directory.nodeDirectory(own));
@@ -104,7 +106,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private void addHosts(List<String> nodes) throws IOException {
     for (String node : nodes) {
       Host host = simulation.addHost(node, directory.nodeDirectory(node));
-      if (!losesPower) {
+      if (!tracksFiles) {
         host.disk().neverLosesPower();
       }
       world.prepare(host);

@@ -256,6 +256,7 @@ final class JvmMachine implements Machine {
   @Override
   public int erase() {
     erased++;
+    host.disk().commit();
     try {
       return WorkDirectory.eraseData(directory.resolve(WorkDirectory.DATA));
     } catch (IOException e) {
