@@ -39,6 +39,7 @@ public record LinKvWorkload(RegisterWorkload register) implements WorkloadPlan {
   public Workload draw(long seed) {
     Workload drawn = register.draw(seed);
     return new Workload(
-        name(), drawn.functions(), drawn.generator(), drawn.finalGenerator(), drawn.checker());
+            name(), drawn.functions(), drawn.generator(), drawn.finalGenerator(), drawn.checker())
+        .withEvidence(drawn.evidence());
   }
 }

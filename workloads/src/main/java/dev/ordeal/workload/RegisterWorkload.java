@@ -166,10 +166,11 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
                     settings.get(VALUES), new SplittableRandom(keySeed + key).nextLong()),
             random.nextLong());
     return new Workload(
-        NAME,
-        Set.of("read", "write", "cas"),
-        generator,
-        Generators.finalReads(random.nextLong()),
-        checker);
+            NAME,
+            Set.of("read", "write", "cas"),
+            generator,
+            Generators.finalReads(random.nextLong()),
+            checker)
+        .withEvidence(Map.of("read", 1));
   }
 }

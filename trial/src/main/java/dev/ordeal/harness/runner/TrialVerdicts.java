@@ -34,11 +34,16 @@ final class TrialVerdicts {
     Workload workload = script.workload();
     SucceededOperations succeeded = new SucceededOperations();
     FaultEffects faults = new FaultEffects(script);
+    Writes writes = new Writes(workload);
     history.events().forEach(succeeded::accept);
     history.events().forEach(faults::accept);
+    history.events().forEach(writes::accept);
     Verdict seen = workload.checker().check(history, budget);
     return of(
-        workload, proven(seen, succeeded, faults, workload), course.violations(), course.doubts());
+        workload,
+        proven(seen, succeeded, writes, faults, workload),
+        course.violations(),
+        course.doubts());
   }
 
   /**
@@ -54,9 +59,18 @@ final class TrialVerdicts {
     }
     SucceededOperations succeeded = new SucceededOperations();
     FaultEffects faults = new FaultEffects(script);
+    Writes writes = new Writes(workload);
     try {
-      KeyGroups groups = KeyGroups.of(history, eventsMax(), succeeded::accept, faults::accept);
-      return proven(checker.checkGroups(groups, budget), succeeded, faults, workload);
+      KeyGroups groups =
+          KeyGroups.of(
+              history,
+              eventsMax(),
+              event -> {
+                succeeded.accept(event);
+                writes.accept(event);
+              },
+              faults::accept);
+      return proven(checker.checkGroups(groups, budget), succeeded, writes, faults, workload);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -81,8 +95,13 @@ final class TrialVerdicts {
   }
 
   private static Verdict proven(
-      Verdict seen, SucceededOperations succeeded, FaultEffects faults, Workload workload) {
-    Optional<String> missing = succeeded.missing(workload.evidence()).or(faults::missing);
+      Verdict seen,
+      SucceededOperations succeeded,
+      Writes writes,
+      FaultEffects faults,
+      Workload workload) {
+    Optional<String> missing =
+        succeeded.missing(workload.evidence()).or(writes::missing).or(faults::missing);
     // A checker that sees only groups of keys cannot name the most common error.
     boolean vague = missing.isPresent() && missing.get().startsWith(seen.reason());
     return vague || (seen.status() == Verdict.Status.VALID && missing.isPresent())
