@@ -47,6 +47,7 @@ final class NemesisProcess {
   /** The nodes that a fault has ended, and that no other has touched since. */
   private final Set<String> down = new TreeSet<>();
 
+  private final MissedAims missedAims = new MissedAims();
   private Schedule schedule;
   private boolean busy;
   private Runnable whenHealed;
@@ -86,6 +87,11 @@ final class NemesisProcess {
     return inForce.values().stream()
         .map(injection -> injection.family() + " " + injection.what())
         .toList();
+  }
+
+  /** Returns a remark on each fault that missed its aim. */
+  List<String> remarks() {
+    return missedAims.remarks();
   }
 
   private void pump() {
@@ -139,6 +145,7 @@ final class NemesisProcess {
                   begin.follows() ? previousVictims() : List.of(),
                   cluster.programs(),
                   cluster.machines());
+          missedAims.accept(begin.fault(), context);
           FaultInjection injection =
               Victims.choose(begin.fault(), context, begin.seed(), inForce.values());
           begin(begin.number(), injection);

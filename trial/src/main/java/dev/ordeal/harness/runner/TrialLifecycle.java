@@ -389,6 +389,7 @@ public final class TrialLifecycle {
       List<String> remarks = new ArrayList<>(cluster.deployment().endings());
       remarks.addAll(cluster.deployment().notes());
       remarks.addAll(driven.remarks());
+      SingleNode.remark(plan).ifPresent(remarks::add);
       remarks.forEach(events::remark);
       Optional<Trace> trace = cluster.deployment().trace();
       if (trace.isPresent()) {
@@ -478,7 +479,7 @@ public final class TrialLifecycle {
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();
     List<String> remarks = new ArrayList<>(seen.remarks());
-    SingleNode.remark(plan).ifPresent(remarks::add);
+
     boolean isInvalid = verdict.status() == Verdict.Status.INVALID;
     if ((isInvalid || SimEnvironment.runsTwice(plan.environment())) && trace.isPresent()) {
       listener.said("running it again, to see whether its seed repeats it");

@@ -426,7 +426,11 @@ final class TrialRunner {
 
   /** Returns observations that weaken the verdict, in words. */
   List<String> remarks() {
-    return Stream.concat(walker.stream().flatMap(each -> each.remarks().stream()), remarks.stream())
+    return Stream.concat(
+            walker.stream().flatMap(each -> each.remarks().stream()),
+            Stream.concat(
+                Stream.ofNullable(nemesis).flatMap(each -> each.remarks().stream()),
+                remarks.stream()))
         .toList();
   }
 
