@@ -123,12 +123,16 @@ public final class SingleRequest {
   }
 
   private Answer answer() throws IOException {
-    int status = Integer.parseInt(line().replaceFirst("HTTP/1\\.. (\\d+).*", "$1"));
+    int status;
     Map<String, String> headers = new HashMap<>();
-    for (String line = line(); !line.isEmpty(); line = line()) {
-      String[] header = line.split(":", 2);
-      headers.put(header[0].toLowerCase(Locale.ROOT), header[header.length - 1].strip());
-    }
+    do {
+      status = Integer.parseInt(line().replaceFirst("HTTP/1\\.. (\\d+).*", "$1"));
+      headers.clear();
+      for (String line = line(); !line.isEmpty(); line = line()) {
+        String[] header = line.split(":", 2);
+        headers.put(header[0].toLowerCase(Locale.ROOT), header[header.length - 1].strip());
+      }
+    } while (status / 100 == 1); // An interim answer has no body, and the final one follows.
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     if (headers.getOrDefault("transfer-encoding", "").equalsIgnoreCase("chunked")) {
       for (int size = chunkSize(); size > 0; size = chunkSize()) {
