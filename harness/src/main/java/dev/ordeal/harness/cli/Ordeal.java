@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,6 +88,10 @@ public final class Ordeal implements Runnable {
   static int execute(String... arguments) {
     PrintWriter out = printer(System.out, "sun.stdout.encoding");
     PrintWriter err = printer(System.err, "sun.stderr.encoding");
+    Optional<String> garbled = LocaleCheck.refusal(arguments);
+    if (garbled.isPresent()) {
+      return failed(err, ExitCode.BAD_ARGUMENTS, garbled.get());
+    }
     try {
       return commandLine(arguments).setOut(out).setErr(err).execute(arguments);
     } catch (OutOfMemoryError e) {
@@ -119,9 +124,10 @@ public final class Ordeal implements Runnable {
   }
 
   private static int failed(PrintWriter err, int code, String line) {
-    err.println(Terminal.err().red("ordeal: " + firstLine(line)));
+    Optional<String> ofLocale = LocaleCheck.explanation(firstLine(line));
+    err.println(Terminal.err().red("ordeal: " + firstLine(ofLocale.orElse(line))));
     err.flush();
-    return code;
+    return ofLocale.isPresent() ? ExitCode.BAD_ARGUMENTS : code;
   }
 
   /** Returns the command line with all its commands. */
