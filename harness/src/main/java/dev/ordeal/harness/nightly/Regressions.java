@@ -12,6 +12,7 @@ import dev.ordeal.harness.plan.TrialDetails;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.version.StoredFormat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -67,7 +68,9 @@ record Regressions(Path file, Path lock, Registry registry, NightFile night, Pat
     if (Files.notExists(file)) {
       return List.of();
     }
-    Fields fields = Yaml.read(file).document(StoredFormat.NIGHT, List.of("regressions"));
+    Fields fields =
+        Yaml.read(file, Limits.REGRESSION_VALUES)
+            .document(StoredFormat.NIGHT, List.of("regressions"));
     Value entries = fields.required("regressions");
     List<Regression> regressions = new ArrayList<>();
     if (!entries.isEmptyList()) {

@@ -31,7 +31,10 @@ public final class Limits {
   public static final int YAML_BYTES = 3 << 20;
 
   /** The keys and values of a YAML file, with its aliases written out. */
-  public static final int YAML_VALUES = 100_000;
+  public static final int YAML_VALUES = 50_000;
+
+  /** The same for a file of regressions, which Ordeal itself may fill up to {@link #YAML_BYTES}. */
+  public static final int REGRESSION_VALUES = 500_000;
 
   /** The size of a scenario. */
   public static final int SCENARIO_BYTES = 16 << 20;

@@ -29,8 +29,13 @@ public final class Yaml {
    * @throws FileException if it cannot be read or is not valid YAML
    */
   public static Value read(Path file) {
+    return read(file, Limits.YAML_VALUES);
+  }
+
+  /** The same, with another limit on its keys and values. */
+  public static Value read(Path file, int mostValues) {
     try {
-      return parse(file.toString(), TextFile.readWhole(file, Limits.YAML_BYTES));
+      return parse(file.toString(), TextFile.readWhole(file, Limits.YAML_BYTES), mostValues);
     } catch (NoSuchFileException e) {
       throw new FileException("cannot read " + file + ": there is no such file", e);
     } catch (java.io.IOException e) {
@@ -45,6 +50,10 @@ public final class Yaml {
    * @throws FileException if it is not valid YAML
    */
   public static Value parse(String name, String text) {
+    return parse(name, text, Limits.YAML_VALUES);
+  }
+
+  private static Value parse(String name, String text, int mostValues) {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(name)
@@ -57,7 +66,7 @@ public final class Yaml {
             .setMaxAliasesForCollections(Limits.YAML_VALUES)
             .build();
     try {
-      new Parse(settings).parseString(text).forEach(new YamlLimits(name)::accept);
+      new Parse(settings).parseString(text).forEach(new YamlLimits(name, mostValues)::accept);
       Optional<Node> root = new Compose(settings).composeString(text);
       root.ifPresent(node -> learnSecrets("", node));
       return new Value(

@@ -25,6 +25,7 @@ final class YamlLimits {
   private record Open(Optional<Anchor> anchor, Size before) {}
 
   private final String name;
+  private final int mostValues;
   private final Deque<Open> open = new ArrayDeque<>();
   private final Map<Anchor, Size> anchored = new HashMap<>();
   private int values;
@@ -33,7 +34,8 @@ final class YamlLimits {
   /** The greatest depth since the innermost open list or mapping began. */
   private int deepest;
 
-  YamlLimits(String name) {
+  YamlLimits(String name, int mostValues) {
+    this.mostValues = mostValues;
     this.name = name;
   }
 
@@ -75,11 +77,9 @@ final class YamlLimits {
     if (deepest > Limits.DEPTH) {
       throw refusal(event, Limits.TOO_DEEP);
     }
-    if (values > Limits.YAML_VALUES || characters > Limits.YAML_BYTES) {
+    if (values > mostValues || characters > Limits.YAML_BYTES) {
       String limit =
-          values > Limits.YAML_VALUES
-              ? Limits.YAML_VALUES + " values"
-              : (Limits.YAML_BYTES >> 20) + " MiB of text";
+          values > mostValues ? mostValues + " values" : (Limits.YAML_BYTES >> 20) + " MiB of text";
       throw refusal(event, "with its aliases written out, the file has more than " + limit);
     }
   }

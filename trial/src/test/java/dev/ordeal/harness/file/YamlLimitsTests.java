@@ -30,10 +30,10 @@ class YamlLimitsTests {
 
   static Stream<Arguments> tooLarge() {
     return Stream.of(
-        Arguments.of("100000 values", chain("[]", "[*, *]", 24)),
-        Arguments.of("100000 values", chain("x", "{a: *, b: *}", 24)),
-        Arguments.of("100000 values", chain("{a: x}", "{<<: [*, *]}", 24)),
-        Arguments.of("100000 values", "- x\n".repeat(100_000)),
+        Arguments.of("50000 values", chain("[]", "[*, *]", 24)),
+        Arguments.of("50000 values", chain("x", "{a: *, b: *}", 24)),
+        Arguments.of("50000 values", chain("{a: x}", "{<<: [*, *]}", 24)),
+        Arguments.of("50000 values", "- x\n".repeat(100_000)),
         Arguments.of("3 MiB of text", chain("x".repeat(100_000), "[*, *]", 5)),
         Arguments.of("256 deep", chain("x", "[".repeat(100) + "*" + "]".repeat(100), 3)),
         Arguments.of("is part of", "a: &a {<<: *a}"));
@@ -59,7 +59,7 @@ class YamlLimitsTests {
     Path file = Files.writeString(folder.resolve("compose.yml"), text);
 
     assertThatThrownBy(() -> new ComposeFile(List.of(file)).services())
-        .hasMessageContainingAll("big.yml:", "100000 values");
+        .hasMessageContainingAll("big.yml:", "50000 values");
   }
 
   @Test
