@@ -19,6 +19,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 
 /** Simulation tests as users write them. Some must fail, so another test runs them. */
 public class TillExamples {
@@ -120,10 +122,29 @@ public class TillExamples {
 
   /** Its set-up is that of the class around it. */
   @Nested
+  @Tag("inside")
   class Inside {
+    private String name;
+
+    @BeforeEach
+    void name(TestInfo info) {
+      name = info.getDisplayName() + " " + info.getTags();
+    }
+
+    @SimulationTest(seeds = 6)
+    void assumes_an_answer(World world) throws Exception {
+      world.faults(till);
+      try {
+        Lines.ask(till.node(1).address(), "once o1");
+      } catch (IOException e) {
+        Assumptions.abort("no answer");
+      }
+      world.heal();
+    }
+
     @SimulationTest(seeds = 1)
     void assumes(World world) {
-      Assumptions.assumeTrue(ledger == null, "no ledger");
+      Assumptions.assumeTrue(ledger == null, "no ledger for " + name);
     }
   }
 }

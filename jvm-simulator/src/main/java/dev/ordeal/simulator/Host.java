@@ -202,7 +202,12 @@ public final class Host {
    * @param output receives what the tasks print
    */
   public void start(PrintStream output) {
-    begin(propertiesOfJvm(), System.getenv(), output, code -> {});
+    start(output, System.getenv());
+  }
+
+  /** The same, with these environment variables. */
+  public void start(PrintStream output, Map<String, String> environment) {
+    begin(propertiesOfJvm(), environment, output, code -> {});
     process.outliveThreads();
   }
 
@@ -211,7 +216,12 @@ public final class Host {
    * JVM's environment variables nor Ordeal's system properties.
    */
   public void start(Path output) throws IOException {
-    begin(propertiesOfProgram(), Map.of(), output, code -> {});
+    start(output, Map.of());
+  }
+
+  /** The same, with these environment variables. */
+  public void start(Path output, Map<String, String> environment) throws IOException {
+    begin(propertiesOfProgram(), environment, output, code -> {});
     process.outliveThreads();
   }
 

@@ -3,6 +3,7 @@ package org.example.applications;
 import static dev.ordeal.harness.target.Server.program;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.antithesis.sdk.Assert;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
@@ -16,6 +17,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import org.junit.jupiter.api.Assumptions;
 
 /** The bodies of simulation tests, each for a broken application and for a mended one. */
 final class Applications {
@@ -82,6 +84,13 @@ final class Applications {
         assertTrue(row.getInt(1) == row.getInt(2), "a number is used twice");
       }
     }
+  }
+
+  void asserts_in_its_body(World world) {
+    String url = System.getProperty("shop.url");
+    System.out.println("logs in with " + url.substring(url.indexOf('=') + 1));
+    Assert.always(false, "reaches " + url, null);
+    Assumptions.abort("too late");
   }
 
   void careless_stock(World world) throws Exception {

@@ -9,8 +9,12 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
 import dev.ordeal.target.kafka.Kafka;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,5 +72,24 @@ class ApplicationsTests {
   void finds_the_two_leaders_of_curator() {
     assertThat(search("curator_5_6_0", 100)).startsWith("two leaders");
     assertThat(search("curator_5_7_0", 100)).startsWith("Passed 100 seeds");
+  }
+
+  @Test
+  void a_false_assertion_in_the_body_fails_and_no_file_has_the_secret_of_a_property()
+      throws IOException {
+    System.setProperty("shop.url", "db://h/d?password=MADEUP1");
+    try {
+      assertThat(search("asserts_in_its_body", 1))
+          .contains("test found false", "# also give the properties", "shop.url")
+          .doesNotContain("MADEUP", "not repeatable");
+    } finally {
+      System.clearProperty("shop.url");
+    }
+    try (Stream<Path> files = Files.walk(store)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .isNotEmpty()
+          .allSatisfy(
+              file -> assertThat(file).content(StandardCharsets.UTF_8).doesNotContain("MADEUP"));
+    }
   }
 }

@@ -112,7 +112,7 @@ class SimulationExtensionTests {
   @Test
   void what_tested_nothing_fails() {
     assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault landed in 3 seeds");
-    assertThat(said.get("assumes")).startsWith("FAILED").contains("no ledger");
+
     assertThat(said.get("starts_what_crashes"))
         .startsWith("FAILED broken has crashed without any fault")
         .contains("NumberFormatException");
@@ -122,5 +122,15 @@ class SimulationExtensionTests {
     assertThat(said.get("never_ends"))
         .startsWith("FAILED The test has not ended after 30s")
         .contains("TillExamples.never_ends");
+  }
+
+  @Test
+  void a_false_assumption_skips_the_test_or_a_later_seed() {
+    assertThat(said.get("assumes"))
+        .startsWith("ABORTED")
+        .contains("no ledger for assumes(World) [inside]");
+    assertThat(said.get("assumes_an_answer"))
+        .contains("assumption")
+        .doesNotContain("Passed 6 seeds", "ABORTED", "Report:");
   }
 }

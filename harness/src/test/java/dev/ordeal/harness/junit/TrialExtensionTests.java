@@ -4,6 +4,8 @@ import static dev.ordeal.harness.Environments.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
+import com.tngtech.archunit.core.domain.JavaMethodCall;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -258,5 +261,17 @@ class TrialExtensionTests {
   void a_seed_that_is_no_number_is_said_in_one_line() throws Exception {
     assertThat(failure(execute("stays_linearizable", Map.of("ordeal.seed", "seven"))))
         .hasMessage("ordeal.seed must be a whole number, not 'seven'");
+  }
+
+  @Test
+  void uses_only_methods_of_the_store_that_junit_5_has_too() {
+    assertThat(
+            new ClassFileImporter()
+                .importClasses(TrialExtension.class, SimulationExtension.class).stream()
+                    .flatMap(each -> each.getMethodCallsFromSelf().stream())
+                    .filter(
+                        call -> call.getTargetOwner().isEquivalentTo(ExtensionContext.Store.class))
+                    .map(JavaMethodCall::getName))
+        .containsOnly("get", "put");
   }
 }

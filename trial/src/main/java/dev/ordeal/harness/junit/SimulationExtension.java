@@ -5,6 +5,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.World;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
+import dev.ordeal.harness.world.run.TestSkipped;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.ValueType;
 import java.lang.reflect.Method;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
 
 /** Runs a {@link SimulationTest} in the simulation, in place of JUnit's own call. */
 final class SimulationExtension implements InvocationInterceptor, ParameterResolver {
@@ -55,7 +57,12 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
     TestSearch.Request request = request(test, run);
     TestSearch search = new TestSearch(request, simulator(test), run);
     Optional<String> faults = test.getConfigurationParameter(TestSearch.FAULTS_PROPERTY);
-    TestSearch.Outcome outcome = faults.isPresent() ? search.repeat(faults.get()) : search.run();
+    TestSearch.Outcome outcome;
+    try {
+      outcome = faults.isPresent() ? search.repeat(faults.get()) : search.run();
+    } catch (TestSkipped e) {
+      throw new TestAbortedException(e.getMessage(), e);
+    }
     if (!outcome.passed()) {
       throw new AssertionFailedError(outcome.words());
     }

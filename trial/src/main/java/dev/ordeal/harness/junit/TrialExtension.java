@@ -73,9 +73,11 @@ final class TrialExtension
   @Override
   public Trial resolveParameter(ParameterContext parameter, ExtensionContext test) {
     // Shared by the test and its set-up methods, so that all their trials are checked.
-    TestRun run =
-        test.getStore(NAMESPACE)
-            .computeIfAbsent(test.getUniqueId(), id -> new TestRun(test), TestRun.class);
+    ExtensionContext.Store store = test.getStore(NAMESPACE);
+    if (store.get(test.getUniqueId()) == null) { // JUnit 5 and 6 share no method for this.
+      store.put(test.getUniqueId(), new TestRun(test));
+    }
+    TestRun run = store.get(test.getUniqueId(), TestRun.class);
     Trial trial =
         Trial.named(run.trialName()).rerunBy(run::command).listener(run).store(run.store());
     return test.getConfigurationParameter(Trial.SEED_PROPERTY)

@@ -57,6 +57,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final ProgramWorld world;
   private final boolean tracksFiles;
   private final Optional<TestBed> testBed;
+  private final Map<String, Path> ownAssertions;
   private boolean settled;
   private boolean closed;
 
@@ -79,17 +80,22 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       this.clientHost = simulation.addHost(own, directory.nodeDirectory(own));
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
+      Path asserted = JvmMachine.assertions(directory.nodeDirectory(own));
+      Files.createDirectories(asserted.getParent());
+      this.ownAssertions = Map.of(own, asserted);
+      Map<String, String> variables = new LinkedHashMap<>(isTest ? Map.of() : System.getenv());
+      variables.put(SdkAssertions.VARIABLE, asserted.toString());
       Target fresh;
       if (target instanceof StartsItsNodes test) {
         clientHost.setAssertions(test.assertions());
-        clientHost.start(JvmMachine.log(directory.nodeDirectory(own)));
+        clientHost.start(JvmMachine.log(directory.nodeDirectory(own)), variables);
         ProgramClasses classes = clientHost.load(FreshTarget::classesOfTest);
         clientHost.setClasses(classes);
         StartedRoles roles = new StartedRoles(classes);
         this.testBed = Optional.of(new TestBed(this, roles, clientHost));
         fresh = roles;
       } else {
-        clientHost.start(System.out);
+        clientHost.start(System.out, variables);
         this.testBed = Optional.empty();
         fresh = clientHost.load(() -> FreshTarget.of(target));
       }
@@ -148,6 +154,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   SdkAssertions assertions() {
     Map<String, Path> files = new LinkedHashMap<>();
     machines.forEach((node, machine) -> files.put(node, machine.assertions()));
+    files.putAll(ownAssertions);
     return SdkAssertions.read(files);
   }
 

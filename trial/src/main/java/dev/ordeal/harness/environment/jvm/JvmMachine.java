@@ -82,7 +82,11 @@ final class JvmMachine implements Machine {
 
   /** Returns the file of the Antithesis SDK. */
   Path assertions() {
-    return log().resolveSibling("antithesis.jsonl");
+    return assertions(directory);
+  }
+
+  static Path assertions(Path directory) {
+    return log(directory).resolveSibling("antithesis.jsonl");
   }
 
   /** Outside of the node's own directory, since no fault may harm it. */

@@ -65,9 +65,8 @@ final class RunningTest {
               trial
                   .test()
                   .run(classes, new SimulatedWorld(this))
-                  .map(thrown -> TestFailure.of(thrown, trial.test()))
-                  .<Runnable>map(failure -> () -> fail(failure))
-                  .orElse(this::pass);
+                  .map(this::ending)
+                  .orElse(() -> endUnlessCrashed(Completion.ok(List.of())));
           execute(ending);
         });
     stage.after(SUPERVISOR_NANOS, this::supervise);
@@ -75,6 +74,15 @@ final class RunningTest {
         trial.limitNanos(),
         () -> fail(TestFailure.ofEndless(TimeText.of(trial.limitNanos()), bed.threads())));
     return incidents::course;
+  }
+
+  private Runnable ending(Throwable thrown) {
+    if (TestSkipped.isAssumption(thrown)) {
+      Completion skipped = Completion.info(List.of(), String.valueOf(thrown.getMessage()));
+      return () -> endUnlessCrashed(skipped);
+    }
+    TestFailure failure = TestFailure.of(thrown, trial.test());
+    return () -> fail(failure);
   }
 
   /** Hands a task from a simulated thread to the scheduler. */
@@ -185,7 +193,7 @@ final class RunningTest {
         .orElse("");
   }
 
-  private void pass() {
+  private void endUnlessCrashed(Completion how) {
     if (!stage.faults().hasHadAny()) {
       restartCrashed();
     }
@@ -193,7 +201,7 @@ final class RunningTest {
     if (!over && !notes.isEmpty()) {
       stage.record(new Operation(TestOutcome.NOTES, null, null), Completion.ok(notes));
     }
-    end(Completion.ok(List.of()));
+    end(how);
   }
 
   private void fail(TestFailure failure) {

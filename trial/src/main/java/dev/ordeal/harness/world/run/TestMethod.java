@@ -40,9 +40,13 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
   private static final String AFTER = "org.junit.jupiter.api.AfterEach";
 
   private record Call(Object instance, Method method) {
-    void run(World world) throws ReflectiveOperationException {
+    void run(World world, SimulatedTestInfo info) throws ReflectiveOperationException {
       method.setAccessible(true);
-      method.invoke(instance, Collections.nCopies(method.getParameterCount(), world).toArray());
+      method.invoke(
+          instance,
+          Stream.of(method.getParameterTypes())
+              .map(each -> info.argument(each).orElse(world))
+              .toArray());
     }
   }
 
@@ -98,9 +102,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
     properties.forEach(System::setProperty);
     try {
       List<Object> instances = instances(classes.loadClass(type));
-      for (Call before : calls(instances, BEFORE)) {
-        before.run(world);
-      }
+
       Object own = instances.get(instances.size() - 1);
       Method body =
           methods(own.getClass()).stream()
@@ -108,11 +110,15 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
               .filter(each -> List.of(each.getParameterTypes()).equals(List.of(World.class)))
               .findFirst()
               .orElseThrow(() -> new NoSuchMethodException(type + "." + method + "(World)"));
-      new Call(own, body).run(world);
+      SimulatedTestInfo info = new SimulatedTestInfo(own.getClass(), body);
+      for (Call before : calls(instances, BEFORE)) {
+        before.run(world, info);
+      }
+      new Call(own, body).run(world, info);
       List<Call> afterwards = new ArrayList<>(calls(instances, AFTER));
       Collections.reverse(afterwards);
       for (Call after : afterwards) {
-        after.run(world);
+        after.run(world, info);
       }
       return Optional.empty();
     } catch (InvocationTargetException | ExceptionInInitializerError e) {
@@ -121,7 +127,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
       return Optional.of(
           new IllegalStateException(
               "a simulation test needs a constructor without parameters, and methods that take at"
-                  + " most a World: "
+                  + " most a World and a TestInfo: "
                   + e,
               e));
     }

@@ -22,7 +22,10 @@ final class TestOutcome implements Checker {
   /** Its value has the simulator's notes on a run that passed. */
   static final String NOTES = "notes";
 
-  /** The last operation. If it fails, its value has the kind of failure and then the stack. */
+  /**
+   * The last operation. If it fails, its value has the kind of failure and then the stack. After a
+   * false assumption its outcome is unknown.
+   */
   static final String END = "end";
 
   @Override
@@ -35,6 +38,9 @@ final class TestOutcome implements Checker {
     Optional<Event> end = completed(history, END).stream().findFirst();
     if (end.isEmpty()) {
       return new Verdict.Unknown("The test did not come to its end.");
+    }
+    if (end.get().type() == EventType.INFO) {
+      return new Verdict.Unknown(end.get().error());
     }
     return end.get().type() == EventType.OK
         ? new Verdict.Valid("The test passed.", Findings.NONE, List.of())

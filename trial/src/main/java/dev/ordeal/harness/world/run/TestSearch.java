@@ -57,6 +57,9 @@ public final class TestSearch {
   private final TrialListener listener;
   private final Tally tally = new Tally();
 
+  /** The seeds after the first in which an assumption did not hold. */
+  private int skipped;
+
   /**
    * Prepares a search.
    *
@@ -72,7 +75,7 @@ public final class TestSearch {
   public Outcome run() {
     long begun = System.nanoTime();
     TrialSimulator quick = simulator.keepingClasses();
-    for (long seed = request.firstSeed(); tally.seeds() < request.seeds(); seed++) {
+    for (long seed = request.firstSeed(); tally.seeds() + skipped < request.seeds(); seed++) {
       if (isOver(begun) && tally.seeds() > 0 && !tally.lacksFaults()) {
         tally.note(
             "The budget of %s ended the search before its %s seeds; -Dordeal.budget gives it more time."
@@ -99,16 +102,25 @@ public final class TestSearch {
         if (tally.seeds() == 1) {
           begun = System.nanoTime(); // The first run also downloads and loads the classes.
         }
+      } catch (TestSkipped e) {
+        if (tally.seeds() == 0) {
+          throw e;
+        }
+        skipped++;
       } catch (TrialException e) {
         return notSimulated(e, seed, command(request.firstSeed()) + request.test().omitted());
       }
+    }
+    if (skipped > 0) {
+      tally.note("Seeds that a false assumption ended, and that do not count: " + skipped + ".");
     }
     return tally.lacksFaults()
         ? new Outcome(
             false,
             "No fault landed in "
                 + tally.seeds()
-                + " seeds, so none was tested: allow more seeds, or let the test do more between faults() and heal().")
+                + (skipped == 0 ? " seeds" : " seeds whose assumptions held")
+                + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().")
         : new Outcome(true, tally.words(request.firstSeed()));
   }
 
@@ -145,7 +157,7 @@ public final class TestSearch {
     return new TestTrial(
         request.test(),
         seed,
-        tally.seeds(),
+        tally.seeds() + skipped,
         request.timeLimit().toNanos(),
         List.of(),
         calm,
@@ -154,7 +166,14 @@ public final class TestSearch {
   }
 
   private SimulatedTrial run(TestTrial trial, TrialSimulator by) throws TrialException {
-    return by.run(trial.scripted(request.named()), TestTrial.Reader.class, trial::text);
+    SimulatedTrial run =
+        by.run(trial.scripted(request.named()), TestTrial.Reader.class, trial::text);
+    TestSkipped.of(run)
+        .ifPresent(
+            assumption -> {
+              throw assumption;
+            });
+    return run;
   }
 
   /** Repeats a failed run that had these faults, with new classes and a report. */
@@ -184,7 +203,10 @@ public final class TestSearch {
     }
     String note = fewest.size() < all.size() ? ", shrunk from " + all.size() : "";
     return Optional.of(
-        failure(stored, fewest, " (run %s of the search%s)".formatted(tally.seeds() + 1, note)));
+        failure(
+            stored,
+            fewest,
+            " (run %s of the search%s)".formatted(tally.seeds() + skipped + 1, note)));
   }
 
   private SimulatedTrial shrunk(TestTrial trial, SimulatedTrial failed, TrialSimulator by) {
@@ -204,7 +226,7 @@ public final class TestSearch {
                   failing.put(some, run);
                 }
                 return failing.containsKey(some);
-              } catch (TrialException anotherFailure) {
+              } catch (TrialException | TestSkipped anotherFailure) {
                 return false;
               }
             });
