@@ -136,4 +136,40 @@ class StoredSecretsTests {
         .contains("has [masked] [masked] [masked]");
     assertNoSecretIn("node.log", "app.conf", "harness.log");
   }
+
+  @Test
+  @Tag("nightly")
+  void a_search_and_an_experiment_have_none() throws IOException {
+    Path experiment =
+        Files.writeString(
+            folder.resolve("e.yml"),
+            """
+        name: e
+        hypothesis: It serves.
+        target: stdio
+        workload: lin-kv
+        environment: local
+        repetitions: 2
+        trial: {time-limit: 2s, nodes: 1, node: '%s'}
+        schedule: [{at: 1s, fault: pause, for: 100ms}]
+        steady-state: {outage: {at-most: 1s}}
+        """
+                .formatted(node()));
+
+    Result measured = Result.of("experiment", experiment.toString(), store());
+    Result searched =
+        Result.of(
+            "explore",
+            "--target=stdio",
+            "--set",
+            "node=" + node(),
+            "--workload=lin-kv",
+            "--seed=606031684",
+            "--seeds=1",
+            "--threads=1",
+            store());
+
+    assertThat(measured.err() + searched.err()).isEmpty();
+    assertNoSecretIn("index.html", "shrunk.scenario", "suspects.json");
+  }
 }

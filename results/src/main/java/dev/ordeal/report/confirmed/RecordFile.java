@@ -2,10 +2,15 @@ package dev.ordeal.report.confirmed;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.secret.SecretFiles;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +32,23 @@ record RecordFile<T>(String name, String command, StoredFormat format, Class<T> 
   void write(RunDirectory run, T value) throws IOException {
     ObjectNode json = JSON.createObjectNode().put(FORMAT, format.version());
     json.setAll((ObjectNode) JSON.valueToTree(value));
-    run.write(run.path().resolve(name), json.toPrettyString() + "\n");
+    run.write(run.path().resolve(name), masked("", json).toPrettyString() + "\n");
+  }
+
+  private static JsonNode masked(String field, JsonNode json) {
+    if (json instanceof ObjectNode object) {
+      object.properties().forEach(each -> each.setValue(masked(each.getKey(), each.getValue())));
+    } else if (json instanceof ArrayNode list) {
+      for (int i = 0; i < list.size(); i++) {
+        list.set(i, masked(field, list.get(i)));
+      }
+    } else if (json.isTextual()) {
+      return new TextNode(
+          field.equals("scenario")
+              ? SecretFiles.maskedScenario(json.asText())
+              : Secrets.masked(json.asText()));
+    }
+    return json;
   }
 
   Optional<T> read(Path run) throws IOException {

@@ -31,7 +31,7 @@ public final class SecretFiles {
 
   private static final Pattern WITHOUT_OPERATIONS = Pattern.compile("(?m)^(#|target |workload ).*");
   private static final Pattern SETTING =
-      Pattern.compile("(?<= )([\\w.-]++)=(\"(?:[^\"\\\\]++|\\\\.)*+\")");
+      Pattern.compile("(?<= )([\\w.-]++)=(\\d++(?!\\S)|\"(?:[^\"\\\\]++|\\\\.)*+\")");
 
   private SecretFiles() {}
 

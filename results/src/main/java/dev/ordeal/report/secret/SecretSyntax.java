@@ -7,11 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds secrets by the names and the punctuation around them. */
 final class SecretSyntax {
-  /** Every pattern needs one of these, and most texts have none. */
+  /** Every name of a secret has one of these, and most texts have none. */
   private static final List<String> HINTS =
       List.of(
           "pass",
@@ -21,7 +20,6 @@ final class SecretSyntax {
           "auth",
           "credential",
           "cookie",
-          "bearer",
           "api",
           "access",
           "private",
@@ -30,11 +28,8 @@ final class SecretSyntax {
           "account",
           "master",
           "license",
-          "identified",
           "sig=",
-          "signature",
-          "@",
-          " -");
+          "signature");
 
   private static final Pattern SURE_NAME =
       Pattern.compile(
@@ -79,21 +74,26 @@ final class SecretSyntax {
       Pattern.compile(
           "(?![\\[{]|\\$\\{)[\"']?+(?<secret>[^\\s\"']+?)(?=[&,;][\\w .-]{1,40}=|[,;.)\\]}\\\\]{0,8}(?:[\\s\"']|$))");
 
-  private static final List<Pattern> WITHOUT_NAME =
-      Stream.of(
-              "://[^\\s/:@\"]*+:(?<secret>[^\\s/\"]+)@",
-              "nats://(?<secret>[^\\s/:@]++)@",
-              ":thin:\\w++/(?<secret>[^\\s@:]++)@",
-              "\\w:(?<secret>[^\\s:]+)@tcp\\(",
-              " (?:-u|--user)[ =][\"']?[a-zA-Z][\\w.@-]*+:(?<secret>[^\\s\"']++)",
-              "-cli .{0,200}?(?<= )-a (?<secret>[^\\s\"']++)",
-              "(?:mysql|mariadb).{0,200}? -p(?<secret>[^\\s\"']++)",
-              "auth-pass \\S++ (?<secret>\\S++)",
-              "(?i)identified by '(?<secret>[^'\\n]++)",
-              "Bearer (?<secret>[\\w.~+/=-]{6,}+)",
-              "PRIVATE KEY-----(?<secret>[\\w\\s+/=\\\\]++)-----END")
-          .map(Pattern::compile)
-          .toList();
+  /** A pattern, and a part in lower case without which it need not be tried. */
+  private record Form(String hint, Pattern pattern) {
+    Form(String hint, String pattern) {
+      this(hint, Pattern.compile(pattern));
+    }
+  }
+
+  private static final List<Form> WITHOUT_NAME =
+      List.of(
+          new Form("://", "://[^\\s/:@\"]*+:(?<secret>[^\\s/\"]+)@"),
+          new Form("nats:", "nats://(?<secret>[^\\s/:@]++)@"),
+          new Form(":thin:", ":thin:\\w++/(?<secret>[^\\s@:]++)@"),
+          new Form("@tcp", "\\w:(?<secret>[^\\s:]+)@tcp\\("),
+          new Form("-u", " (?:-u|--user)[ =][\"']?[a-zA-Z][\\w.@-]*+:(?<secret>[^\\s\"']++)"),
+          new Form(" -a ", "-cli .{0,200}?(?<= )-a (?<secret>[^\\s\"']++)"),
+          new Form(" -p", "(?:mysql|mariadb).{0,200}? -p(?<secret>[^\\s\"']++)"),
+          new Form("auth-pass", "auth-pass \\S++ (?<secret>\\S++)"),
+          new Form("identified", "(?i)identified by '(?<secret>[^'\\n]++)"),
+          new Form("bearer", "Bearer (?<secret>[\\w.~+/=-]{6,}+)"),
+          new Form("key---", "PRIVATE KEY-----(?<secret>[\\w\\s+/=\\\\]++)-----END"));
 
   private SecretSyntax() {}
 
@@ -115,9 +115,21 @@ final class SecretSyntax {
   /** Returns the positions of the characters of secrets. */
   static BitSet find(String text) {
     BitSet found = new BitSet();
-    if (HINTS.stream().noneMatch(text.toLowerCase(Locale.ROOT)::contains)) {
-      return found;
+    String lower = text.toLowerCase(Locale.ROOT);
+    if (HINTS.stream().anyMatch(lower::contains)) {
+      markNamed(text, found);
     }
+    for (Form form : WITHOUT_NAME) {
+      if (lower.contains(form.hint())) {
+        for (Matcher value = form.pattern().matcher(text); value.find(); ) {
+          mark(value, found);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static void markNamed(String text, BitSet found) {
     Matcher name = NAME.matcher(text);
     for (int from = 0; name.find(from); from = Math.max(name.end(), found.length())) {
       boolean sure = SURE_NAME.matcher(name.group()).find();
@@ -132,12 +144,6 @@ final class SecretSyntax {
             .ifPresent(value -> mark(value, found));
       }
     }
-    for (Pattern pattern : WITHOUT_NAME) {
-      for (Matcher value = pattern.matcher(text); value.find(); ) {
-        mark(value, found);
-      }
-    }
-    return found;
   }
 
   /** As in {@code token=17} and {@code auth: failed}. */
