@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.postgres.PostgresTarget;
 import dev.ordeal.target.redis.RedisTarget;
@@ -20,6 +22,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Built-in clients on Compose files whose layout is not Ordeal's: the primary is the last node. */
 @Tag("slow")
@@ -38,6 +42,74 @@ class JoinedTargetsTests {
         .rate(30)
         .timeLimit(Duration.ofSeconds(4))
         .store(folder.resolve("runs"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    nats     | nats-server --js
+    etcd     | exec ETCD
+    postgres | POSTGRES trust
+    galera   | GALERA --skip-grant-tables
+    rabbitmq | RABBIT
+    """)
+  void a_file_with_a_built_in_client_runs_on_a_new_server(String name, String script)
+      throws Exception {
+    Path file = Files.writeString(folder.resolve("t.yml"), "{ready: port, built-in: " + name + "}");
+
+    assertThat(onServer(name, script).target(Registry.load().target(file.toString())).run())
+        .isValid();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    nats     | NATS_PASSWORD | nats-server --js --user u --pass made-up
+    redis    | REDISCLI_AUTH | redis-server --requirepass made-up
+    etcd     | cannot log in | etcd --data-dir /tmp/d & until etcdctl user add root:made-up; do :; done; etcdctl auth enable; kill %1; wait; exec ETCD
+    postgres | PGPASSWORD    | POSTGRES scram-sha-256
+    galera   | MYSQL_PWD     | GALERA
+    rabbitmq | DEFAULT_PASS  | export RABBITMQ_DEFAULT_PASS=made-up; RABBIT
+    """)
+  void a_refused_login_is_a_mistake_of_the_user(String name, String advice, String script)
+      throws Exception {
+    assertThatThrownBy(onServer(name, script)::run)
+        .hasMessageContainingAll("login refused", advice)
+        .isInstanceOfSatisfying(
+            TrialException.class, e -> assertThat(e.kind()).isEqualTo(TrialException.Kind.REFUSED));
+  }
+
+  private Trial onServer(String name, String script) throws IOException {
+    Files.writeString(
+        folder.resolve("start"),
+        script
+            .replace(
+                "ETCD",
+                "etcd --data-dir /tmp/d --{listen,advertise}-client-urls=http://0.0.0.0:2379")
+            .replaceAll(
+                "POSTGRES (.*)",
+                "cd /etc/postgresql/15/main; echo host all all all $1 >> pg_hba.conf;"
+                    + " pg_ctlcluster --foreground 15 main start -- -h 0.0.0.0")
+            .replace(
+                "GALERA",
+                "mariadbd --no-defaults --user=mysql --socket=/tmp/s --binlog-format=ROW --wsrep-on=ON"
+                    + " --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-cluster-address=gcomm://")
+            .replaceAll(
+                "RABBIT$",
+                "echo loopback_users = none > /etc/rabbitmq/rabbitmq.conf;"
+                    + " /usr/lib/rabbitmq/bin/rabbitmq-server"));
+    Registry registry = Registry.load();
+    return trial(
+            registry.target(name),
+            "services: {a: {build: ., command: bash /start, volumes: ['./start:/start:ro']}}")
+        .workload(registry.workload(name.equals("rabbitmq") ? "queue" : "set"))
+        .nemesis("none")
+        .clients(2)
+        .timeLimit(Duration.ofSeconds(2));
   }
 
   @Test

@@ -117,6 +117,25 @@ class TargetFileCommandTests {
   }
 
   @Test
+  void a_search_is_refused_with_what_works_instead() throws IOException {
+    Result result = Result.of("explore", "--target=" + file(STORE), "--store=" + folder);
+
+    assertThat(result.err()).hasLineCount(1).contains("cannot be simulated", "--on local");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+  }
+
+  @Test
+  void a_refused_login_does_not_wait_for_the_start_limit() throws IOException {
+    Path script = folder.resolve("store.py");
+    Files.writeString(script, Files.readString(script).replace("else 404", "else 401"));
+
+    Result result = test(STORE + "start-limit: 8h\n");
+
+    assertThat(result.err()).hasLineCount(1).contains("login refused: HTTP 401");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+  }
+
+  @Test
   void an_experiment_takes_a_file() throws IOException {
     Path experiment =
         Files.writeString(

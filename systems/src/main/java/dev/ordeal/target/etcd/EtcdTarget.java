@@ -3,6 +3,7 @@ package dev.ordeal.target.etcd;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
@@ -32,8 +33,8 @@ import java.util.stream.Collectors;
  * @param settings how clients read, how long they may hold a lock, and whether nodes force writes
  *     to disk
  */
-public record EtcdTarget(Settings settings) implements Target {
-  private static final String CLIENT = "client";
+public record EtcdTarget(Settings settings) implements JoiningTarget {
+  static final String CLIENT = "client";
   private static final String PEER = "peer";
   private static final String GROUP = "etcd";
 
@@ -249,5 +250,10 @@ public record EtcdTarget(Settings settings) implements Target {
     return TransactionWorkloads.contains(view.workload())
         ? new TransactionClient(view.address(CLIENT), serializable, view.workload())
         : new EtcdClient(view.address(CLIENT), serializable);
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedEtcd(this);
   }
 }

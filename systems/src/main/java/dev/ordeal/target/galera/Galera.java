@@ -14,30 +14,40 @@ import java.sql.Statement;
  * One node as a client reaches it.
  *
  * @param waits whether its reads wait until the node has applied earlier writes
+ * @param database holds the tables
+ * @param password of root
  */
-record Galera(ClientView view, boolean waits) implements Database {
+record Galera(ClientView view, boolean waits, String database, String password)
+    implements Database {
   private static final int NOT_PREPARED = 1047;
 
   /** The collation keeps texts apart that differ in case or in blanks at the end. */
   private static final String[] CREATE = {
-    "CREATE DATABASE IF NOT EXISTS ordeal CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin",
-    "CREATE TABLE IF NOT EXISTS ordeal.registers(k VARCHAR(100) PRIMARY KEY, v LONGTEXT NOT NULL)",
-    "CREATE TABLE IF NOT EXISTS ordeal.accounts(bank VARCHAR(100), account VARCHAR(100),"
+    "CREATE DATABASE IF NOT EXISTS %s CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin",
+    "CREATE TABLE IF NOT EXISTS %s.registers(k VARCHAR(100) PRIMARY KEY, v LONGTEXT NOT NULL)",
+    "CREATE TABLE IF NOT EXISTS %s.accounts(bank VARCHAR(100), account VARCHAR(100),"
         + " balance BIGINT NOT NULL, PRIMARY KEY (bank, account))"
   };
 
-  private Connection connect(String database) throws SQLException {
+  /** A node that Ordeal has started. */
+  Galera(ClientView view, boolean waits) {
+    this(view, waits, "ordeal", "");
+  }
+
+  private Connection connect(String current) throws SQLException {
     return DriverManager.getConnection(
         "jdbc:mariadb://"
             + view.address(GaleraTarget.SQL)
             + "/"
-            + database
-            + "?user=root&connectTimeout=1000&socketTimeout=5000");
+            + current
+            + "?connectTimeout=1000&socketTimeout=5000",
+        "root",
+        password);
   }
 
   @Override
   public Connection connectForChanges() throws SQLException {
-    Connection connection = connect("ordeal");
+    Connection connection = connect(database);
     if (waits) {
       execute(connection, "SET SESSION wsrep_sync_wait = 7");
     }
@@ -88,7 +98,7 @@ record Galera(ClientView view, boolean waits) implements Database {
         throw new IOException("it is " + comment);
       }
       for (String table : CREATE) {
-        statement.execute(table);
+        statement.execute(table.formatted(database));
       }
       return true;
     }

@@ -3,10 +3,12 @@ package dev.ordeal.target.galera;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.Target;
@@ -28,7 +30,7 @@ import java.util.concurrent.CompletionStage;
  * @param settings how transactions are isolated, whether reads wait for earlier writes, and when
  *     commits are written to disk
  */
-public record GaleraTarget(Settings settings) implements Target {
+public record GaleraTarget(Settings settings) implements JoiningTarget, PreparingTarget {
   static final String SQL = "sql";
   private static final String REPLICATION = "replication";
 
@@ -63,14 +65,14 @@ public record GaleraTarget(Settings settings) implements Target {
       server --wsrep-cluster-address="$members" ${position:+--wsrep-start-position="$position"}
       """;
 
-  private static final Setting<Isolation> ISOLATION =
+  static final Setting<Isolation> ISOLATION =
       new Setting<>(
           "isolation",
           ValueType.oneOf(Isolation.class),
           Isolation.REPEATABLE_READ,
           "How transactions are isolated");
 
-  private static final Setting<Boolean> WAIT =
+  static final Setting<Boolean> WAIT =
       new Setting<>(
           "sync-wait",
           ValueType.flag(),
@@ -199,5 +201,10 @@ public record GaleraTarget(Settings settings) implements Target {
   @Override
   public Client client(int process, ClientView view) {
     return new Galera(view, settings.get(WAIT)).client(view.workload(), settings.get(ISOLATION));
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedGalera(this);
   }
 }

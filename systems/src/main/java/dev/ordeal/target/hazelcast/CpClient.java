@@ -6,14 +6,16 @@ import dev.ordeal.harness.target.JsonRegisterClient;
 /** A client of one member. Each key is an atomic reference to a text. */
 final class CpClient extends JsonRegisterClient<CpConnection> {
   private final HostPort member;
+  private final String cluster;
 
-  CpClient(HostPort member) {
+  CpClient(HostPort member, String cluster) {
     this.member = member;
+    this.cluster = cluster;
   }
 
   @Override
   protected CpConnection connect() {
-    return new CpConnection(member);
+    return new CpConnection(member, cluster);
   }
 
   @Override

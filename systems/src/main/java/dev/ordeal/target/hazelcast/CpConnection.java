@@ -16,9 +16,9 @@ final class CpConnection implements AutoCloseable {
   private final HazelcastInstance client;
   private final Map<String, IAtomicReference<String>> registers = new HashMap<>();
 
-  CpConnection(HostPort member) {
+  CpConnection(HostPort member, String cluster) {
     ClientConfig config = new ClientConfig();
-    config.setClusterName(MemberConfig.CLUSTER);
+    config.setClusterName(cluster);
     config.getMetricsConfig().setEnabled(false);
     config
         .getNetworkConfig()

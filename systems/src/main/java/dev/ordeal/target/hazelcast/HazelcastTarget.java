@@ -6,11 +6,13 @@ import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
@@ -30,7 +32,7 @@ import java.util.concurrent.CompletionStage;
  * @param settings the version on trial, what becomes of a write without an answer, and when a
  *     silent leader or member is given up
  */
-public record HazelcastTarget(Settings settings) implements SearchableTarget {
+public record HazelcastTarget(Settings settings) implements SearchableTarget, JoiningTarget {
   static final String CLIENT = "client";
   static final String MEMBER = "member";
   static final String STATUS = "status";
@@ -218,6 +220,11 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public Client client(int process, ClientView view) {
-    return new CpClient(view.address(CLIENT));
+    return new CpClient(view.address(CLIENT), MemberConfig.CLUSTER);
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedHazelcast(this);
   }
 }

@@ -24,15 +24,17 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Adds numbers to sets by messages, and reads a set by reading all messages. */
 final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
-  private static final TopicPartition PARTITION = new TopicPartition(Topic.NAME, 0);
+
   private static final long READ_NANOS = 5_000_000_000L;
   private static final int SEND_MILLIS = 2_000;
 
   private final HostPort node;
+  private final TopicPartition partition;
   private final boolean acknowledgedByAll;
 
-  KafkaClient(HostPort node, boolean acknowledgedByAll) {
+  KafkaClient(HostPort node, String topic, boolean acknowledgedByAll) {
     this.node = node;
+    this.partition = new TopicPartition(topic, 0);
     this.acknowledgedByAll = acknowledgedByAll;
   }
 
@@ -56,7 +58,7 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
     }
     Long number = (Long) operation.value();
     try {
-      producer.send(new ProducerRecord<>(Topic.NAME, 0, operation.key(), number)).get();
+      producer.send(new ProducerRecord<>(partition.topic(), 0, operation.key(), number)).get();
       return number;
     } catch (ExecutionException e) {
       // Only this comes before the append. A leader that is deposed while it waits for its
@@ -72,12 +74,12 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
     config.put("enable.auto.commit", false);
     try (KafkaConsumer<String, Long> consumer =
         new KafkaConsumer<>(config, new StringDeserializer(), new LongDeserializer())) {
-      consumer.assign(List.of(PARTITION));
-      consumer.seekToBeginning(List.of(PARTITION));
-      long end = consumer.endOffsets(List.of(PARTITION)).get(PARTITION);
+      consumer.assign(List.of(partition));
+      consumer.seekToBeginning(List.of(partition));
+      long end = consumer.endOffsets(List.of(partition)).get(partition);
       long deadline = System.nanoTime() + READ_NANOS;
       List<Long> numbers = new ArrayList<>();
-      while (consumer.position(PARTITION) < end) {
+      while (consumer.position(partition) < end) {
         if (System.nanoTime() > deadline) {
           throw new IOException("the messages could not be read in time");
         }

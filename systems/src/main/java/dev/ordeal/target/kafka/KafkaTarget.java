@@ -8,13 +8,16 @@ import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
@@ -37,7 +40,8 @@ import java.util.concurrent.CompletionStage;
  * @param settings the version on trial, when a message counts as acknowledged, and how logs are
  *     kept
  */
-public record KafkaTarget(Settings settings) implements SearchableTarget {
+public record KafkaTarget(Settings settings)
+    implements SearchableTarget, JoiningTarget, PreparingTarget {
   static final String CLIENT = "client";
   static final String BROKER = "broker";
   static final String CONTROLLER = "controller";
@@ -248,6 +252,15 @@ public record KafkaTarget(Settings settings) implements SearchableTarget {
 
   @Override
   public Client client(int process, ClientView view) {
-    return new KafkaClient(view.address(CLIENT), settings.get(ACKS) == Acks.ALL);
+    return client(view, Topic.NAME);
+  }
+
+  Client client(ClientView view, String topic) {
+    return new KafkaClient(view.address(CLIENT), topic, settings.get(ACKS) == Acks.ALL);
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedKafka(this);
   }
 }

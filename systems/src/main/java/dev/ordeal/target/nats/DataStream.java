@@ -2,7 +2,8 @@ package dev.ordeal.target.nats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.RefusedLogin;
+import io.nats.client.AuthenticationException;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
 import io.nats.client.JetStreamApiException;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,7 +32,6 @@ import java.util.Set;
  * key-value store.
  */
 final class DataStream implements AutoCloseable {
-  private static final String NAME = "data";
 
   /** Not in the alphabet of encoded keys. */
   private static final String NO_KEY = "~";
@@ -47,16 +48,17 @@ final class DataStream implements AutoCloseable {
   private static final Set<Integer> OTHER_SEQUENCE = Set.of(10071, 10164);
 
   private final Connection connection;
+  private final String name;
 
   /**
    * Returns the configuration of the stream.
    *
    * @param keepsAll whether it keeps all messages of a key, or the latest one
    */
-  static StreamConfiguration configuration(int replicas, boolean keepsAll, Reads reads) {
+  StreamConfiguration configuration(int replicas, boolean keepsAll, Reads reads) {
     return StreamConfiguration.builder()
-        .name(NAME)
-        .subjects(NAME + ".*")
+        .name(name)
+        .subjects(name + ".*")
         .replicas(Math.min(replicas, REPLICAS_MAX))
         .maxMessagesPerSubject(keepsAll ? -1 : 1)
         .allowDirect(reads == Reads.DIRECT)
@@ -64,22 +66,34 @@ final class DataStream implements AutoCloseable {
   }
 
   /** Connects; gives up after two seconds, and never connects again by itself. */
-  DataStream(HostPort server) throws IOException, InterruptedException {
-    Options options =
+  DataStream(StreamAccess access) throws IOException, InterruptedException {
+    name = access.name();
+    Options.Builder options =
         new Options.Builder()
-            .server("nats://" + server)
+            .server("nats://" + access.server())
             .connectionTimeout(LIMIT)
             .noReconnect()
             .ignoreDiscoveredServers()
-            .errorListener(new ErrorListener() {})
-            .build();
-    connection = Nats.connect(options);
+            .errorListener(new ErrorListener() {});
+    Map<String, String> variables = access.variables();
+    if (variables.containsKey("NATS_USER")) {
+      options.userInfo(variables.get("NATS_USER"), variables.getOrDefault("NATS_PASSWORD", ""));
+    } else if (variables.containsKey("NATS_TOKEN")) {
+      options.token(variables.get("NATS_TOKEN").toCharArray());
+    }
+    try {
+      connection = Nats.connect(options.build());
+    } catch (AuthenticationException e) {
+      throw new IOException(
+          RefusedLogin.error(e.getMessage() + "; check NATS_USER and NATS_PASSWORD, or NATS_TOKEN"),
+          e);
+    }
   }
 
   /** Returns the latest message of a key, or nothing if it has none. */
   Optional<MessageInfo> latest(String key) throws IOException, JetStreamApiException {
     try {
-      return Optional.of(connection.jetStreamManagement().getLastMessage(NAME, subject(key)));
+      return Optional.of(connection.jetStreamManagement().getLastMessage(name, subject(key)));
     } catch (JetStreamApiException e) {
       if (e.getApiErrorCode() == NO_MESSAGE) {
         return Optional.empty();
@@ -94,7 +108,7 @@ final class DataStream implements AutoCloseable {
    * afterwards.
    */
   void commitNothing() throws IOException, JetStreamApiException {
-    connection.jetStream().publish(NAME + "." + NO_KEY, new byte[0]);
+    connection.jetStream().publish(name + "." + NO_KEY, new byte[0]);
   }
 
   /** Stores a message in a quorum of the servers. */
@@ -150,8 +164,8 @@ final class DataStream implements AutoCloseable {
     }
   }
 
-  private static String subject(String key) {
-    return NAME + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
+  private String subject(String key) {
+    return name + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
   }
 
   /**
@@ -174,7 +188,7 @@ final class DataStream implements AutoCloseable {
       throws IOException, JetStreamApiException {
     JetStreamManagement streams = connection.jetStreamManagement();
     try {
-      return streams.getStreamInfo(NAME).getClusterInfo();
+      return streams.getStreamInfo(name).getClusterInfo();
     } catch (JetStreamApiException e) {
       if (e.getApiErrorCode() != NO_STREAM) {
         throw e;
@@ -185,8 +199,13 @@ final class DataStream implements AutoCloseable {
 
   /** Returns the server that leads the stream. */
   String leader() throws IOException, JetStreamApiException {
-    ClusterInfo cluster = connection.jetStreamManagement().getStreamInfo(NAME).getClusterInfo();
+    ClusterInfo cluster = connection.jetStreamManagement().getStreamInfo(name).getClusterInfo();
     return cluster == null ? connection.getServerInfo().getServerName() : cluster.getLeader();
+  }
+
+  /** Returns whether the connected server leads the stream. */
+  boolean isLeader() throws IOException, JetStreamApiException {
+    return connection.getServerInfo().getServerName().equals(leader());
   }
 
   /** Returns the server's version. */

@@ -3,10 +3,12 @@ package dev.ordeal.target.nats;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.Target;
@@ -26,8 +28,8 @@ import java.util.stream.Collectors;
  *
  * @param settings how clients read, and how many servers keep the data
  */
-public record NatsTarget(Settings settings) implements Target {
-  private static final String CLIENT = "client";
+public record NatsTarget(Settings settings) implements JoiningTarget, PreparingTarget {
+  static final String CLIENT = "client";
   private static final String ROUTE = "route";
   private static final String SET = "set";
 
@@ -161,12 +163,16 @@ public record NatsTarget(Settings settings) implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
+    return ready(view, new StreamAccess(view.address(CLIENT)));
+  }
+
+  CompletionStage<Boolean> ready(ClientView view, StreamAccess access) {
     int replicas = settings.get(REPLICAS) == Replicas.ALL ? view.nodes().size() : 1;
     boolean isSet = view.workload().equals(SET);
     return Probe.ask(
         () -> {
-          try (DataStream stream = new DataStream(view.address(CLIENT))) {
-            return stream.isReady(DataStream.configuration(replicas, isSet, settings.get(READS)));
+          try (DataStream stream = new DataStream(access)) {
+            return stream.isReady(stream.configuration(replicas, isSet, settings.get(READS)));
           }
         });
   }
@@ -175,7 +181,7 @@ public record NatsTarget(Settings settings) implements Target {
   public CompletionStage<String> version(ClientView view) {
     return Probe.ask(
         () -> {
-          try (DataStream stream = new DataStream(view.address(CLIENT))) {
+          try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
             return stream.version();
           }
         });
@@ -185,7 +191,7 @@ public record NatsTarget(Settings settings) implements Target {
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
     return Probe.ask(
         () -> {
-          try (DataStream stream = new DataStream(view.address(CLIENT))) {
+          try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
             return Map.of("stream", stream.leader());
           }
         });
@@ -193,8 +199,17 @@ public record NatsTarget(Settings settings) implements Target {
 
   @Override
   public Client client(int process, ClientView view) {
+    return client(view, new StreamAccess(view.address(CLIENT)));
+  }
+
+  Client client(ClientView view, StreamAccess access) {
     return view.workload().equals(SET)
-        ? new SetClient(view.address(CLIENT))
-        : new RegisterClient(view.address(CLIENT), settings.get(READS));
+        ? new SetClient(access)
+        : new RegisterClient(access, settings.get(READS));
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedNats(this);
   }
 }

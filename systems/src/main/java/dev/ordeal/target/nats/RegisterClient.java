@@ -2,7 +2,6 @@ package dev.ordeal.target.nats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonRegisterClient;
 import dev.ordeal.workload.RefusedException;
 import io.nats.client.JetStreamApiException;
@@ -15,17 +14,17 @@ import java.util.Optional;
 final class RegisterClient extends JsonRegisterClient<DataStream> {
   private static final int ATTEMPTS = 10;
 
-  private final HostPort server;
+  private final StreamAccess access;
   private final Reads reads;
 
-  RegisterClient(HostPort server, Reads reads) {
-    this.server = server;
+  RegisterClient(StreamAccess access, Reads reads) {
+    this.access = access;
     this.reads = reads;
   }
 
   @Override
   protected DataStream connect() throws IOException, InterruptedException {
-    return new DataStream(server);
+    return new DataStream(access);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.ordeal.target.nats;
 
 import dev.ordeal.harness.target.BlockingClient;
-import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.Operation;
 import io.nats.client.JetStreamApiException;
 import java.io.IOException;
@@ -11,15 +10,15 @@ import java.util.List;
  * Adds numbers to sets by messages, and reads a set by reading all messages, through one server.
  */
 final class SetClient extends BlockingClient<DataStream> {
-  private final HostPort server;
+  private final StreamAccess access;
 
-  SetClient(HostPort server) {
-    this.server = server;
+  SetClient(StreamAccess access) {
+    this.access = access;
   }
 
   @Override
   protected DataStream connect() throws IOException, InterruptedException {
-    return new DataStream(server);
+    return new DataStream(access);
   }
 
   @Override

@@ -1,40 +1,25 @@
 package dev.ordeal.target.postgres;
 
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.Launch;
-import dev.ordeal.harness.target.NodeView;
-import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.JoinedTarget;
+import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.Client;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** PostgreSQL servers that the user has set up. Any of them may be or become the primary. */
-record JoinedPostgres(PostgresTarget postgres) implements Target {
-  @Override
-  public String name() {
-    return postgres.name();
+final class JoinedPostgres extends JoinedTarget implements PreparingTarget {
+  private final PostgresTarget postgres;
+
+  JoinedPostgres(PostgresTarget postgres) {
+    super(postgres);
+    this.postgres = postgres;
   }
 
-  @Override
-  public String description() {
-    return "a primary of PostgreSQL and its standbys";
-  }
-
-  @Override
-  public List<Port> ports() {
-    return postgres.ports();
-  }
-
-  @Override
-  public Launch launch(NodeView view) {
-    throw new IllegalStateException("these nodes run already");
-  }
-
-  private static Postgres servers(ClientView view) {
-    return new Postgres(view, true, true);
+  private Postgres servers(ClientView view) {
+    return new Postgres(view, true, Optional.of(runName()));
   }
 
   @Override
@@ -54,6 +39,6 @@ record JoinedPostgres(PostgresTarget postgres) implements Target {
 
   @Override
   public Client client(int process, ClientView view) {
-    return postgres.client(view, true);
+    return postgres.client(view, Optional.of(runName()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.target.postgres;
 
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.target.sql.Database;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,10 +20,11 @@ import java.util.stream.Stream;
  * The servers as a client reaches them.
  *
  * @param readsOwnNode whether it reads from its own node, which may be a standby
- * @param joined whether they are the user's: then the primary is searched for, the login comes from
- *     the variables of {@code psql}, and the tables are in a schema of their own
+ * @param schema where the tables are if the servers are the user's: then the primary is searched
+ *     for, and the login comes from the variables of {@code psql}
  */
-record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implements Database {
+record Postgres(ClientView view, boolean readsOwnNode, Optional<String> schema)
+    implements Database {
   private static final String CREATE =
       """
       CREATE TABLE IF NOT EXISTS registers(k TEXT PRIMARY KEY, v TEXT NOT NULL);
@@ -31,7 +34,7 @@ record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implement
 
   @Override
   public Connection connectForChanges() throws SQLException {
-    if (!joined) {
+    if (schema.isEmpty()) {
       return connect(view.nodes().get(0));
     }
     // Its own node first, so that both primaries of a split brain get writes.
@@ -56,7 +59,7 @@ record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implement
   }
 
   private Connection connect(Stream<String> nodes, String role) throws SQLException {
-    Map<String, String> variables = joined ? System.getenv() : Map.of();
+    Map<String, String> variables = schema.isPresent() ? System.getenv() : Map.of();
     Properties login = new Properties();
     login.setProperty("user", variables.getOrDefault("PGUSER", "postgres"));
     if (variables.containsKey("PGPASSWORD")) {
@@ -71,12 +74,15 @@ record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implement
                 URLEncoder.encode(
                     variables.getOrDefault("PGDATABASE", "postgres"), StandardCharsets.UTF_8),
                 role,
-                joined ? "currentSchema=ordeal" : "sslmode=disable");
+                schema.map(name -> "currentSchema=" + name).orElse("sslmode=disable"));
     try {
       return DriverManager.getConnection(url, login);
     } catch (SQLException e) {
-      if (joined && String.valueOf(e.getSQLState()).matches("08004|28...|3D000")) {
-        throw new SQLException("set PGUSER, PGPASSWORD and PGDATABASE: " + e.getMessage(), e);
+      if (schema.isPresent() && String.valueOf(e.getSQLState()).matches("08004|28...|3D000")) {
+        String error = e.getMessage() + "; check PGUSER, PGPASSWORD and PGDATABASE";
+        // A missing database may still be created.
+        throw new SQLException(
+            e.getSQLState().equals("3D000") ? error : RefusedLogin.error(error), e);
       }
       throw e;
     }
@@ -105,7 +111,7 @@ record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implement
 
   /** Returns whether the client's own node is a primary. */
   boolean isPrimary() throws SQLException {
-    if (!joined) {
+    if (schema.isEmpty()) {
       return view.node().equals(view.nodes().get(0));
     }
     try (Connection node = connect(view.node());
@@ -127,10 +133,11 @@ record Postgres(ClientView view, boolean readsOwnNode, boolean joined) implement
   /** Creates the tables if the node is the primary, and returns whether it has them. */
   boolean hasTables() throws SQLException {
     boolean isPrimary = isPrimary();
-    if (joined && isPrimary && view.nodes().size() > 1 && hasOtherPrimary()) {
+    if (schema.isPresent() && isPrimary && view.nodes().size() > 1 && hasOtherPrimary()) {
       throw new SQLException("another node is a primary too");
     }
-    String create = (joined ? "CREATE SCHEMA IF NOT EXISTS ordeal;" : "") + CREATE;
+    String create =
+        schema.map(name -> "CREATE SCHEMA IF NOT EXISTS " + name + ";").orElse("") + CREATE;
     try (Connection node = connect(view.node());
         Statement statement = node.createStatement()) {
       statement.execute(isPrimary ? create : "SELECT count(*) FROM registers, accounts");

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.Target;
@@ -29,7 +30,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings where clients read, how their transactions are isolated, and when they commit
  */
-public record PostgresTarget(Settings settings) implements JoiningTarget {
+public record PostgresTarget(Settings settings) implements JoiningTarget, PreparingTarget {
   static final String SQL = "sql";
 
   /** Starts a server; a standby first copies the data of the primary. */
@@ -183,7 +184,7 @@ public record PostgresTarget(Settings settings) implements JoiningTarget {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(() -> new Postgres(view, false, false).hasTables());
+    return Probe.ask(() -> new Postgres(view, false, Optional.empty()).hasTables());
   }
 
   /** No standby is ever promoted, so the first node stays the primary. */
@@ -194,16 +195,16 @@ public record PostgresTarget(Settings settings) implements JoiningTarget {
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(() -> new Postgres(view, false, false).version());
+    return Probe.ask(() -> new Postgres(view, false, Optional.empty()).version());
   }
 
   @Override
   public Client client(int process, ClientView view) {
-    return client(view, false);
+    return client(view, Optional.empty());
   }
 
-  Client client(ClientView view, boolean joined) {
-    return new Postgres(view, settings.get(READS) == Reads.STANDBY, joined)
+  Client client(ClientView view, Optional<String> schema) {
+    return new Postgres(view, settings.get(READS) == Reads.STANDBY, schema)
         .client(view.workload(), settings.get(ISOLATION));
   }
 

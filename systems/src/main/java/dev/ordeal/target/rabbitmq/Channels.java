@@ -32,7 +32,8 @@ final class Channels implements AutoCloseable {
     channel.addReturnListener(message -> returned.set(true));
   }
 
-  static Channels open(HostPort node, RabbitTarget.Queues queues)
+  /** Connects with the login that these variables give to RabbitMQ's own image, or as guest. */
+  static Channels open(HostPort node, RabbitTarget.Queues queues, Map<String, String> variables)
       throws IOException, TimeoutException {
     ConnectionFactory factory = new ConnectionFactory();
     factory.setHost(node.host());
@@ -41,6 +42,9 @@ final class Channels implements AutoCloseable {
     factory.setHandshakeTimeout(MILLIS);
     factory.setChannelRpcTimeout(MILLIS);
     factory.setAutomaticRecoveryEnabled(false);
+    factory.setUsername(variables.getOrDefault("RABBITMQ_DEFAULT_USER", "guest"));
+    factory.setPassword(variables.getOrDefault("RABBITMQ_DEFAULT_PASS", "guest"));
+    factory.setVirtualHost(variables.getOrDefault("RABBITMQ_DEFAULT_VHOST", "/"));
     Connection connection = factory.newConnection();
     try {
       return new Channels(connection, queues);
@@ -78,9 +82,9 @@ final class Channels implements AutoCloseable {
   }
 
   /** Returns true once a queue can be declared, and closes the connection. */
-  boolean isReady() throws IOException {
+  boolean isReady(String queue) throws IOException {
     try (this) {
-      withQueue("ready");
+      withQueue(queue);
       return true;
     }
   }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /** Publishes numbers, each confirmed by the broker, and takes them out of queues. */
@@ -16,15 +17,17 @@ final class RabbitClient extends BlockingClient<Channels> {
 
   private final HostPort node;
   private final RabbitTarget.Queues queues;
+  private final Map<String, String> variables;
 
-  RabbitClient(HostPort node, RabbitTarget.Queues queues) {
+  RabbitClient(HostPort node, RabbitTarget.Queues queues, Map<String, String> variables) {
     this.node = node;
     this.queues = queues;
+    this.variables = variables;
   }
 
   @Override
   protected Channels connect() throws IOException, TimeoutException {
-    return Channels.open(node, queues);
+    return Channels.open(node, queues, variables);
   }
 
   /** A message that was taken without an acknowledgement returns to its queue. */

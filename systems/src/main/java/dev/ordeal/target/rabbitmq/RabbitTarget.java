@@ -1,8 +1,10 @@
 package dev.ordeal.target.rabbitmq;
 
+import com.rabbitmq.client.AMQP;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
@@ -26,7 +28,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings how queues are replicated
  */
-public record RabbitTarget(Settings settings) implements Target {
+public record RabbitTarget(Settings settings) implements JoiningTarget {
   static final String AMQP = "amqp";
   private static final String DISTRIBUTION = "distribution";
 
@@ -46,7 +48,7 @@ public record RabbitTarget(Settings settings) implements Target {
     MIRRORED
   }
 
-  private static final Setting<Queues> QUEUES =
+  static final Setting<Queues> QUEUES =
       new Setting<>(
           "queues",
           ValueType.oneOf(Queues.class),
@@ -164,16 +166,23 @@ public record RabbitTarget(Settings settings) implements Target {
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(() -> Channels.open(view.address(AMQP), settings.get(QUEUES)).isReady());
+    return Probe.ask(
+        () -> Channels.open(view.address(AMQP), settings.get(QUEUES), Map.of()).isReady("ready"));
   }
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(() -> Channels.open(view.address(AMQP), settings.get(QUEUES)).version());
+    return Probe.ask(
+        () -> Channels.open(view.address(AMQP), settings.get(QUEUES), Map.of()).version());
   }
 
   @Override
   public Client client(int process, ClientView view) {
-    return new RabbitClient(view.address(AMQP), settings.get(QUEUES));
+    return new RabbitClient(view.address(AMQP), settings.get(QUEUES), Map.of());
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedRabbit(this);
   }
 }

@@ -1,57 +1,43 @@
 package dev.ordeal.target.redis;
 
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.Launch;
-import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.Port;
-import dev.ordeal.harness.target.Target;
-import dev.ordeal.workload.Client;
+import dev.ordeal.harness.target.Probe;
+import dev.ordeal.harness.target.RefusedLogin;
+import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Redis servers that the user has set up. They have no Sentinel port, so {@link RedisNode} asks the
  * servers which is the master.
  */
-record JoinedRedis(RedisTarget redis) implements Target {
-  @Override
-  public String name() {
-    return redis.name();
-  }
-
-  @Override
-  public String description() {
-    return "a master of Redis and its replicas";
+final class JoinedRedis extends JoinedTarget {
+  JoinedRedis(RedisTarget usual) {
+    super(usual);
   }
 
   @Override
   public List<Port> ports() {
-    return redis.ports().stream().filter(port -> port.name().equals(RedisTarget.REDIS)).toList();
-  }
-
-  @Override
-  public Launch launch(NodeView view) {
-    throw new IllegalStateException("these nodes run already");
+    return super.ports().stream().filter(port -> port.name().equals(RedisTarget.REDIS)).toList();
   }
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return redis.ready(view);
-  }
-
-  @Override
-  public CompletionStage<String> version(ClientView view) {
-    return redis.version(view);
-  }
-
-  @Override
-  public CompletionStage<Map<String, String>> leaders(ClientView view) {
-    return redis.leaders(view);
-  }
-
-  @Override
-  public Client client(int process, ClientView view) {
-    return redis.client(process, view);
+    return Probe.ask(
+        () -> {
+          try (RedisNode node = new RedisNode(view)) {
+            return node.isReady();
+          } catch (JedisDataException e) {
+            if (String.valueOf(e.getMessage())
+                .matches("(?s)(WRONGPASS|NOAUTH|DENIED|ERR .*password).*")) {
+              throw new IOException(
+                  RefusedLogin.error(e.getMessage() + "; check REDISCLI_AUTH"), e);
+            }
+            throw e;
+          }
+        });
   }
 }

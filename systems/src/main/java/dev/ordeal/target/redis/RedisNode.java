@@ -85,7 +85,7 @@ final class RedisNode implements AutoCloseable {
   private Jedis logIn(String node) {
     HostPort address = view.address(node, RedisTarget.REDIS);
     String password = sentinel.isPresent() ? null : System.getenv("REDISCLI_AUTH");
-    return password == null
+    return password == null || password.isEmpty()
         ? connect(address)
         : new Jedis(
             address.host(),

@@ -37,11 +37,15 @@ final class ServerStatus {
   CompletionStage<Map<String, String>> leader(String group) {
     return Probe.ask(
         () ->
-            field(ask("srvr"), "Mode: ").filter("leader"::equals).isPresent()
+            leads()
                 ? field(ask("conf"), "serverId=")
                     .map(id -> Map.of(group, "n" + id))
                     .orElse(Map.of())
                 : Map.of());
+  }
+
+  boolean leads() throws IOException {
+    return field(ask("srvr"), "Mode: ").filter("leader"::equals).isPresent();
   }
 
   private String ask(String command) throws IOException {

@@ -8,12 +8,14 @@ import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
@@ -31,12 +33,12 @@ import org.apache.zookeeper.version.Info;
  *
  * @param settings the version on trial, how clients read and write, and how servers are configured
  */
-public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
+public record ZooKeeperTarget(Settings settings) implements SearchableTarget, JoiningTarget {
   static final String CLIENT = "client";
   static final String QUORUM = "quorum";
   static final String ELECTION = "election";
 
-  private static final String GROUP = "ensemble";
+  static final String GROUP = "ensemble";
   private static final String CONFIG = "zoo.cfg";
   private static final String HOSTS = "hosts";
   private static final int HEAP_MEGABYTES = 192;
@@ -264,5 +266,10 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget {
   @Override
   public boolean storesAnyValue() {
     return true;
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedZooKeeper(this);
   }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
@@ -14,6 +16,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,7 +49,7 @@ class CpClientTests {
   }
 
   private static CpClient client(int port) {
-    return new CpClient(new HostPort("127.0.0.1", port));
+    return new CpClient(new HostPort("127.0.0.1", port), MemberConfig.CLUSTER);
   }
 
   private static int port() {
@@ -70,6 +73,20 @@ class CpClientTests {
 
       assertThat(invoke(client, new Operation("write", "k", 7L))).isEqualTo(Completion.ok(7L));
       assertThat(invoke(client, READ)).isEqualTo(Completion.ok(7L));
+    }
+  }
+
+  @Test
+  void a_joined_member_needs_only_its_port_for_clients() throws Exception {
+    Target joined = new HazelcastTarget().joining();
+    ClientView view =
+        new ClientView(
+            "n1", "register", Map.of("n1", Map.of("client", new HostPort("127.0.0.1", port()))));
+
+    assertThat(joined.ports()).hasSize(1);
+    assertThat(joined.ready(view).toCompletableFuture().join()).isTrue();
+    try (Client client = joined.client(0, view)) {
+      assertThat(invoke(client, new Operation("write", "joined", 1L))).isEqualTo(Completion.ok(1L));
     }
   }
 

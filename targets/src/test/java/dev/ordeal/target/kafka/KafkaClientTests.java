@@ -43,7 +43,7 @@ class KafkaClientTests {
   void a_message_has_failed_only_if_it_was_refused_before_the_append(Errors error, EventType type)
       throws Exception {
     try (MockServer broker = new MockServer(socket -> serve(socket, error));
-        KafkaClient client = new KafkaClient(broker.address(), true)) {
+        KafkaClient client = new KafkaClient(broker.address(), Topic.NAME, true)) {
       // On a busy machine, the first attempts can time out before they have sent anything.
       EventType completed = EventType.INVOKE;
       for (int attempt = 0; attempt < 10 && messages.get() == 0; attempt++) {

@@ -57,7 +57,8 @@ class RegisterClientTests {
   /** Replaces 1 by 2 on a server that holds a text, and gives these answers to messages. */
   private static Completion cas(String held, Supplier<String> answers) throws IOException {
     try (MockServer server = new MockServer(socket -> serve(socket, held, answers));
-        RegisterClient client = new RegisterClient(server.address(), Reads.QUORUM)) {
+        RegisterClient client =
+            new RegisterClient(new StreamAccess(server.address()), Reads.QUORUM)) {
       return client.invoke(new Operation("cas", "k", List.of(1L, 2L))).toCompletableFuture().join();
     }
   }

@@ -23,7 +23,8 @@ class RabbitClientTests {
   @Test
   void a_confirmed_message_that_reached_no_queue_has_failed() throws Exception {
     try (MockServer broker = new MockServer(this::serve);
-        RabbitClient client = new RabbitClient(broker.address(), RabbitTarget.Queues.QUORUM)) {
+        RabbitClient client =
+            new RabbitClient(broker.address(), RabbitTarget.Queues.QUORUM, Map.of())) {
       assertThat(enqueue(client)).isEqualTo(EventType.OK);
       hasQueue = false;
 

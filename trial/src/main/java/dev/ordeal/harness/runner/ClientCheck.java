@@ -39,12 +39,14 @@ final class ClientCheck {
   private final Consumer<String> notice;
   private final Consumer<Optional<String>> whenOver;
   private final long begunNanos;
+  private final LoginWatch logins = new LoginWatch();
   private int attempts;
   private int wrong;
   private boolean noticed;
   private boolean closed;
   private Optional<Attempt> attempt = Optional.empty();
   private boolean setUp;
+  private boolean attemptFailed;
   private String setupProblem = "";
 
   /** The problem of the attempt that got furthest, which is the most informative. */
@@ -99,6 +101,7 @@ final class ClientCheck {
     List<CheckStep> steps = new ArrayList<>(setUp ? List.of() : List.of(SETUP));
     steps.addAll(CheckStep.of(target, workload, "check" + attempts++));
     attempt = Optional.of(new Attempt(node, own, client, steps));
+    attemptFailed = false;
     take(attempt.get(), 0);
   }
 
@@ -147,6 +150,12 @@ final class ClientCheck {
       return;
     }
     String words = "on " + running.node() + ", " + step.words(completion) + exchange(running);
+    // Only the first error counts: the setup that has failed may be what creates the user.
+    if (!attemptFailed && logins.keepsRefusing(running.node(), words, scheduler.now())) {
+      end(Optional.of(words));
+      return;
+    }
+    attemptFailed = true;
     if (step.equals(SETUP) && running.steps().size() > 1) {
       // An earlier trial or attempt may have done the setup; the other steps will tell.
       setupProblem = setupProblem.isEmpty() ? ". Before that, " + words : setupProblem;

@@ -3,7 +3,6 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
-import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.file.TargetFile;
@@ -22,10 +21,7 @@ final class FileTargets {
     if (!TargetFile.describes(target)) {
       return Optional.empty();
     }
-    if (plan.environment() instanceof SimEnvironment) {
-      return Optional.of(
-          "a target file needs real nodes: use --compose, --on docker or --on local");
-    }
+
     boolean docker =
         plan.environment() instanceof DockerEnvironment && !TrialLifecycle.usesCompose(plan);
     if (!docker && !(plan.environment() instanceof LocalEnvironment)) {

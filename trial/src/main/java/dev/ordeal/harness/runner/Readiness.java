@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Waits until nodes are ready or names those that are not; runs in the scheduler's thread. */
 final class Readiness {
@@ -33,6 +34,15 @@ final class Readiness {
    */
   void await(
       List<String> nodes, long deadlineNanos, Runnable ready, Consumer<Map<String, String>> late) {
+    await(nodes, unready -> scheduler.now() >= deadlineNanos, ready, late);
+  }
+
+  /** Does the same, but gives up when the nodes that are not ready pass a test. */
+  void await(
+      List<String> nodes,
+      Predicate<Map<String, String>> givesUp,
+      Runnable ready,
+      Consumer<Map<String, String>> late) {
     deployment
         .unready(nodes)
         .thenAccept(
@@ -44,12 +54,11 @@ final class Readiness {
                       }
                       if (unready.isEmpty()) {
                         ready.run();
-                      } else if (scheduler.now() >= deadlineNanos) {
+                      } else if (givesUp.test(unready)) {
                         late.accept(unready);
                       } else {
                         scheduler.schedule(
-                            scheduler.now() + POLL_NANOS,
-                            () -> await(nodes, deadlineNanos, ready, late));
+                            scheduler.now() + POLL_NANOS, () -> await(nodes, givesUp, ready, late));
                       }
                     }));
   }

@@ -14,9 +14,11 @@ import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
+import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -89,6 +92,7 @@ final class TrialRunner {
   private final Traps traps;
   private final FileJournal journal = new FileJournal();
   private final Readiness readiness;
+  private final LoginWatch logins = new LoginWatch();
   private final List<String> remarks = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private final List<ObservedViolation> standstills = new ArrayList<>();
@@ -137,14 +141,16 @@ final class TrialRunner {
     }
     tick();
     healed = deployment.cluster().nodes();
-    if (target instanceof CheckedTarget && deployment.trace().isEmpty() && !over) {
-      checkClient();
+    if (TargetFile.hasBuiltInClient(target)) { // Its probe may create what the client needs.
+      awaitReadiness(scheduler.now() + limits.readyNanos(), () -> checkClient(this::run));
+    } else if (target instanceof CheckedTarget && deployment.trace().isEmpty() && !over) {
+      checkClient(this::awaitReadiness);
     } else {
       awaitReadiness();
     }
   }
 
-  private void checkClient() {
+  private void checkClient(Runnable passed) {
     phase = "checking the client";
     check =
         Optional.of(
@@ -157,7 +163,7 @@ final class TrialRunner {
                 why ->
                     why.ifPresentOrElse(
                         words -> finish(new TrialException(TrialException.Kind.REFUSED, words)),
-                        this::awaitReadiness)));
+                        passed)));
     check.get().begin();
   }
 
@@ -165,27 +171,35 @@ final class TrialRunner {
     phase = "awaiting readiness";
     long deadline = scheduler.now() + limits.readyNanos();
     if (check.isEmpty() || limits.readyNanos() <= NOTICE_NANOS) {
-      awaitReadiness(deadline);
+      awaitReadiness(deadline, this::run);
       return;
     }
     // The client works, so a long wait is probably a mistake in what counts as ready.
     readiness.await(
         healed,
-        scheduler.now() + NOTICE_NANOS,
+        endOfWaiting(scheduler.now() + NOTICE_NANOS),
         this::run,
         unready -> {
           listener.said("not ready yet: " + Unready.text(unready));
-          awaitReadiness(deadline);
+          awaitReadiness(deadline, this::run);
         });
   }
 
-  private void awaitReadiness(long deadline) {
+  private void awaitReadiness(long deadline, Runnable ready) {
     readiness.await(
         healed,
-        deadline,
-        this::run,
+        endOfWaiting(deadline),
+        ready,
         unready ->
-            finish(new TrialException(TrialException.Kind.NEVER_READY, neverReady(unready))));
+            finish(
+                RefusedLogin.isIn(Unready.text(unready))
+                    ? new TrialException(
+                        TrialException.Kind.REFUSED, Unready.text(unready).replaceAll("\\s+", " "))
+                    : new TrialException(TrialException.Kind.NEVER_READY, neverReady(unready))));
+  }
+
+  private Predicate<Map<String, String>> endOfWaiting(long deadline) {
+    return unready -> scheduler.now() >= deadline || logins.keepsRefusing(unready, scheduler.now());
   }
 
   private String neverReady(Map<String, String> unready) {

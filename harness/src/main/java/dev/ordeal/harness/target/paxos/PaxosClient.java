@@ -56,9 +56,9 @@ final class PaxosClient implements Client {
   /**
    * @param nodes returns the node to ask for a key
    */
-  PaxosClient(HttpClient http, int process, Function<String, HostPort> nodes) {
+  PaxosClient(HttpClient http, String id, Function<String, HostPort> nodes) {
     this.http = http;
-    this.client = "process-" + process;
+    this.client = id;
     this.nodes = nodes;
   }
 

@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
+import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PlantedBug;
@@ -51,7 +52,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Its nodes run in storage mode {@code writeback}, where a killed process loses its unforced
  * writes. So a kill has the effect of a power loss.
  */
-public final class PaxosTarget implements Target {
+public final class PaxosTarget implements JoiningTarget {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final String CLIENT = "client";
@@ -250,9 +251,13 @@ public final class PaxosTarget implements Target {
 
   @Override
   public Client client(int process, ClientView view) {
+    return client("process-" + process, view);
+  }
+
+  Client client(String id, ClientView view) {
     HostPort own = view.address(CLIENT);
     return new PaxosClient(
-        Http.CLIENT, process, layout.clientsKnowRing() ? leaderFinder(view)::nodeFor : key -> own);
+        Http.CLIENT, id, layout.clientsKnowRing() ? leaderFinder(view)::nodeFor : key -> own);
   }
 
   /** Creates the leader finder of a client that knows the ring. */
@@ -404,5 +409,10 @@ public final class PaxosTarget implements Target {
   @Override
   public String version() {
     return Version.ofThisBuild();
+  }
+
+  @Override
+  public Target joining() {
+    return new JoinedPaxos(this);
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.target.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
@@ -59,6 +60,21 @@ class ProgramClientTests {
     try (Client client = new ProgramClient(program)) {
       assertThat(invoke(client, "write"))
           .isEqualTo(Completion.info(1L, "the program ended with exit code 3: oops"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Authentication failed., true",
+    "Bad credentials, true",
+    "login refused, true",
+    "the database system is starting up, false",
+    "Connection refused, false"
+  })
+  void a_refused_login_is_told_from_other_errors(String error, boolean refused) {
+    try (Client client =
+        answering("{\"id\": 1, \"type\": \"fail\", \"error\": \"" + error + "\"}")) {
+      assertThat(RefusedLogin.isIn(invoke(client, "read").error())).isEqualTo(refused);
     }
   }
 }

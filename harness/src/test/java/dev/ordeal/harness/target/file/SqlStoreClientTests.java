@@ -9,6 +9,9 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +64,19 @@ class SqlStoreClientTests {
 
       assertThat(write.type()).isEqualTo(EventType.INFO);
       assertThat(write.error()).startsWith("SQL state 22001");
+    }
+  }
+
+  @Test
+  void a_wrong_password_is_a_refused_login() throws SQLException {
+    SqlApi api = SqlApi.read(Yaml.parse("t.yml", API), Path.of("."));
+    try (Connection creator = api.driver().connect(new HostPort("locked", 1));
+        Statement statement = creator.createStatement();
+        Client client = new SqlStoreClient(api, false, new HostPort("locked", 1))) {
+      statement.execute("SET PASSWORD 'other'");
+
+      assertThat(invoke(client, "read", "k", null).error())
+          .contains("login refused: SQL state 28000");
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.environment.traced.TracedHost;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.simulator.Simulation;
 import java.util.LinkedHashMap;
@@ -133,6 +134,9 @@ public final class SimEnvironment implements Environment {
    */
   @Override
   public Optional<String> refusal(Target target) {
+    if (target instanceof UnsimulatedTarget real) {
+      return Optional.of(real.whyNotSimulated());
+    }
     if (target.simulated().isPresent() && world.interleaving() != InterleavingKind.RANDOM) {
       return Optional.of(
           "the simulation of target %s runs no threads, so it has no interleaving"
@@ -165,6 +169,9 @@ public final class SimEnvironment implements Environment {
 
   @Override
   public void check(Target target) throws EnvironmentException {
+    if (target instanceof UnsimulatedTarget real) {
+      throw EnvironmentException.refusal(real.whyNotSimulated());
+    }
     if (target.messageProgram().isPresent()) {
       TracedHost.check();
     } else if (target.simulated().isEmpty()) {

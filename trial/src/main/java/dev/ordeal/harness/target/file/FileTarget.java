@@ -8,7 +8,9 @@ import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
@@ -36,7 +38,12 @@ record FileTarget(
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget, JoiningTarget {
+    implements CheckedTarget, JoiningTarget, UnsimulatedTarget {
+  @Override
+  public String whyNotSimulated() {
+    return name
+        + " cannot be simulated, since a target file needs real nodes: use test with --compose, --on docker or --on local, and --nemesis walk to search; to simulate a Java program, write a Target in Java";
+  }
 
   @Override
   public String description() {
@@ -87,9 +94,13 @@ record FileTarget(
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return readyTest.isPresent()
-        ? readyTest.get().ask(view.address(port.name()))
-        : clients.ready(view);
+    if (readyTest.isEmpty()) {
+      return clients.ready(view);
+    }
+    CompletionStage<Boolean> tested = readyTest.get().ask(view.address(port.name()));
+    return clients instanceof PreparingTarget
+        ? tested.thenCompose(passed -> clients.ready(view))
+        : tested;
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.ordeal.harness.target.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.file.HttpAnswers.Meaning;
 import dev.ordeal.harness.target.request.SingleRequest;
 import dev.ordeal.harness.target.request.SingleRequest.Answer;
@@ -39,6 +40,14 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
 
   static String words(Answer answer) {
     return Exchange.shortened("HTTP " + answer.status() + " " + answer.body());
+  }
+
+  /** Describes an answer that no rule of the file expects. */
+  static String error(Answer answer) {
+    if (answer.status() == 401 || answer.status() == 403) {
+      return RefusedLogin.error(words(answer));
+    }
+    return answer.status() == 503 ? words(answer) : LoginErrors.marked(words(answer));
   }
 
   @Override
@@ -164,8 +173,10 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
     Meaning meaning = call.answers().of(answer);
     return switch (meaning) {
       case OK, ABSENT, MISMATCH -> new Reply(answer, meaning);
-      case FAIL -> throw new RefusedException("refused: " + words(answer));
-      case UNKNOWN -> throw new IOException(words(answer));
+      case FAIL ->
+          throw new RefusedException(
+              answer.status() == 401 ? error(answer) : "refused: " + words(answer));
+      case UNKNOWN -> throw new IOException(error(answer));
     };
   }
 }

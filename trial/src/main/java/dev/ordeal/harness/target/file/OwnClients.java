@@ -11,6 +11,7 @@ import dev.ordeal.workload.Client;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ record OwnClients(
   static final String PORT = "client";
 
   private static final long READ_SECONDS = 5;
+  private static final String READY_KEY = "ordeal" + UUID.randomUUID().toString().substring(0, 8);
 
   @Override
   public String name() {
@@ -70,7 +72,7 @@ record OwnClients(
     }
     Client client = clients.apply(view);
     return client
-        .invoke(new Operation("read", "ordeal-ready", null))
+        .invoke(new Operation("read", READY_KEY, null))
         .toCompletableFuture()
         .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
         .whenComplete((read, failure) -> client.close())

@@ -105,7 +105,10 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
         errors.join(1_000);
         throw new IOException(
             Exchange.shortened(
-                "the program ended with exit code " + process.exitValue() + ": " + lastError),
+                "the program ended with exit code "
+                    + process.exitValue()
+                    + ": "
+                    + LoginErrors.marked(lastError)),
             e);
       }
     }
@@ -127,7 +130,9 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
   protected Object execute(Running running, Operation operation)
       throws IOException, InterruptedException, RefusedException {
     JsonNode answer = ask(running, operation);
-    String error = Exchange.shortened(answer.path("error").asText("the program gave no error"));
+    String error =
+        Exchange.shortened(
+            LoginErrors.marked(answer.path("error").asText("the program gave no error")));
     switch (answer.path("type").asText()) {
       case "ok" -> {
         if (CHANGES.contains(operation.f())) {

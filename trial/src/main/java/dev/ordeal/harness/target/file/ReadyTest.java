@@ -29,7 +29,7 @@ interface ReadyTest {
             () -> {
               SingleRequest.Answer answer = HttpStoreClient.send(node, request);
               if (!answer.isDone()) {
-                throw new IOException(text + ": " + HttpStoreClient.words(answer));
+                throw new IOException(text + ": " + HttpStoreClient.error(answer));
               }
               return true;
             });

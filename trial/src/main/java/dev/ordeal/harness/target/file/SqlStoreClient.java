@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.sql.Connection;
@@ -16,6 +17,8 @@ final class SqlStoreClient extends TemplateClient<Connection> {
   /** The class of the SQL states for a violated constraint, such as a duplicate key. */
   private static final String VIOLATED = "23";
 
+  private static final String UNAUTHORIZED = "28";
+
   private final SqlApi api;
   private final HostPort node;
 
@@ -27,7 +30,13 @@ final class SqlStoreClient extends TemplateClient<Connection> {
 
   @Override
   protected Connection connect() throws SQLException {
-    return api.driver().connect(node);
+    try {
+      return api.driver().connect(node);
+    } catch (SQLException e) {
+      boolean refused = String.valueOf(e.getSQLState()).startsWith(UNAUTHORIZED);
+      throw new SQLException(
+          refused ? RefusedLogin.error(words(e)) : LoginErrors.marked(words(e)), e);
+    }
   }
 
   @Override

@@ -47,6 +47,11 @@ public final class TargetFile {
     return target instanceof FileTarget file ? file.nodePorts() : Map.of();
   }
 
+  /** Returns whether a file describes the target, and takes the client of another target. */
+  public static boolean hasBuiltInClient(Target target) {
+    return target instanceof FileTarget file && !(file.clients() instanceof OwnClients);
+  }
+
   /**
    * Reads a file.
    *
