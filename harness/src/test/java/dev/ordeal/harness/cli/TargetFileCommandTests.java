@@ -2,10 +2,12 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.harness.Environments;
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,7 +28,7 @@ class TargetFileCommandTests {
       """
       port: 8377
       node:
-        command: [python3, 'SCRIPT', '${host}', '${port}', 0]
+        command: [python3, store.py, '${host}', '${port}', 0]
       http:
         read: {request: 'GET /${key}', absent: 404}
         write: {request: 'PUT /${key}', body: '${value}'}
@@ -44,8 +46,8 @@ class TargetFileCommandTests {
   }
 
   private Path file(String yaml) throws IOException {
-    String text = yaml.replace("SCRIPT", folder.resolve("store.py").toString());
-    return Files.writeString(folder.resolve("my #1 store.yml"), text);
+
+    return Files.writeString(folder.resolve("my #1 store.yml"), yaml);
   }
 
   private Result test(String yaml, String... more) throws IOException {
@@ -158,32 +160,41 @@ class TargetFileCommandTests {
     assertThat(Result.of("test", "--on=docker", "--target=" + file(STORE)).err())
         .contains("needs 'image' or 'debian'");
     assertThat(test(STORE, "--nodes=3").err()).contains("needs 'peer-ports'");
+    assertThat(test(STORE.replace("store.py", "none.py")).err())
+        .contains("no file none.py in " + folder);
     assertThat(test("built-in: paxos").err()).contains("does not say how nodes start");
   }
 
-  @ParameterizedTest
-  @CsvSource({"5432, jdbc:postgresql", "3306, jdbc:mariadb"})
-  void init_knows_a_database_by_its_port(int port, String url) {
-    String services = "{db: {image: own, expose: ['%d']}}".formatted(port);
+  @Test
+  void a_node_changes_no_file_beside_the_target_file() throws IOException {
+    Path data = Files.writeString(folder.resolve("store.db"), "mine");
+    Path config = Files.writeString(folder.resolve("a.conf"), "mine");
+    Files.writeString(
+        folder.resolve("start.sh"),
+        "grep mine ${1#*=} && echo | tee ${1#*=} $2 && shift 2 && exec python3 \"$@\"");
 
-    assertThat(TargetDraft.of(Yaml.parse("c.yml", services).entries(), List.of()).text(""))
-        .contains(url);
+    Result result = test(STORE.replace("python3", "sh, start.sh, --config=a.conf, store.db"));
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(data).hasContent("mine");
+    assertThat(config).hasContent("mine");
   }
 
-  @ParameterizedTest
-  @CsvSource({"example/store:2, 7000", "postgres:16, 5432", "mariadb, 3306"})
-  void init_drafts_a_file_that_can_be_read(String image, int port) throws IOException {
-    String services =
-        """
-        {a: {image: proxy}, db1: {image: '%s', ports: ['127.0.0.1:1:7000/tcp']}, db2: {image: '%1$s'}}
-        """
-            .formatted(image);
-    TargetDraft draft = TargetDraft.of(Yaml.parse("c.yml", services).entries(), List.of());
-    String command = draft.command(Path.of("c.yml"), Path.of("t.yml"));
+  @Test
+  @Tag("nightly")
+  void a_script_beside_the_file_gets_into_the_image() throws IOException {
+    Needs.check(EnvironmentException.class, () -> Environments.docker().check(new PaxosTarget()));
+    Path file = file(STORE.replace("node:", "node:\n  debian: [python3]"));
 
-    Target target = Registry.load().target(file(draft.text(command)).toString());
+    Result result =
+        Result.of(
+            "test",
+            "--target=" + file,
+            "--on=docker",
+            "--nemesis=none",
+            "--time-limit=2s",
+            "--store=" + folder);
 
-    assertThat(command).endsWith("test --compose c.yml --target t.yml --services db1,db2");
-    assertThat(target.ports().get(0).number()).isEqualTo(port);
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
   }
 }

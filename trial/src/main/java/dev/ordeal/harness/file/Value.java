@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -31,6 +32,9 @@ public final class Value {
   private static final int SHOWN_LENGTH_MAX = 60;
   private static final String VERSION = "version";
 
+  /** The property of a replaced text that holds what the file says. */
+  private static final String WRITTEN = "written";
+
   private final String file;
   private final Node node;
 
@@ -45,6 +49,51 @@ public final class Value {
         file,
         new ScalarNode(
             Tag.STR, true, word, ScalarStyle.PLAIN, node.getStartMark(), node.getEndMark()));
+  }
+
+  /**
+   * Returns a copy in which each scalar other than a key has the text that a function gives it. A
+   * changed text of digits also counts as a whole number. Errors show the text as it was written.
+   */
+  public Value withTexts(Function<Value, String> replacement) {
+    return new Value(file, replaced(node, replacement));
+  }
+
+  private Node replaced(Node old, Function<Value, String> replacement) {
+    if (old instanceof MappingNode mapping) {
+      List<NodeTuple> entries =
+          mapping.getValue().stream()
+              .map(
+                  each ->
+                      new NodeTuple(each.getKeyNode(), replaced(each.getValueNode(), replacement)))
+              .toList();
+      return new MappingNode(
+          old.getTag(),
+          true,
+          entries,
+          mapping.getFlowStyle(),
+          old.getStartMark(),
+          old.getEndMark());
+    }
+    if (old instanceof SequenceNode list) {
+      List<Node> elements =
+          list.getValue().stream().map(each -> replaced(each, replacement)).toList();
+      return new SequenceNode(
+          old.getTag(), true, elements, list.getFlowStyle(), old.getStartMark(), old.getEndMark());
+    }
+    Value written = new Value(file, old);
+    String text = replacement.apply(written);
+    if (text.equals(written.scalar())) {
+      return old;
+    }
+    Node changed = written.withText(text).node;
+    changed.setProperty(WRITTEN, written.scalar());
+    return changed;
+  }
+
+  /** Returns whether {@link #withTexts} has changed this scalar. */
+  public boolean isReplaced() {
+    return node.getProperty(WRITTEN) != null;
   }
 
   /** Returns an error at the position of this value. */
@@ -175,8 +224,8 @@ public final class Value {
 
   /** Returns a whole number within these inclusive bounds. */
   public long whole(long least, long greatest) {
-    if (isWhole()) {
-      BigDecimal value = Decimals.read((ScalarNode) node).orElseThrow();
+    if (isWhole() || (isReplaced() && scalar().matches("\\d{1,18}"))) {
+      BigDecimal value = Decimals.read((ScalarNode) node).orElseGet(() -> new BigDecimal(scalar()));
       if (value.compareTo(BigDecimal.valueOf(least)) >= 0
           && value.compareTo(BigDecimal.valueOf(greatest)) <= 0) {
         return value.longValueExact();
@@ -264,12 +313,13 @@ public final class Value {
     if (node instanceof SequenceNode sequence) {
       return sequence.getValue().isEmpty() ? "an empty list" : "a list";
     }
-    String text = scalar().replaceAll("\\s+", " ");
+    String text =
+        (isReplaced() ? (String) node.getProperty(WRITTEN) : scalar()).replaceAll("\\s+", " ");
     if (text.isEmpty()) {
       return "nothing";
     }
     String shown =
         text.length() <= SHOWN_LENGTH_MAX ? text : text.substring(0, SHOWN_LENGTH_MAX) + "…";
-    return "'" + shown + "'";
+    return (isReplaced() ? "the value of '" : "'") + shown + "'";
   }
 }

@@ -38,6 +38,6 @@ final class FileTargets {
     }
     return plan.nodes() > 1 && !target.replicates()
         ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")
-        : Optional.empty();
+        : TargetFile.missingFile(target).filter(onThisMachine -> !docker);
   }
 }

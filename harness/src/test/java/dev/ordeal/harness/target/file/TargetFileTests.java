@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.SchemaCase;
+import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,8 +49,12 @@ class TargetFileTests {
       {"built-in": "paxos", "port": 7, "ports": {"b": 8}, "node": {"command": ["b"], "image": "a/b:1"}}
       """;
 
+  private static final String AWKWARD = "a: ${key} $${X} \\ $1 '\"";
+  private static final Variables VARIABLES =
+      new Variables(Map.of("PORT", "0081", "EMPTY", "", "PLAIN", "made-up-93", "WORD", AWKWARD));
+
   private static Target read(String yaml) {
-    return TargetFile.of("t.yml", Yaml.parse("t.yml", yaml), Registry.load()::target);
+    return TargetFile.of("t.yml", Yaml.parse("t.yml", yaml), Registry.load()::target, VARIABLES);
   }
 
   @Test
@@ -56,7 +62,9 @@ class TargetFileTests {
     Target paxos = new PaxosTarget();
     SchemaCase schema =
         new SchemaCase(
-            "target.schema.json", root -> TargetFile.of("t.yml", root, name -> paxos), 1);
+            "target.schema.json",
+            root -> TargetFile.of("t.yml", root, name -> paxos, VARIABLES),
+            1);
 
     assertThat(schema.agreeOnChangesOf(List.of(HTTP, SQL, PROGRAM, BUILT_IN), 1_500))
         .isBetween(100, 1_000);
@@ -70,6 +78,11 @@ class TargetFileTests {
           """
           {port: 1}                       | 1:1: give exactly one client
           {services: {a: {image: b}}}     | 1:1: this is a Compose file
+          {built-in: '${NONE}'}           | 1:12: the environment variable NONE is not set
+          {built-in: '${PORT:?}'}         | 1:12: expected ${PORT} or ${PORT:-default}
+          {built-in: '${A:-${B}}'}        | 1:12: expected ${A} or
+          {port: '${WORD}', http: 1}      | 1:8: expected a whole number from 1 to 65535, found the value of '${WORD}'
+          {port: 1, sql: {driver: a.jar, url: '${host}', user: '${me}'}} | 1:54: there are no placeholders here
           {built-in: paxo}                | 1:12: unknown target 'paxo'; did you mean paxos?
           {built-in: paxos, prot: 1}      | 1:19: unknown key 'prot'; did you mean port?
           {port: 1, http: {read: {request: 'GET /${ky}'}}} | 1:34: unknown placeholder 'ky'; did you mean key?
@@ -113,5 +126,32 @@ class TargetFileTests {
     assertThat(Registry.load().target(file.toString()).functions())
         .contains("read", "write", "cas");
     assertThat(Files.readAllLines(file)).hasSizeLessThanOrEqualTo(25);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"${PORT}, 81", "${PORT:-7}, 81", "${NONE:-7}, 7", "${EMPTY:-7}, 7"})
+  void a_number_can_come_from_the_environment(String text, int port) {
+    assertThat(read("built-in: paxos\nport: " + text).ports().get(0).number()).isEqualTo(port);
+  }
+
+  @Test
+  void the_value_of_a_variable_arrives_as_it_is() {
+    List<Value> texts =
+        Yaml.parse("t.yml", "['${WORD}', '${PORT}', '${EMPTY}', '$${PORT}']")
+            .withTexts(VARIABLES::filled)
+            .list();
+    List<String> expected = List.of(AWKWARD, "0081", "", "${PORT}");
+
+    assertThat(texts).map(Variables::plain).isEqualTo(expected);
+    assertThat(texts)
+        .map(text -> Template.read(text, List.of("key")).fill(each -> "?"))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void the_value_of_a_variable_is_a_secret_whatever_its_name() {
+    read("{port: 1, program: {command: [a, '${PLAIN}']}}");
+
+    assertThat(Secrets.masked("GET /made-up-93")).isEqualTo("GET /" + Secrets.MASK);
   }
 }

@@ -17,27 +17,28 @@ import java.util.stream.Stream;
 /**
  * The section {@code program} of a target file.
  *
- * @param folder where the file is, and where the program runs
+ * @param beside its folder is where the program runs
  */
-record ClientProgram(Value program, List<Template> words, Set<String> functions, Path folder) {
+record ClientProgram(CommandFiles beside, List<Template> words, Set<String> functions) {
 
   static ClientProgram read(Value section, Path folder) {
     Fields fields = section.fields(List.of("command", "functions"));
     List<Value> words = fields.required("command").list();
     List<String> names = List.of("host", "port", "node", Template.NODES);
     return new ClientProgram(
-        words.get(0),
+        new CommandFiles(words, folder),
         words.stream().map(word -> Template.read(word, names)).toList(),
         new TreeSet<>(
             fields
                 .optional("functions")
                 .map(list -> list.list().stream().map(Value::text).toList())
-                .orElse(List.of("read", "write", "cas"))),
-        folder);
+                .orElse(List.of("read", "write", "cas"))));
   }
 
   /** Returns why the program cannot be started, with the position in the file. */
   Optional<String> refusal() {
+    Value program = beside.words().get(0);
+    Path folder = beside.folder();
     String name = program.scalar();
     Stream<Path> places =
         name.contains("/")
@@ -46,7 +47,7 @@ record ClientProgram(Value program, List<Template> words, Set<String> functions,
                 .map(Path::of);
     String where = name.contains("/") ? "from " + folder : "on the PATH";
     return places.anyMatch(place -> Files.isExecutable(place.resolve(name)))
-        ? Optional.empty()
+        ? beside.missing()
         : Optional.of(
             program
                 .wrong("there is no executable program '%s' %s".formatted(name, where))
@@ -60,6 +61,6 @@ record ClientProgram(Value program, List<Template> words, Set<String> functions,
     List<String> all =
         view.nodes().stream().map(node -> view.address(node, OwnClients.PORT).toString()).toList();
     return new ProcessBuilder(words.stream().map(word -> word.fill(values, all)).toList())
-        .directory(folder.toFile());
+        .directory(beside.folder().toFile());
   }
 }

@@ -78,7 +78,9 @@ record FileTarget(
 
   @Override
   public Image image() {
-    return namedImage().orElseThrow(() -> new IllegalStateException(name + " names no image"));
+    return namedImage()
+        .flatMap(image -> node.map(start -> start.beside().addedTo(image)))
+        .orElseThrow(() -> new IllegalStateException(name + " names no image"));
   }
 
   /** With a built-in client, {@code --set image} overrides the file's image. */

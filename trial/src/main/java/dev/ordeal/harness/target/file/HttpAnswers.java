@@ -67,7 +67,7 @@ record HttpAnswers(List<Rule> rules) {
     List<Predicate<Answer>> all = new ArrayList<>(List.of(status(fields.required("status"))));
     fields
         .optional("contains")
-        .map(Value::text)
+        .map(Variables::plain)
         .ifPresent(text -> all.add(answer -> answer.body().contains(text)));
     fields
         .optional("json")

@@ -48,7 +48,7 @@ final class JdbcDriver {
       throw url.wrong("the URL must name the node: jdbc:…://${host}:${port}/…");
     }
     for (String key : List.of("user", "password")) {
-      sql.optional(key).ifPresent(value -> login.setProperty(key, value.text()));
+      sql.optional(key).ifPresent(value -> login.setProperty(key, Variables.plain(value)));
     }
   }
 

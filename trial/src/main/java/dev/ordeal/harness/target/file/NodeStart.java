@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.workload.settings.Settings;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,20 +22,22 @@ import java.util.Optional;
  */
 record NodeStart(
     List<Template> command,
+    CommandFiles beside,
     Map<String, Template> environment,
     Map<String, Template> files,
     List<Port> peerPorts,
     Optional<Image> image,
     String user) {
   private static final List<String> NAMES =
-      List.of("host", "port", "node", "number", Template.NODES, "data", "config");
+      List.of("host", "port", "node", "number", Template.NODES, "data", "config", "folder");
 
-  static NodeStart read(Value section) {
+  static NodeStart read(Value section, Path folder) {
     Fields node =
         section.fields(
             List.of("command", "image", "debian", "peer-ports", "environment", "files", "user"));
     return new NodeStart(
         node.required("command").list().stream().map(word -> Template.read(word, NAMES)).toList(),
+        new CommandFiles(node.required("command").list(), folder),
         templates(node.optional("environment")),
         templates(node.optional("files")),
         node.optional("peer-ports").stream()
@@ -94,14 +97,22 @@ record NodeStart(
     HostPort address = view.bind(clientPort);
     Map<String, Object> values =
         Map.of(
-            "host", address.host(),
-            "port", address.port(),
-            "node", view.node(),
-            "number", view.nodes().indexOf(view.node()) + 1,
-            "data", view.dataDirectory(),
-            "config", view.configDirectory());
+            "host",
+            address.host(),
+            "port",
+            address.port(),
+            "node",
+            view.node(),
+            "number",
+            view.nodes().indexOf(view.node()) + 1,
+            "data",
+            view.dataDirectory(),
+            "folder",
+            beside.folder(),
+            "config",
+            view.configDirectory());
     Launch launch =
-        Launch.of(command.stream().map(word -> word.fill(values, view.nodes())).toList());
+        beside.launch(command.stream().map(word -> word.fill(values, view.nodes())).toList(), view);
     for (Map.Entry<String, Template> each : environment.entrySet()) {
       launch = launch.environment(each.getKey(), each.getValue().fill(values, view.nodes()));
     }

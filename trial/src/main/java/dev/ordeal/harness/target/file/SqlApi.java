@@ -56,7 +56,7 @@ record SqlApi(
         RegisterCall.read(sql, SqlApi::statement),
         sql.optional("setup").stream()
             .flatMap(list -> list.list().stream())
-            .map(Value::text)
+            .map(Variables::plain)
             .toList(),
         failures,
         codes);

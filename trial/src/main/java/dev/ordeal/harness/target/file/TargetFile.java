@@ -52,6 +52,13 @@ public final class TargetFile {
     return target instanceof FileTarget file && !(file.clients() instanceof OwnClients);
   }
 
+  /** Returns which file is missing for the command that starts a node on this machine. */
+  public static Optional<String> missingFile(Target target) {
+    return target instanceof FileTarget file
+        ? file.node().flatMap(node -> node.beside().missing())
+        : Optional.empty();
+  }
+
   /**
    * Reads a file.
    *
@@ -60,25 +67,24 @@ public final class TargetFile {
    */
   public static Target read(String path, Function<String, Target> builtIn) {
     try {
-      return of(path, Yaml.read(Path.of(path)), builtIn);
+      return of(path, Yaml.read(Path.of(path)), builtIn, new Variables(System.getenv()));
     } catch (FileException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
-  static Target of(String path, Value root, Function<String, Target> builtIn) {
+  static Target of(String path, Value root, Function<String, Target> builtIn, Variables variables) {
     if (root.isMapping() && root.entries().containsKey("services")) {
       throw root.wrong(
           "this is a Compose file: give it with --compose; ordeal init writes a target file for it");
     }
-    Fields file = root.document(StoredFormat.TARGET, KEYS);
+    Path folder = Path.of(path).toAbsolutePath().getParent();
+    Fields file = root.withTexts(variables::filled).document(StoredFormat.TARGET, KEYS);
     if (CLIENTS.stream().filter(key -> file.optional(key).isPresent()).count() != 1) {
       throw file.wrong("give exactly one client: " + String.join(", ", CLIENTS));
     }
     Target clients =
-        file.optional("built-in").isPresent()
-            ? builtIn(file, builtIn)
-            : own(file, Path.of(path).toAbsolutePath().getParent());
+        file.optional("built-in").isPresent() ? builtIn(file, builtIn) : own(file, folder);
     Port usual = clientPort(clients).orElseThrow();
     int port = file.optional("port").map(TargetFile::port).orElse(usual.number());
     Map<String, Integer> nodePorts = new TreeMap<>();
@@ -89,7 +95,7 @@ public final class TargetFile {
         clients,
         new Port(usual.name(), port, Port.Role.CLIENT),
         nodePorts,
-        file.optional("node").map(NodeStart::read),
+        file.optional("node").map(node -> NodeStart.read(node, folder)),
         file.optional("ready").map(ReadyTest::read),
         file.optional("start-limit").map(Value::length).orElse(clients.startLimit()));
   }
