@@ -2,15 +2,19 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.docker.ComposeFile;
+import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -37,6 +41,13 @@ final class InitCommand implements Callable<Integer> {
       description = "The file to create (${DEFAULT-VALUE}).")
   private Path target;
 
+  @Option(
+      names = "--services",
+      paramLabel = "NAME",
+      split = ",",
+      description = "The services that are nodes (default: a guess).")
+  private List<String> nodes = new ArrayList<>();
+
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
 
   @Override
@@ -46,12 +57,21 @@ final class InitCommand implements Callable<Integer> {
     }
     Path file = compose == null ? usualFile() : compose;
     try {
-      TargetDraft draft =
-          TargetDraft.of(new ComposeFile(List.of(file)).services(), Registry.load().targets());
+      Map<String, Value> services = new ComposeFile(List.of(file)).services();
+      for (String node : nodes) {
+        if (!services.containsKey(node)) {
+          throw new CommandFailure(
+              ExitCode.BAD_ARGUMENTS,
+              file + ": " + Nearest.unknown("service", node, List.copyOf(services.keySet())));
+        }
+      }
+      TargetDraft draft = TargetDraft.of(services, nodes, Registry.load().targets());
       String command = draft.command(file, target);
       Files.writeString(target, draft.text(command), StandardOpenOption.CREATE_NEW);
       PrintWriter out = spec.commandLine().getOut();
-      out.println("wrote " + target + "; adapt it to your system, then run");
+      out.println("wrote " + target);
+      draft.notes().forEach(note -> out.println("to do: " + note));
+      out.println("then run");
       out.println("  " + command);
       out.flush();
       return ExitCode.VALID;

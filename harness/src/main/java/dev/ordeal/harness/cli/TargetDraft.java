@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,109 +10,202 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the services of a Compose file suggest for a target file.
+ * What the services of a Compose file suggest for a target file, and what they leave open.
  *
- * @param nodes the largest group of services with the same image
- * @param others whether there are more services
- * @param ports the ports that the first node publishes or exposes
- * @param program the name of the nodes' image without its registry and tag, or of the first node
- * @param builtIn whether a target has that name
+ * @param others the services that are no nodes
+ * @param builtIn the target of the nodes' system
  */
 record TargetDraft(
-    List<String> nodes, boolean others, List<String> ports, String program, boolean builtIn) {
+    List<DraftService> nodes,
+    List<DraftService> others,
+    Optional<KnownSystem> system,
+    Optional<Target> builtIn) {
+  private static final int GUESSED_PORT = 8080;
 
-  /** Creates a draft from the services as Compose has resolved them. */
-  static TargetDraft of(Map<String, Value> services, List<Target> targets) {
-    Map<String, List<String>> byImage = new LinkedHashMap<>();
-    services.forEach(
-        (name, service) ->
-            byImage.computeIfAbsent(origin(service), image -> new ArrayList<>()).add(name));
-    List<String> nodes =
-        byImage.values().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
-    Map<String, Value> first = services.get(nodes.get(0)).entries();
-    String program =
-        Optional.ofNullable(first.get("image"))
-            .map(image -> image.scalar().replaceAll(".*/|[:@][^/]*$", ""))
-            .orElse(nodes.get(0).replaceFirst("[-_]?\\d+$", ""));
+  /**
+   * Creates a draft from the services as Compose has resolved them.
+   *
+   * @param chosen the services that are nodes; empty if they must be guessed
+   */
+  static TargetDraft of(Map<String, Value> services, List<String> chosen, List<Target> targets) {
+    List<DraftService> all =
+        services.entrySet().stream()
+            .map(each -> new DraftService(each.getKey(), each.getValue()))
+            .toList();
+    List<DraftService> nodes =
+        chosen.isEmpty()
+            ? likelyNodes(all)
+            : all.stream().filter(each -> chosen.contains(each.name())).toList();
+    Optional<KnownSystem> system =
+        KnownSystem.of(nodes.get(0))
+            .or(
+                () ->
+                    KnownSystem.guess(
+                        nodes.stream().flatMap(node -> node.declaredPorts().stream()).toList()));
+    String name = system.map(KnownSystem::word).orElse(nodes.get(0).program());
     return new TargetDraft(
         nodes,
-        nodes.size() < services.size(),
-        Stream.of("ports", "expose")
-            .map(first::get)
-            .filter(list -> list != null && !list.isEmptyList())
-            .flatMap(list -> list.list().stream())
-            .map(TargetDraft::port)
-            .filter(port -> port.matches("\\d+"))
-            .distinct()
-            .toList(),
-        program,
-        targets.stream().anyMatch(each -> each.name().equals(program) && !each.ports().isEmpty()));
+        all.stream().filter(each -> !nodes.contains(each)).toList(),
+        system,
+        targets.stream()
+            .filter(each -> each.name().equals(name) && !each.ports().isEmpty())
+            .findFirst());
   }
 
-  private static String origin(Value service) {
-    Map<String, Value> fields = service.entries();
-    Value origin = fields.getOrDefault("image", fields.getOrDefault("build", service));
-    return origin.isMapping()
-        ? origin.entries().getOrDefault("context", origin).scalar()
-        : origin.scalar();
+  /**
+   * Returns the largest group of like servers; known stores come first, and then those that
+   * coordinate.
+   */
+  private static List<DraftService> likelyNodes(List<DraftService> all) {
+    List<DraftService> servers = all.stream().filter(each -> !each.isHelper()).toList();
+    Map<String, List<DraftService>> groups = new LinkedHashMap<>();
+    for (DraftService each : servers.isEmpty() ? all : servers) {
+      groups
+          .computeIfAbsent(
+              KnownSystem.of(each).map(KnownSystem::name).orElse(each.origin()),
+              kind -> new ArrayList<>())
+          .add(each);
+    }
+    return Collections.max(
+        groups.values(), Comparator.comparingInt(TargetDraft::rank).thenComparingInt(List::size));
   }
 
-  /** Returns the port inside the container. */
-  private static String port(Value port) {
-    return port.isMapping()
-        ? port.entries().getOrDefault("target", port).scalar()
-        : port.scalar().replaceAll(".*:|/tcp$", "");
+  private static int rank(List<DraftService> group) {
+    return KnownSystem.of(group.get(0)).map(known -> known.coordinates() ? 1 : 2).orElse(0);
+  }
+
+  private static String names(List<DraftService> services) {
+    return services.stream().map(DraftService::name).collect(Collectors.joining(","));
   }
 
   String command(Path compose, Path target) {
     return Shell.ordeal("test", "--compose", compose, "--target", target)
-        + (others ? " --services " + Shell.quoted(String.join(",", nodes)) : "");
+        + (others.isEmpty() ? "" : " --services " + Shell.quoted(names(nodes)));
+  }
+
+  private int port(DraftService node) {
+    return system
+        .map(known -> known.configuredPort(node).orElse(known.usualPort()))
+        .or(
+            () ->
+                builtIn.stream()
+                    .flatMap(target -> target.ports().stream())
+                    .filter(port -> port.role() == Port.Role.CLIENT)
+                    .map(Port::number)
+                    .findFirst())
+        .or(
+            () ->
+                Stream.concat(Stream.of(node), nodes.stream())
+                    .flatMap(each -> each.possiblePorts().stream())
+                    .findFirst())
+        .orElse(GUESSED_PORT);
+  }
+
+  /** Returns the name of the resource with the client, if none is built in. */
+  private String template() {
+    return system
+        .map(
+            known ->
+                switch (known) {
+                  case POSTGRES, CONSUL -> known.word();
+                  case MYSQL, GALERA -> "mariadb";
+                  default -> "program";
+                })
+        .orElse("http");
+  }
+
+  /** Returns what the user must check or supply, each in one line. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    if (!others.stream().allMatch(DraftService::isHelper)) {
+      notes.add(
+          "The nodes are taken to be %s, and not %s. init --services chooses others."
+              .formatted(names(nodes), names(others)));
+    }
+    if (nodes.size() > 1
+        && nodes.stream()
+            .noneMatch(
+                node -> Stream.concat(nodes.stream(), others.stream()).anyMatch(node::mentions))) {
+      notes.add(
+          "Could not tell whether the nodes form one cluster. Separate servers would be judged invalid.");
+    }
+    if (system.isPresent()) {
+      notes.addAll(notesOn(system.get()));
+    } else if (builtIn.isEmpty()) {
+      List<Integer> ports =
+          nodes.stream().flatMap(node -> node.possiblePorts().stream()).distinct().toList();
+      notes.add(
+          "Could not tell which system this is. The HTTP requests are only an example: replace them.");
+      notes.add("The port is a guess: the nodes name " + (ports.isEmpty() ? "none" : ports) + ".");
+    }
+    return notes;
+  }
+
+  private List<String> notesOn(KnownSystem known) {
+    List<String> notes = new ArrayList<>();
+    if (KnownSystem.of(nodes.get(0)).isEmpty()) {
+      notes.add("Only the port suggests that this is " + known.word() + ".");
+    }
+    List<DraftService> unsure =
+        nodes.stream()
+            .filter(
+                node ->
+                    known.configuredPort(node).isEmpty()
+                        && !node.declaredPorts().contains(known.usualPort())
+                        && (!node.declaredPorts().isEmpty()
+                            || node.has("\\.(conf|cnf|cfg|ya?ml|properties)\\b")))
+            .toList();
+    if (!unsure.isEmpty()) {
+      notes.add(
+          "Could not tell the port of %s: %d is the usual one."
+              .formatted(names(unsure), known.usualPort()));
+    }
+    if (builtIn.isEmpty() && template().equals("program")) {
+      notes.add(
+          "Ordeal has no client for %s: write client.py, like that in samples/compose/mongodb."
+              .formatted(known.word()));
+    }
+    new DraftNotes(nodes).of(known).forEach(notes::add);
+    return notes;
   }
 
   String text(String command) {
-    String client =
-        switch (builtIn ? program : byUsualPort()) {
-          case "postgres", "postgresql" -> portLine("5432") + part("postgres");
-          case "mariadb", "mysql" -> portLine("3306") + part("mariadb");
-          default ->
-              builtIn
-                  ? "# Ordeal has a client for this system. Add 'port' if yours has another one.\n"
-                      + ("built-in: " + program + "\n")
-                  : portLine(ports.isEmpty() ? "8080" : ports.get(0)) + part("http");
-        };
+    int port = port(nodes.get(0));
+    String otherPorts =
+        nodes.stream()
+            .filter(node -> port(node) != port)
+            .map(node -> "  \"" + node.name() + "\": " + port(node) + "\n")
+            .collect(Collectors.joining());
     return """
         # A target file for the nodes %s; docs/target-file.md of Ordeal describes all keys.
         #   %s
-        version: 1
+        %sversion: 1
 
+        # Where clients connect, inside the containers.
+        port: %d
+        %s
         %s
         %s"""
-        .formatted(String.join(", ", nodes), command, client, part("others"));
-  }
-
-  /** Recognizes a database in an image with another name. */
-  private String byUsualPort() {
-    if (ports.contains("5432")) {
-      return "postgres";
-    }
-    return ports.contains("3306") ? "mysql" : program;
-  }
-
-  private String portLine(String port) {
-    return "# Where clients connect, inside the containers. %s\nport: %s\n\n"
         .formatted(
-            ports.isEmpty()
-                ? "The Compose file names no port: this is a guess."
-                : "The Compose file names " + String.join(", ", ports) + ".",
-            port);
+            names(nodes),
+            command,
+            notes().stream().map(note -> "# To do: " + note + "\n").collect(Collectors.joining()),
+            port,
+            otherPorts.isEmpty() ? "" : "ports:\n" + otherPorts,
+            builtIn
+                .map(target -> "built-in: " + target.name() + "\n")
+                .orElseGet(() -> part(template())),
+            part("others"));
   }
 
   private static String part(String name) {

@@ -3,7 +3,7 @@ sql:
   driver: org.mariadb.jdbc:mariadb-java-client:3.5.11
   url: jdbc:mariadb://${host}:${port}/?allowPublicKeyRetrieval=true
   user: root
-  password: "change this"
+  password: ${MYSQL_PWD:-}
   setup:
     - CREATE DATABASE IF NOT EXISTS ordeal
     - CREATE TABLE IF NOT EXISTS ordeal.registers (k VARCHAR(200) PRIMARY KEY, v TEXT)
