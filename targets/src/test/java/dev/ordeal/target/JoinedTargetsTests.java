@@ -29,6 +29,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Tag("nightly")
 class JoinedTargetsTests {
+  /** The image of etcd has neither etcdctl nor curl. */
+  private static final String ENABLE_AUTH =
+      """
+      post() (
+        exec 3<>/dev/tcp/127.0.0.1/2379
+        printf 'POST /v3/auth/%s HTTP/1.0\\r\\nContent-Length: %d\\r\\n\\r\\n%s' $1 ${#2} $2 >&3
+        grep '200 OK' <&3
+      )
+      until post user/add '{"name":"root","password":"made-up"}'; do sleep 1; done
+      post role/add '{"name":"root"}'
+      post user/grant '{"user":"root","role":"root"}'
+      post enable {}""";
+
   @TempDir private Path folder;
 
   private Trial trial(Target target, String compose) throws IOException {
@@ -70,7 +83,7 @@ class JoinedTargetsTests {
           """
     nats     | NATS_PASSWORD | nats-server --js --user u --pass made-up
     redis    | REDISCLI_AUTH | redis-server --requirepass made-up
-    etcd     | cannot log in | etcd --data-dir /tmp/d & until etcdctl user add root:made-up; do :; done; etcdctl auth enable; kill %1; wait; exec ETCD
+    etcd     | cannot log in | etcd --data-dir /tmp/d & ENABLE_AUTH; kill %1; wait; exec ETCD
     postgres | PGPASSWORD    | POSTGRES scram-sha-256
     galera   | MYSQL_PWD     | GALERA
     rabbitmq | DEFAULT_PASS  | export RABBITMQ_DEFAULT_PASS=made-up; RABBIT
@@ -87,13 +100,14 @@ class JoinedTargetsTests {
     Files.writeString(
         folder.resolve("start"),
         script
+            .replace("ENABLE_AUTH", ENABLE_AUTH)
             .replace(
                 "ETCD",
                 "etcd --data-dir /tmp/d --{listen,advertise}-client-urls=http://0.0.0.0:2379")
             .replaceAll(
                 "POSTGRES (.*)",
                 "cd /etc/postgresql/15/main; echo host all all all $1 >> pg_hba.conf;"
-                    + " pg_ctlcluster --foreground 15 main start -- -h 0.0.0.0")
+                    + " su postgres -c '/usr/lib/postgresql/15/bin/postgres -D . -h 0.0.0.0'")
             .replace(
                 "GALERA",
                 "mariadbd --no-defaults --user=mysql --socket=/tmp/s --binlog-format=ROW --wsrep-on=ON"

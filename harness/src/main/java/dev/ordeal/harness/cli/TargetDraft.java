@@ -90,6 +90,7 @@ record TargetDraft(
 
   String command(Path compose, Path target) {
     return Shell.ordeal("test", "--compose", compose, "--target", target)
+        + (system.equals(Optional.of(KnownSystem.REDIS)) ? " --workload set" : "")
         + (others.isEmpty() ? "" : " --services " + Shell.quoted(names(nodes)));
   }
 

@@ -74,4 +74,9 @@ class TargetDraftTests {
     assertThat(draft.text(draft.command(Path.of("c.yml"), Path.of("t.yml"))))
         .contains("built-in: zookeeper", "test --compose c.yml --target t.yml --services z");
   }
+
+  @Test
+  void the_command_names_a_workload_where_the_target_has_no_default() {
+    assertThat(draft("a: {image: redis}").command(folder, folder)).endsWith("--workload set");
+  }
 }
