@@ -70,10 +70,8 @@ class JoinedTargetsTests {
     """)
   void a_file_with_a_built_in_client_runs_on_a_new_server(String name, String script)
       throws Exception {
-    Path file = Files.writeString(folder.resolve("t.yml"), "{ready: port, built-in: " + name + "}");
 
-    assertThat(onServer(name, script).target(Registry.load().target(file.toString())).run())
-        .isValid();
+    assertThat(onServer(name, script).run()).isValid();
   }
 
   @ParameterizedTest
@@ -116,10 +114,12 @@ class JoinedTargetsTests {
                 "RABBIT$",
                 "echo loopback_users = none > /etc/rabbitmq/rabbitmq.conf;"
                     + " /usr/lib/rabbitmq/bin/rabbitmq-server"));
+    Path file = Files.writeString(folder.resolve("t.yml"), "{ready: port, built-in: " + name + "}");
     Registry registry = Registry.load();
     return trial(
             registry.target(name),
             "services: {a: {build: ., command: bash /start, volumes: ['./start:/start:ro']}}")
+        .target(registry.target(file.toString()))
         .workload(registry.workload(name.equals("rabbitmq") ? "queue" : "set"))
         .nemesis("none")
         .clients(2)

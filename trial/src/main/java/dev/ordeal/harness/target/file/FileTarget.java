@@ -4,11 +4,13 @@ import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
+import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.workload.Client;
@@ -19,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The target that a target file describes.
@@ -100,9 +104,24 @@ record FileTarget(
       return clients.ready(view);
     }
     CompletionStage<Boolean> tested = readyTest.get().ask(view.address(port.name()));
-    return clients instanceof PreparingTarget
-        ? tested.thenCompose(passed -> clients.ready(view))
-        : tested;
+    if (clients instanceof PreparingTarget) {
+      return tested.thenCompose(passed -> clients.ready(view));
+    }
+    return clients instanceof JoinedTarget ? tested.thenCompose(passed -> mayLogIn(view)) : tested;
+  }
+
+  /** Asks the probe that the file replaces, and fails only if that is refused its login. */
+  private CompletionStage<Boolean> mayLogIn(ClientView view) {
+    return clients
+        .ready(view)
+        .thenApply(any -> true)
+        .exceptionallyCompose(
+            failure ->
+                RefusedLogin.isIn(failure.toString())
+                    ? CompletableFuture.failedStage(failure)
+                    : CompletableFuture.completedStage(true))
+        .toCompletableFuture()
+        .completeOnTimeout(true, 2, TimeUnit.SECONDS);
   }
 
   @Override
