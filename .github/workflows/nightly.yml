@@ -83,18 +83,23 @@ jobs:
           cache: maven
       - name: Install Prometheus
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus
-      - name: Run all tests with all rounds
+      - name: Run the tests of a build with all rounds
         env:
           ORDEAL_ALLOWED_SKIPS: ORDEAL_ENGINES, Knossos cannot be asked, no recorded histories, root may look
-        run: sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly
+        run: sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly -DexcludedGroups=nightly
       - name: Install micromamba for the samples from conda-forge
         if: ${{ !cancelled() }}
         run: |
           "$CONDA/bin/conda" create -q -y -p "$RUNNER_TEMP/micromamba" --override-channels -c conda-forge micromamba
           echo "$RUNNER_TEMP/micromamba/bin" >> "$GITHUB_PATH"
-      - name: Run all documented commands
+      - name: Run the nightly tests and documented commands
         if: ${{ !cancelled() }}
-        run: sudo --preserve-env env "PATH=$PATH" .ci/doc-commands --nightly
+        env:
+          ORDEAL_ALLOWED_SKIPS: none
+        run: sudo --preserve-env env "PATH=$PATH" .ci/nightly
+      - name: Run the other documented commands
+        if: ${{ !cancelled() }}
+        run: sudo --preserve-env env "PATH=$PATH" .ci/doc-commands
       - name: Install it as the README says
         if: ${{ !cancelled() }}
         run: .ci/install
@@ -146,26 +151,6 @@ jobs:
           cache: maven
       - name: Run the quick tests on the newest JDK
         run: JAVA_HOME_NEWEST="$JAVA_HOME_25_X64" .ci/newest-jdk
-
-  # All states of small clusters: more than a build has time for.
-  states:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    permissions:
-      contents: read
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - name: Explore every state of small Paxos clusters
-        run: >-
-          mvn -B -ntp test -pl target-node -am -Dtest=ExhaustiveSearchTests
-          -Dsurefire.failIfNoSpecifiedTests=false -Dordeal.exhaustive=true
 
   # Damaged files must be read or refused; a build tries a thousand of each kind.
   fuzz:

@@ -6,15 +6,21 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.ordeal.testing.SkipLog;
 import dev.ordeal.testing.SkipRules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.platform.testkit.engine.Event;
 import org.junit.platform.testkit.engine.Events;
 
 class SkipRulesTests {
@@ -47,6 +53,29 @@ class SkipRulesTests {
     @Tag("nightly")
     @Test
     void nightly() {}
+  }
+
+  @Tag("nightly")
+  static class OfEveryKind {
+    @RegisterExtension static final SkipRules RULES = new SkipRules("");
+
+    @Test
+    void plain() {}
+
+    @ParameterizedTest(name = "case {0}")
+    @ValueSource(ints = {1, 2, 3})
+    void cases(int number) {}
+
+    @TestFactory
+    DynamicTest factory() {
+      return DynamicTest.dynamicTest("dynamic", () -> {});
+    }
+
+    @Nested
+    class Inner {
+      @Test
+      void nested() {}
+    }
   }
 
   static class LackingFromTheStart {
@@ -94,6 +123,31 @@ class SkipRulesTests {
             run(Lengthy.class, Map.of("ordeal.nightly", "false", "test", "L*")).skipped().count())
         .isOne();
     assertThat(run(Lengthy.class, Map.of("ordeal.nightly", "true")).skipped().count()).isZero();
+  }
+
+  @Test
+  void each_nightly_test_is_in_one_share_and_cases_are_spread() {
+    List<String> all = new ArrayList<>();
+    for (String share : List.of("1/3", "2/3", "3/3")) {
+      List<String> ran =
+          run(OfEveryKind.class, Map.of("ordeal.nightly", "false", "ordeal.share", share))
+              .succeeded()
+              .map(Event::getTestDescriptor)
+              .filter(TestDescriptor::isTest)
+              .map(TestDescriptor::getDisplayName)
+              .toList();
+      assertThat(ran).filteredOn(name -> name.startsWith("case")).hasSize(1);
+      all.addAll(ran);
+    }
+
+    assertThat(all)
+        .containsExactlyInAnyOrder("plain()", "case 1", "case 2", "case 3", "dynamic", "nested()");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0/3", "4/3", "3"})
+  void a_share_that_does_not_exist_fails(String share) {
+    assertThat(run(OfEveryKind.class, Map.of("ordeal.share", share)).failed().count()).isOne();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.target.etcd.EtcdTarget;
 import dev.ordeal.testing.Needs;
@@ -12,9 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Shows published findings again: the trial that fails and the one that passes. The nightly
@@ -32,15 +36,21 @@ class PublishedFindingsTests {
     show("microraft");
   }
 
-  /** These run at the same time, since load cannot change a simulation. */
-  @Tag("nightly")
-  @Test
-  void more_fail_and_pass_on_simulated_nodes() throws Exception {
-    Needs.tool(SimulatorJvm::find);
-    show("zookeeper", "jgroups-raft", "kafka");
+  static Stream<String> more() {
+    return Stream.of("zookeeper", "jgroups-raft", "kafka")
+        .flatMap(name -> Registry.load().target(name).findings().stream())
+        .map(finding -> finding.id());
   }
 
-  /** These run at the same time too, since they mostly wait. */
+  @Tag("nightly")
+  @ParameterizedTest
+  @MethodSource("more")
+  void more_fail_and_pass_on_simulated_nodes(String finding) throws Exception {
+    Needs.tool(SimulatorJvm::find);
+    show(finding);
+  }
+
+  /** These run at the same time, since they mostly wait. */
   @Test
   void some_fail_and_pass_in_containers() throws Exception {
     Needs.check(EnvironmentException.class, () -> Environments.docker().check(new EtcdTarget()));

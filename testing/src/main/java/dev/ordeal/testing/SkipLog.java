@@ -51,7 +51,9 @@ public final class SkipLog implements TestExecutionListener {
 
   @Override
   public void executionSkipped(TestIdentifier test, String reason) {
-    note(test, reason);
+    if (!reason.equals(SkipRules.OTHER_SHARE)) {
+      note(test, reason);
+    }
   }
 
   @Override
@@ -79,7 +81,7 @@ public final class SkipLog implements TestExecutionListener {
     }
   }
 
-  private static String name(TestIdentifier test) {
+  static String name(TestIdentifier test) {
     Object source = test.getSource().orElse(null);
     if (source instanceof MethodSource method) {
       return method.getJavaClass().getSimpleName() + "." + method.getMethodName();

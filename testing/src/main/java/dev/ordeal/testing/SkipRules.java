@@ -9,13 +9,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
+import org.junit.platform.engine.UniqueId;
 import org.opentest4j.TestAbortedException;
 
 /**
  * Decides which tests may be skipped. A test tagged {@code slow} runs only in Maven's profile
  * {@code slow}, or if it is named. One tagged {@code nightly} runs only with {@code
- * -Dordeal.nightly}. A test that lacks something aborts with a reason; if {@code
- * ORDEAL_ALLOWED_SKIPS} is set, it fails unless the reason has one of the phrases listed there.
+ * -Dordeal.nightly}, or in its {@link NightlyShare}. A test that lacks something aborts with a
+ * reason; if {@code ORDEAL_ALLOWED_SKIPS} is set, it fails unless the reason has one of the phrases
+ * listed there.
  */
 public final class SkipRules
     implements ExecutionCondition,
@@ -23,10 +25,11 @@ public final class SkipRules
         TestExecutionExceptionHandler,
         LifecycleMethodExecutionExceptionHandler {
   static final String SLOW = "tagged slow; -Pslow runs them";
+  static final String OTHER_SHARE = "in another share of the nightly tests";
 
   static final String NIGHTLY_PROPERTY = "ordeal.nightly";
 
-  private static final String NIGHTLY = "tagged nightly; -Pslow -Dordeal.nightly runs them";
+  private static final String NIGHTLY = "tagged nightly; .ci/nightly runs them";
   private static final String VARIABLE = "ORDEAL_ALLOWED_SKIPS";
 
   private final Optional<String> allowed;
@@ -48,6 +51,13 @@ public final class SkipRules
         && isFalse(context, "ordeal.slow")
         && context.getConfigurationParameter("test").isEmpty()) {
       return ConditionEvaluationResult.disabled(SLOW);
+    }
+    Optional<NightlyShare> share =
+        context.getConfigurationParameter(NightlyShare.PROPERTY).map(NightlyShare::parse);
+    if (context.getTags().contains("nightly") && share.isPresent()) {
+      return share.get().leavesOut(UniqueId.parse(context.getUniqueId()))
+          ? ConditionEvaluationResult.disabled(OTHER_SHARE)
+          : ConditionEvaluationResult.enabled("in this share");
     }
     return context.getTags().contains("nightly") && isFalse(context, NIGHTLY_PROPERTY)
         ? ConditionEvaluationResult.disabled(NIGHTLY)

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * start an election at any time, and the first leader gets a write. Messages arrive in any order,
  * repeatedly or never; only a repeated prepare is left out.
  *
- * <p>The larger instances run at night, with {@code -Dordeal.exhaustive=true}. Each adds one thing:
- * a second write, requests for entries, heartbeats, a restart or a change of members.
+ * <p>The larger instances run at night. Each adds one thing: a second write, requests for entries,
+ * heartbeats, a restart or a change of members.
  */
 class ExhaustiveSearchTests {
 
@@ -72,7 +71,7 @@ class ExhaustiveSearchTests {
   }
 
   @Tag("slow")
-  @EnabledIfSystemProperty(named = "ordeal.exhaustive", matches = "true")
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("larger")
   void larger_instances_are_safe_in_every_state(Instance instance) {
@@ -82,7 +81,7 @@ class ExhaustiveSearchTests {
   }
 
   @Tag("slow")
-  @EnabledIfSystemProperty(named = "ordeal.exhaustive", matches = "true")
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({"M14,I06", "M16,I07"})
   void planted_bugs_of_followers_are_found(String bug, ProtocolInvariant broken) {
