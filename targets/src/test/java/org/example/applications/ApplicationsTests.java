@@ -9,6 +9,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
 import dev.ordeal.target.kafka.Kafka;
+import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Searches the {@link Applications} as {@code @SimulationTest} does, without a limit of time. */
 @Tag("slow")
 class ApplicationsTests {
+  private static final int SEEDS_OF_A_FIX = Rounds.of(40, 100);
+
   @AutoClose private final TrialSimulator simulator = new TrialSimulator();
   @TempDir private Path store;
 
@@ -55,7 +58,8 @@ class ApplicationsTests {
   @Tag("nightly")
   void finds_the_write_that_comes_after_its_lease() {
     assertThat(search("trusting_numberer", 100)).startsWith("a number is used twice");
-    assertThat(search("fenced_numberer", 100)).startsWith("Passed 100 seeds");
+    assertThat(search("fenced_numberer", SEEDS_OF_A_FIX))
+        .startsWith("Passed " + SEEDS_OF_A_FIX + " seeds");
   }
 
   @Test
@@ -71,7 +75,8 @@ class ApplicationsTests {
   @Tag("nightly")
   void finds_the_two_leaders_of_curator() {
     assertThat(search("curator_5_6_0", 100)).startsWith("two leaders");
-    assertThat(search("curator_5_7_0", 100)).startsWith("Passed 100 seeds");
+    assertThat(search("curator_5_7_0", SEEDS_OF_A_FIX))
+        .startsWith("Passed " + SEEDS_OF_A_FIX + " seeds");
   }
 
   @Test

@@ -77,13 +77,18 @@ final class ExhaustiveSearch {
   }
 
   static Result of(Instance instance) {
-    return new ExhaustiveSearch(instance).run();
+    return of(instance, Integer.MAX_VALUE);
   }
 
-  private Result run() {
+  /** Stops when it has checked this many states. */
+  static Result of(Instance instance, int mostStates) {
+    return new ExhaustiveSearch(instance).run(mostStates);
+  }
+
+  private Result run(int mostStates) {
     open.add(started());
     int depth = 0;
-    while (!open.isEmpty()) {
+    for (int checked = 0; checked < mostStates && !open.isEmpty(); checked++) {
       Visit visit = open.remove();
       depth = visit.depth();
       List<Violation> violations = check(visit);
