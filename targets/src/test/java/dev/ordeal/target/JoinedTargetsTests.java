@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
@@ -160,6 +161,65 @@ class JoinedTargetsTests {
 
     assertThat(trial.run()).isLinearizable();
     assertThat(trial.set("reads", "standby").run()).isInvalid();
+  }
+
+  @Test
+  void patroni_fails_over_when_its_primary_is_cut_off() throws Exception {
+    String compose =
+        """
+        x-server: &server
+          build: .
+          user: postgres
+          volumes: ["./patroni.yml:/patroni.yml"]
+          command: >-
+            bash -c 'PATRONI_NAME=$$HOSTNAME PATRONI_RESTAPI_CONNECT_ADDRESS=$$HOSTNAME:8008
+            PATRONI_POSTGRESQL_CONNECT_ADDRESS=$$HOSTNAME:5432 exec patroni /patroni.yml'
+        services:
+          a: *server
+          b: *server
+          etcd:
+            build: .
+            command: etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://etcd:2379
+        """;
+    Trial trial = trial(new PostgresTarget(), compose);
+    Files.writeString(
+        folder.resolve("Dockerfile"),
+        """
+        FROM debian:bookworm-slim
+        RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get install -y \
+        --no-install-recommends postgresql patroni python3-etcd etcd-server
+        """);
+    Files.writeString(
+        folder.resolve("patroni.yml"),
+        """
+        scope: trial
+        etcd3: {hosts: "etcd:2379"}
+        restapi: {listen: "0.0.0.0:8008"}
+        bootstrap:
+          dcs: {ttl: 10, loop_wait: 2, retry_timeout: 4, postgresql: {use_pg_rewind: true}}
+          initdb: [no-sync, data-checksums]
+        postgresql:
+          listen: 0.0.0.0:5432
+          bin_dir: /usr/lib/postgresql/15/bin
+          data_dir: /tmp/db
+          authentication: {superuser: {username: postgres}, replication: {username: standby}}
+          pg_hba: [local all all trust, host all all all trust, host replication all all trust]
+          basebackup: {checkpoint: fast}
+        """);
+
+    TrialResult result =
+        trial
+            .environmentSettings(Map.of("services", "a,b"))
+            .nemesis("partition:leader@2s+30s")
+            .timeLimit(Duration.ofSeconds(35))
+            .run();
+
+    assertThat(result.remarks()).anyMatch(remark -> remark.endsWith("services: etcd"));
+    Path nodes = folder.resolve("runs/joined/latest/nodes");
+    assertThat(
+            Files.readString(nodes.resolve("n1/node.log"))
+                + Files.readString(nodes.resolve("n2/node.log")))
+        .contains("because DCS is not accessible", "promoted self to leader");
   }
 
   @Test

@@ -42,7 +42,7 @@ final class HelpGroups {
               "client-timeout"),
           new Group("The faults", "nemesis", "interval", "heal"),
           new Group("The run"),
-          new Group("Services of Compose", "compose", "project", "services"),
+          new Group("Services of Compose", "compose", "project", "services", "share"),
           new Group(
               "Nodes on standard input and output, as for Maelstrom",
               "node",

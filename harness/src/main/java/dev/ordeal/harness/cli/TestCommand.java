@@ -135,7 +135,7 @@ final class TestCommand implements Callable<Integer> {
   private TrialPlan plan(PrintWriter notes) {
     Registry registry = classPath.registry();
     checkCompose();
-    boolean onDocker = anyGiven("engines", "compose", "project", "services");
+    boolean onDocker = anyGiven("engines", "compose", "project", "services", "share");
     try {
       Trial trial =
           Trial.named("trial")

@@ -38,6 +38,7 @@ class TrialOptionsTests {
           Map.entry("compose", "a.yml,b.yml"),
           Map.entry("project", "shop"),
           Map.entry("services", "db1,db2"),
+          Map.entry("share", "data,host"),
           Map.entry("twice", "true"),
           Map.entry("date", "2030-02-28"),
           Map.entry("target", "paxos"),
@@ -80,7 +81,7 @@ class TrialOptionsTests {
       case "node", "latency", "latency-dist", "topology" ->
           trial().target(REGISTRY.target("stdio"));
       case "engines", "compose", "project" -> trial().on(REGISTRY.environment("docker"));
-      case "services" ->
+      case "services", "share" ->
           trial().on(REGISTRY.environment("docker").with(Map.of("compose", "a.yml")));
       case "availability" -> trial().workload(REGISTRY.workload("unique-ids"));
       default -> trial();

@@ -56,7 +56,11 @@ public final class TrialOptions {
           ofDocker(
               DockerEnvironment.SERVICES,
               "NAMES",
-              "Services of Compose that are nodes, comma-separated; the others are left alone"),
+              "Services of Compose that are nodes, comma-separated; the others take the larger side of a partition"),
+          ofDocker(
+              DockerEnvironment.SHARE,
+              "NAMES",
+              "Your own volumes, paths, networks, containers or ports that the trial may use and change, comma-separated"),
           new TrialOption<>(
               "target",
               IDENTITY,

@@ -52,7 +52,7 @@ class ComposeTests {
     file = Path.of(ComposeTests.class.getResource("beacons.yml").toURI());
     Needs.tool(EnvironmentException.class, ComposeFile::program);
     project = OwnProject.next(engine);
-    new ComposeFile(List.of(file)).up(project.name(), line -> {});
+    TestEngine.up(file, project);
     Await.until("the beacons listen", ComposeTests::canBeJoined);
   }
 
@@ -165,6 +165,35 @@ class ComposeTests {
   }
 
   @Test
+  void a_service_that_is_no_node_takes_a_side() throws Exception {
+    ClusterPlan plan =
+        new ClusterPlan(
+            "joins-" + project.name(),
+            List.of("n1", "n2"),
+            0,
+            "register",
+            Set.of(Capability.PARTITION));
+    try (Deployment joined =
+        docker(DockerEnvironment.PROJECT, project.name(), "n1,n2")
+            .launch(new BeaconTarget(), plan)) {
+      Evidence cut =
+          installed(joined.cluster().cut(Grudge.between(List.of(List.of("n1"), List.of("n2")))));
+      int fromService = heard("n1").get("n3");
+      int toService = heard("n3").get("n1");
+      awaitBeats("n2", "n3");
+      awaitBeats("n3", "n2");
+
+      assertThat(heard("n1")).containsEntry("n3", fromService);
+      assertThat(heard("n3")).containsEntry("n1", toService);
+      assertThat(cut.effects().get("n1").seen()).contains("cut from n3", "0 of 3 probes left");
+      assertThat(joined.notes()).singleElement().asString().endsWith("n3, other");
+      installed(joined.cluster().mend());
+      awaitBeats("n1", "n3");
+      awaitBeats("n3", "n1");
+    }
+  }
+
+  @Test
   void delay_and_loss_are_measured() throws Exception {
     try (Deployment joined = join(project.name(), Set.of(Capability.DELAY, Capability.LOSS))) {
       for (Impairment each :
@@ -216,7 +245,7 @@ class ComposeTests {
       installed(cluster.pause(Set.of("n1")));
       installed(cluster.kill(Set.of("n2")));
       OwnProject own = OwnProject.next(DockerEngine.find());
-      new ComposeFile(List.of(Path.of(arguments[1]))).up(own.name(), line -> {});
+      TestEngine.up(Path.of(arguments[1]), own);
       System.out.println("started " + own.name());
       Thread.currentThread().join();
     }
@@ -260,6 +289,16 @@ class ComposeTests {
     assertAsBefore();
     assertThat(containersOf(own)).isEmpty();
     assertThat(new DockerCleanup(engine).volumesWith(label(own))).isEmpty();
+  }
+
+  @Test
+  void services_of_inactive_profiles_are_left_out(@TempDir Path folder) throws Exception {
+    Files.writeString(folder.resolve(".env"), "COMPOSE_PROFILES=one,two\n");
+    String yaml =
+        "services: {a: {image: i}, b: {image: i, profiles: [two]}, c: {image: i, profiles: [six]}}";
+    Path compose = Files.writeString(folder.resolve("compose.yml"), yaml);
+
+    assertThat(new ComposeFile(List.of(compose)).services()).containsOnlyKeys("a", "b");
   }
 
   @Test

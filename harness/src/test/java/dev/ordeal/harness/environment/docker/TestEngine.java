@@ -1,8 +1,13 @@
 package dev.ordeal.harness.environment.docker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.testing.Needs;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Lets a test through where a container engine answers, and asks that where nodes are. */
 public final class TestEngine {
@@ -11,6 +16,15 @@ public final class TestEngine {
   /** Returns the engine; skips the test if there is none. */
   public static DockerClient engine() {
     return Needs.tool(EnvironmentException.class, DockerEngine::find);
+  }
+
+  /** Starts a Compose file as its user would. */
+  static void up(Path file, OwnProject project) throws Exception {
+    List<String> command = new ArrayList<>(new ComposeFile(List.of(file)).command(project.name()));
+    command.addAll(List.of("up", "--detach", "--build"));
+    Process compose = new ProcessBuilder(command).redirectErrorStream(true).start();
+    List<String> output = compose.inputReader().lines().toList();
+    assertThat(compose.waitFor()).as("%s", output).isZero();
   }
 
   /** Returns where a node of a cluster is in the cluster's own network. */

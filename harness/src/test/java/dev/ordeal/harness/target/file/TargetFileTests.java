@@ -114,7 +114,7 @@ class TargetFileTests {
     assertThat(target.name()).isEqualTo("t.yml");
     assertThat(target.functions()).isEqualTo(new PaxosTarget().functions());
     assertThat(target.ports().get(0).number()).isEqualTo(7);
-    assertThat(TargetFile.nodePorts(target)).isEqualTo(Map.of("b", 8));
+    assertThat(((FileTarget) target).nodePorts()).isEqualTo(Map.of("b", 8));
     assertThat(target.settings().changes()).containsEntry("plant", "M09");
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,7 @@ final class BorrowedContainers {
   private final Optional<OwnProject> own;
   private final ExecutorService workers = DockerEnvironment.workers();
   private final List<Loan> noted = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
   private Optional<BorrowedLinks> links = Optional.empty();
   private Optional<ClientRelays> clients = Optional.empty();
   private volatile Optional<String> moved = Optional.empty();
@@ -73,6 +75,15 @@ final class BorrowedContainers {
     if (loans.size() > 1) {
       helpers.image();
     }
+  }
+
+  /** Adds a note to the verdict. */
+  synchronized void note(String note) {
+    notes.add(note);
+  }
+
+  synchronized List<String> notes() {
+    return Stream.concat(notes.stream(), links.flatMap(BorrowedLinks::note).stream()).toList();
   }
 
   /** Prepares the links for network faults. */

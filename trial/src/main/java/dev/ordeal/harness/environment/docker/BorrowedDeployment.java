@@ -131,6 +131,11 @@ final class BorrowedDeployment implements Deployment {
   }
 
   @Override
+  public List<String> notes() {
+    return borrowed.notes();
+  }
+
+  @Override
   public boolean isBroken() {
     return failure().isPresent();
   }

@@ -13,8 +13,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * The links between borrowed containers. A helper in each one's network namespace holds its packet
@@ -52,6 +55,9 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
 
   /** The start time of each running node. */
   private Map<String, String> started = Map.of();
+
+  /** The services that are not nodes, and that some partition has cut from a node. */
+  private final Set<String> cutServices = new TreeSet<>();
 
   private boolean isClosed;
 
@@ -158,7 +164,29 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
 
   @Override
   public Evidence cut(Grudge grudge) {
-    return observed(loans.stream().map(Loan::node).toList(), () -> cuts.cut(grudge));
+    return observed(loans.stream().map(Loan::node).toList(), () -> cutWithServices(grudge));
+  }
+
+  private Evidence cutWithServices(Grudge grudge) {
+    List<OtherServices.Cut> others = OtherServices.cuts(loans, grudge);
+    others.forEach(cut -> cutServices.add(cut.service()));
+    rules.alsoCut(others);
+    Map<String, Effect> effects = new LinkedHashMap<>(cuts.cut(grudge).effects());
+    others.stream()
+        .filter(cut -> present.containsKey(cut.node()))
+        .collect(Collectors.groupingBy(OtherServices.Cut::node))
+        .forEach(
+            (node, own) ->
+                effects.merge(node, OtherServices.observe(present.get(node), own), Effect::and));
+    return new Evidence(effects);
+  }
+
+  /** Says which other services the partitions concerned, if any. */
+  synchronized Optional<String> note() {
+    return cutServices.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "partitions also cut nodes off from these services: " + String.join(", ", cutServices));
   }
 
   @Override

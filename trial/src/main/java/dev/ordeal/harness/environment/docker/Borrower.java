@@ -55,9 +55,10 @@ record Borrower(
    * Borrows the containers, in the order of the nodes.
    *
    * @param own their project, if it was started for this trial and ends with it
+   * @param notes what the verdict should say about how they were started
    * @throws EnvironmentException if that fails; the containers are then unchanged
    */
-  Deployment borrow(List<ContainerState> containers, Optional<OwnProject> own)
+  Deployment borrow(List<ContainerState> containers, Optional<OwnProject> own, List<String> notes)
       throws EnvironmentException {
     if (plan.nodes().size() != containers.size()) {
       throw new EnvironmentException(
@@ -87,9 +88,26 @@ record Borrower(
             engine, labels, new HelperContainers(engine, labels, progress), loans, own);
     try {
       borrowed.take();
+      notes.forEach(borrowed::note);
+      warnOfTmpfs(borrowed);
       return deploy(borrowed, hosts, ports, ofLinks.map(fault -> shared.iterator().next()));
     } catch (EnvironmentException | RuntimeException e) {
       throw DockerCleanup.afterFailedLaunch(e, borrowed::close);
+    }
+  }
+
+  private void warnOfTmpfs(BorrowedContainers borrowed) {
+    List<String> mounts = new ArrayList<>();
+    for (Loan loan : borrowed.loans()) {
+      TmpfsMounts.emptiedBy(plan, engine.client(), loan.inspect())
+          .forEach(folder -> mounts.add(folder + " of " + loan.node()));
+    }
+    if (!mounts.isEmpty()) {
+      String warning =
+          "a kill or shutdown empties each tmpfs (%s), so the system is not to blame for data lost there"
+              .formatted(String.join(", ", mounts));
+      progress.at("warning", warning);
+      borrowed.note(warning);
     }
   }
 
@@ -242,7 +260,8 @@ record Borrower(
               ports.of(loan.node()).get(0),
               limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty(),
               () -> borrowed.start(loan),
-              () -> false);
+              () -> false,
+              loan.stopSignal());
       processes.put(loan.node(), process);
       nodes.add(new NodeParts(process, view));
     }

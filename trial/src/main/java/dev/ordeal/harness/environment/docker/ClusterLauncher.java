@@ -175,7 +175,8 @@ final class ClusterLauncher {
           client.startContainerCmd(container).exec();
           return Optional.empty();
         },
-        () -> containers.isHeld(network.node()));
+        () -> containers.isHeld(network.node()),
+        "SIGTERM");
   }
 
   private void startAll(Map<String, NodeContainer> processes) throws EnvironmentException {

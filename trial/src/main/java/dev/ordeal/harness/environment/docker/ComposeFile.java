@@ -5,15 +5,19 @@ import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A Compose file, and the files that override it. Only Compose reads them.
@@ -45,17 +49,45 @@ public record ComposeFile(List<Path> files) {
       throw EnvironmentException.refusal(tooLarge.get());
     }
     List<String> compose = command("ordeal");
-    Value all = Yaml.parse(toString(), config(compose, "config")).entries().get("services");
+    Value all = Yaml.parse(toString(), config(compose, "")).entries().get("services");
     Map<String, Value> services = new TreeMap<>(all == null ? Map.of() : all.entries());
-    services.keySet().retainAll(config(compose, "config", "--services").lines().toList());
+    if (services.values().stream().anyMatch(each -> !profiles(each).isEmpty())) {
+      List<String> active = activeProfiles();
+      services
+          .values()
+          .removeIf(
+              each ->
+                  !profiles(each).isEmpty()
+                      && !active.contains("*")
+                      && Collections.disjoint(profiles(each), active));
+    }
     if (services.isEmpty()) {
       throw EnvironmentException.refusal(this + " has no services");
     }
     return services;
   }
 
-  private String config(List<String> compose, String... arguments) throws EnvironmentException {
-    Ran ran = run(compose, List.of(arguments), line -> {});
+  private static List<String> profiles(Value service) {
+    return Stream.ofNullable(service.entries().get("profiles"))
+        .filter(list -> !list.isEmptyList())
+        .flatMap(list -> list.list().stream())
+        .map(Value::scalar)
+        .toList();
+  }
+
+  /** Compose 1 prints inactive services too. It is asked for the variable, which may be in .env. */
+  private List<String> activeProfiles() throws EnvironmentException {
+    String answer =
+        config(readingInput("ordeal"), "services: {a: {image: 'a,${COMPOSE_PROFILES:-}'}}");
+    Value service = Yaml.parse(toString(), answer).entries().get("services").entries().get("a");
+    return Stream.of(service.entries().get("image").scalar().split(",", -1))
+        .skip(1)
+        .map(String::strip)
+        .toList();
+  }
+
+  private String config(List<String> compose, String input) throws EnvironmentException {
+    Ran ran = run(folder(), compose, List.of("config"), input, line -> {});
     if (ran.code != 0) {
       throw EnvironmentException.refusal("Compose rejects %s: %s".formatted(this, ran.complaint()));
     }
@@ -72,13 +104,49 @@ public record ComposeFile(List<Path> files) {
         .orElse(1);
   }
 
+  /** Returns what Compose would start as this project. */
+  ComposeConfig resolved(String project, Set<String> active) throws EnvironmentException {
+    return ComposeConfig.of(Yaml.parse(toString(), config(command(project), "")), active);
+  }
+
+  /** Returns the folder of the project. */
+  Path folder() {
+    return files.get(0).toAbsolutePath().normalize().getParent();
+  }
+
+  /** Names the override file that a plain {@code compose up} would read, unless it is given. */
+  Optional<String> unreadOverride() {
+    Path first = files.get(0);
+    if (!first.getFileName().toString().matches("(docker-)?compose\\.ya?ml")) {
+      return Optional.empty();
+    }
+    return Stream.of("compose", "docker-compose")
+        .flatMap(name -> Stream.of(name + ".override.yml", name + ".override.yaml"))
+        .map(first::resolveSibling)
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .filter(found -> files.stream().noneMatch(given -> given.endsWith(found.getFileName())))
+        .map(
+            found ->
+                "%s was not read, although 'docker compose up' reads it: give --compose %s,%s to include it"
+                    .formatted(found, this, found));
+  }
+
   /**
-   * Builds or pulls what is missing, and starts all services as this project.
+   * Builds or pulls what is missing, and starts a configuration as this project. It may hold
+   * passwords, so it is not written to a file.
    *
    * @param progress receives each line of Compose's progress output
    */
-  void up(String project, Consumer<String> progress) throws EnvironmentException {
-    Ran ran = run(command(project), List.of("up", "--detach", "--build"), progress);
+  void up(String project, ComposeConfig config, Consumer<String> progress)
+      throws EnvironmentException {
+    Ran ran =
+        run(
+            folder(),
+            readingInput(project),
+            List.of("up", "--detach", "--build"),
+            config.root().toString(),
+            progress);
     if (ran.code != 0) {
       String why = ran.complaint();
       boolean taken = why.contains("already in use") || why.contains("already allocated");
@@ -88,10 +156,19 @@ public record ComposeFile(List<Path> files) {
     }
   }
 
-  private List<String> command(String project) throws EnvironmentException {
+  List<String> command(String project) throws EnvironmentException {
     List<String> command = new ArrayList<>(program());
     command.addAll(List.of("--project-name", project));
     files.forEach(file -> command.addAll(List.of("--file", file.toAbsolutePath().toString())));
+    return command;
+  }
+
+  /** Returns the command for a configuration on standard input, in the folder of this file. */
+  private List<String> readingInput(String project) throws EnvironmentException {
+    List<String> command = new ArrayList<>(program());
+    command.addAll(
+        List.of(
+            "--project-name", project, "--project-directory", folder().toString(), "--file", "-"));
     return command;
   }
 
@@ -100,7 +177,7 @@ public record ComposeFile(List<Path> files) {
     List<String> errors = new ArrayList<>();
     for (List<String> program : PROGRAMS) {
       try {
-        if (run(program, List.of("version"), line -> {}).code == 0) {
+        if (run(Path.of("."), program, List.of("version"), "", line -> {}).code == 0) {
           return program;
         }
       } catch (EnvironmentException notInstalled) {
@@ -131,16 +208,30 @@ public record ComposeFile(List<Path> files) {
     }
   }
 
-  private static Ran run(List<String> program, List<String> arguments, Consumer<String> progress)
+  /** Runs Compose in a folder, where Compose 1 looks for .env if it reads standard input. */
+  private static Ran run(
+      Path folder,
+      List<String> program,
+      List<String> arguments,
+      String input,
+      Consumer<String> progress)
       throws EnvironmentException {
     List<String> command = new ArrayList<>(program);
     command.addAll(arguments);
     try {
       Path output = Files.createTempFile("ordeal-compose", ".txt");
       try {
-        Process process = new ProcessBuilder(command).redirectOutput(output.toFile()).start();
-        process.getOutputStream().close();
+        Process process =
+            new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectOutput(output.toFile())
+                .start();
         List<String> errors = new ArrayList<>();
+        try (OutputStream in = process.getOutputStream()) {
+          in.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException endedEarly) {
+          errors.add("it did not read its input");
+        }
         try (var reader = process.errorReader(StandardCharsets.UTF_8)) {
           for (String line = reader.readLine(); line != null; line = reader.readLine()) {
             errors.add(line.strip());

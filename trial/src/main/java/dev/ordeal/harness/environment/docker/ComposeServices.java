@@ -1,9 +1,11 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.Target;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.testcontainers.containers.ContainerState;
 
 /**
@@ -23,7 +26,11 @@ import org.testcontainers.containers.ContainerState;
  */
 final class ComposeServices {
   static final List<String> SETTINGS =
-      List.of(DockerEnvironment.COMPOSE, DockerEnvironment.PROJECT, DockerEnvironment.SERVICES);
+      List.of(
+          DockerEnvironment.COMPOSE,
+          DockerEnvironment.PROJECT,
+          DockerEnvironment.SERVICES,
+          DockerEnvironment.SHARE);
 
   private static final String WHICH =
       "; if it is no node, name the nodes with --" + DockerEnvironment.SERVICES;
@@ -34,6 +41,11 @@ final class ComposeServices {
 
   /** The services that are nodes; empty if all are. */
   private final List<String> services;
+
+  private final List<String> shared;
+
+  /** The file's services without those of inactive profiles; known once the nodes are counted. */
+  private Set<String> active = Set.of();
 
   /** The number of nodes; empty until Compose has answered. */
   private OptionalInt nodes = OptionalInt.empty();
@@ -49,6 +61,7 @@ final class ComposeServices {
     file = files.isEmpty() ? Optional.empty() : Optional.of(new ComposeFile(files));
     project = Optional.ofNullable(given.get(DockerEnvironment.PROJECT)).map(String::valueOf);
     services = words(DockerEnvironment.SERVICES);
+    shared = words(DockerEnvironment.SHARE);
     if (file.isPresent() == project.isPresent()) {
       throw new IllegalArgumentException(
           "give either a Compose file to start (--compose) or a running project to join (--project)");
@@ -106,6 +119,7 @@ final class ComposeServices {
 
   private int countIn(ComposeFile compose) throws EnvironmentException {
     Map<String, Value> all = compose.services();
+    active = all.keySet();
     int count = 0;
     for (String service : services.isEmpty() ? all.keySet() : services) {
       if (!all.containsKey(service)) {
@@ -135,19 +149,17 @@ final class ComposeServices {
     Borrower borrower =
         new Borrower(engine, target, plan, progress, services.isEmpty() ? WHICH : "");
     if (file.isEmpty()) {
-      return borrower.borrow(joined(), Optional.empty());
-    }
-    Optional<String> shared =
-        SharedData.refusal(
-            file.get(), new DockerCleanup(engine.client()).containersWith(ComposeProject.PROJECT));
-    if (shared.isPresent()) {
-      throw EnvironmentException.refusal(shared.get());
+      List<ContainerState> containers = joined();
+      refuseToEmptyTmpfs(engine, plan, containers);
+      return borrower.borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
     try {
-      file.get().up(own.name(), line -> progress.at("starting " + file.get(), line));
+      HelperContainers helpers =
+          new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
+      List<String> notes = start(file.get(), own, helpers, progress);
       return borrower.borrow(
-          ComposeProject.created(engine.client(), own.name(), services), Optional.of(own));
+          ComposeProject.created(engine.client(), own.name(), services), Optional.of(own), notes);
     } catch (EnvironmentException | RuntimeException e) {
       own.logOutput();
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
@@ -156,5 +168,41 @@ final class ComposeServices {
           : new EnvironmentException(
               why.getMessage() + "; harness.log has the containers' output", why);
     }
+  }
+
+  private void refuseToEmptyTmpfs(Engine engine, ClusterPlan plan, List<ContainerState> containers)
+      throws EnvironmentException {
+    Sharing sharing = new Sharing(shared);
+    for (ContainerState container : containers) {
+      InspectContainerResponse found = container.getContainerInfo();
+      for (String folder : TmpfsMounts.emptiedBy(plan, engine.client(), found)) {
+        sharing.require(
+            folder,
+            "a kill or shutdown would empty the tmpfs %s of container %s"
+                .formatted(folder, found.getName().substring(1)));
+      }
+    }
+    sharing.check();
+  }
+
+  /** Starts the file apart from all that is the user's, and returns notes for the verdict. */
+  private List<String> start(
+      ComposeFile compose, OwnProject own, HelperContainers helpers, LaunchProgress progress)
+      throws EnvironmentException {
+    ComposeConfig config = compose.resolved(own.name(), active);
+    Sharing sharing = new Sharing(shared);
+    List<Subnet> ofMachine = Subnet.ofMachine();
+    List<Subnet> taken =
+        Stream.concat(Subnet.ofEngine(own.client()).stream(), ofMachine.stream()).toList();
+    new ServiceIsolation(config, own.name(), sharing)
+        .apply(services, ofMachine.stream().map(Subnet::address).toList());
+    new NetworkIsolation(config, own.name(), sharing, taken).apply();
+    MountIsolation mounts = new MountIsolation(config, own.name(), sharing);
+    sharing.check();
+    sharing.checkNames();
+    DataCopies copies = new DataCopies(own, helpers, sharing, progress);
+    mounts.copy(copies, compose.folder());
+    compose.up(own.name(), config, line -> progress.at("starting " + compose, line));
+    return Stream.concat(compose.unreadOverride().stream(), copies.note().stream()).toList();
   }
 }

@@ -48,6 +48,11 @@ public final class DockerEnvironment implements Environment {
   /** The setting that names the Compose services that are nodes; by default all are. */
   public static final String SERVICES = "services";
 
+  /**
+   * The setting that names what a trial of Compose may use and change, although it is the user's.
+   */
+  public static final String SHARE = "share";
+
   private final List<NodeAccess.Route> routes;
 
   /** The engines that the user named; empty for the one of this machine. */

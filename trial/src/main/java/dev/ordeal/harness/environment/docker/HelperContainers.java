@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.HostConfig;
+import com.github.dockerjava.api.model.Mount;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import java.util.List;
@@ -52,6 +53,17 @@ final class HelperContainers {
         HostConfig.newHostConfig().withNetworkMode(network), node, List.of("sleep", "infinity"));
   }
 
+  /** Starts an idle container that has these mounts and no network; returns its id. */
+  String mounting(List<Mount> mounts) {
+    return start(
+        HostConfig.newHostConfig()
+            .withNetworkMode("none")
+            .withMounts(mounts)
+            .withSecurityOpts(List.of("label=disable")),
+        "any",
+        List.of("sleep", "infinity"));
+  }
+
   private String start(HostConfig config, String node, List<String> command) {
     try {
       String helper =
@@ -62,7 +74,12 @@ final class HelperContainers {
               .withHostConfig(config)
               .exec()
               .getId();
-      client.startContainerCmd(helper).exec();
+      try {
+        client.startContainerCmd(helper).exec();
+      } catch (RuntimeException e) {
+        remove(helper);
+        throw e;
+      }
       return helper;
     } catch (EnvironmentException e) {
       throw new IllegalStateException(e.getMessage(), e);

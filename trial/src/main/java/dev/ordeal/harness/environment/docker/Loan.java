@@ -102,6 +102,15 @@ record Loan(
     return inspect().getName().replaceFirst("^/", "");
   }
 
+  /** Returns the signal with which {@code docker stop} would end it. */
+  String stopSignal() {
+    return inspect().getRawValues().get("Config") instanceof Map<?, ?> config
+            && config.get("StopSignal") instanceof String signal
+            && !signal.isEmpty()
+        ? signal
+        : "SIGTERM";
+  }
+
   /** Returns its Compose service, or the node's name if it has none. */
   String service() {
     return inspect().getConfig().getLabels().getOrDefault(ComposeProject.SERVICE, node);

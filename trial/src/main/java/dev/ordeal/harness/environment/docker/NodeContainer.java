@@ -41,6 +41,7 @@ final class NodeContainer implements RealNode {
   private final Readiness readiness;
   private final Starter starter;
   private final BooleanSupplier isHeld;
+  private final String stopSignal;
   private final AtomicInteger expectedExits = new AtomicInteger();
   private volatile boolean tearingDown;
 
@@ -58,7 +59,8 @@ final class NodeContainer implements RealNode {
       int clientPort,
       Readiness readiness,
       Starter starter,
-      BooleanSupplier isHeld) {
+      BooleanSupplier isHeld,
+      String stopSignal) {
     this.client = client;
     this.node = node;
     this.ports = ports;
@@ -67,6 +69,7 @@ final class NodeContainer implements RealNode {
     this.readiness = readiness;
     this.starter = starter;
     this.isHeld = isHeld;
+    this.stopSignal = stopSignal;
   }
 
   /** Starts the container again. */
@@ -140,7 +143,7 @@ final class NodeContainer implements RealNode {
 
   @Override
   public Effect shutDown() {
-    Effect ended = end("SIGTERM");
+    Effect ended = end(stopSignal);
     if (ended.status() == Status.INSTALLED) {
       return ended;
     }

@@ -32,6 +32,7 @@ final class PacketRules {
   private final Map<Kind, Impairment> impairments = new EnumMap<>(Kind.class);
   private final Set<String> absent = new HashSet<>();
   private Grudge grudge = new Grudge(Map.of());
+  private List<OtherServices.Cut> others = List.of();
 
   /** Creates rules for these networks, by node. */
   PacketRules(Map<String, NodeNetwork> networks, Executor workers) {
@@ -43,6 +44,11 @@ final class PacketRules {
   Map<String, String> cut(Grudge wanted) {
     grudge = wanted;
     return apply();
+  }
+
+  /** Sets the cut links to containers that are not nodes; the next change applies them. */
+  void alsoCut(List<OtherServices.Cut> wanted) {
+    others = wanted;
   }
 
   /** Replaces the current impairment of this kind; returns errors by node. */
@@ -129,6 +135,14 @@ final class PacketRules {
             }
           }
         });
+    for (OtherServices.Cut cut : others) {
+      if (cut.node().equals(node) && cut.isDeaf()) {
+        rules.add(cut.address() + "=drop:" + ALL);
+      }
+      if (cut.node().equals(node) && cut.isMute()) {
+        rules.add(cut.address() + "=mute");
+      }
+    }
     return rules;
   }
 

@@ -77,7 +77,8 @@ public final class RunningContainers implements Environment {
   public Deployment launch(Target target, ClusterPlan plan, LaunchProgress progress)
       throws EnvironmentException {
     check(target);
-    return new Borrower(engine(), target, plan, progress, "").borrow(containers, Optional.empty());
+    return new Borrower(engine(), target, plan, progress, "")
+        .borrow(containers, Optional.empty(), List.of());
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
@@ -42,7 +43,7 @@ record FileTarget(
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget, JoiningTarget, UnsimulatedTarget {
+    implements CheckedTarget, JoiningTarget, NodePortsTarget, UnsimulatedTarget {
   @Override
   public String whyNotSimulated() {
     return name

@@ -42,11 +42,6 @@ public final class TargetFile {
     return target instanceof FileTarget;
   }
 
-  /** Returns the ports that a file gives to single services or nodes, by their name. */
-  public static Map<String, Integer> nodePorts(Target target) {
-    return target instanceof FileTarget file ? file.nodePorts() : Map.of();
-  }
-
   /** Returns whether a file describes the target, and takes the client of another target. */
   public static boolean hasBuiltInClient(Target target) {
     return target instanceof FileTarget file && !(file.clients() instanceof OwnClients);

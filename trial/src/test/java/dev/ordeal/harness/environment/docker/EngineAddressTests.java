@@ -33,7 +33,7 @@ class EngineAddressTests {
         .hasMessage("environment local has no settings, so [engines] cannot be set");
     assertThatThrownBy(() -> Environments.docker().with(Map.of("engine", "tcp://a:2376")))
         .hasMessage(
-            "environment docker has either the setting 'engines' or some of [compose, project, services], found [engine]");
+            "environment docker has either the setting 'engines' or some of [compose, project, services, share], found [engine]");
   }
 
   @Test

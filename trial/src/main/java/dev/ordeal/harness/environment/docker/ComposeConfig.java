@@ -1,0 +1,100 @@
+package dev.ordeal.harness.environment.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.harness.file.Value;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The output of {@code compose config}, in which includes, variables and relative paths are
+ * resolved. It is kept as a tree, so that keys which Ordeal does not know reach Compose unchanged.
+ */
+record ComposeConfig(ObjectNode root) {
+  /** Compose 1 writes YAML 1.1, where {@code 1e3} and {@code 089} are texts without quotes. */
+  private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?");
+
+  /** Keeps only the active services. */
+  static ComposeConfig of(Value config, Collection<String> active) {
+    ComposeConfig read = new ComposeConfig((ObjectNode) json(config));
+    read.root.withObjectProperty("services").retain(active);
+    read.services().values().forEach(service -> service.remove("profiles"));
+    return read;
+  }
+
+  private static JsonNode json(Value value) {
+    JsonNodeFactory nodes = JsonNodeFactory.instance;
+    if (value.isMapping()) {
+      ObjectNode object = nodes.objectNode();
+      value.entries().forEach((key, each) -> object.set(key, json(each)));
+      return object;
+    }
+    if (value.isList()) {
+      ArrayNode array = nodes.arrayNode();
+      if (!value.isEmptyList()) {
+        value.list().forEach(each -> array.add(json(each)));
+      }
+      return array;
+    }
+    Object plain = value.plain();
+    if (plain instanceof Boolean flag) {
+      return nodes.booleanNode(flag);
+    }
+    if (plain instanceof BigDecimal && NUMBER.matcher(value.scalar()).matches()) {
+      return nodes.numberNode(new BigDecimal(value.scalar()));
+    }
+    return plain == null ? nodes.nullNode() : nodes.textNode(value.scalar());
+  }
+
+  Map<String, ObjectNode> services() {
+    return section(root, "services");
+  }
+
+  /** Returns the entries below a key, ready to be changed. */
+  static Map<String, ObjectNode> section(ObjectNode parent, String key) {
+    Map<String, ObjectNode> entries = new TreeMap<>();
+    if (parent.get(key) instanceof ObjectNode section) {
+      section
+          .fieldNames()
+          .forEachRemaining(name -> entries.put(name, section.withObjectProperty(name)));
+    }
+    return entries;
+  }
+
+  /** Returns the elements of a list, the entries of a mapping as {@code key=value}, or a text. */
+  static List<String> texts(JsonNode node) {
+    if (node.isObject()) {
+      return node.propertyStream()
+          .map(each -> each.getKey() + "=" + each.getValue().asText())
+          .toList();
+    }
+    return node.isTextual()
+        ? List.of(node.asText())
+        : node.valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** Returns whether Compose expects a network or volume to exist already. */
+  static boolean isExternal(JsonNode definition) {
+    return definition.path("external").asBoolean() || definition.path("external").isObject();
+  }
+
+  /** Makes a network or volume with a fixed name external, so that Compose never recreates it. */
+  static void keep(ObjectNode definition, String project) {
+    if (definition.has("name") && !definition.get("name").asText().startsWith(project)) {
+      definition.retain("name").put("external", true);
+    }
+  }
+
+  /** Returns the name that the file gives to a network or volume, or else its key. */
+  static String name(String key, JsonNode definition, String project) {
+    String name =
+        definition.path("external").path("name").asText(definition.path("name").asText(key));
+    return name.equals(project + "_" + key) ? key : name;
+  }
+}
