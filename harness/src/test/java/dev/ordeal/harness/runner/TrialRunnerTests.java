@@ -23,6 +23,7 @@ import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.RandomSchedule;
 import dev.ordeal.nemesis.Schedule;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.workload.Context;
 import dev.ordeal.workload.Generator;
 import dev.ordeal.workload.Generators;
@@ -94,7 +95,8 @@ class TrialRunnerTests {
   private static final long SECOND = 1_000_000_000L;
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   private static final TrialRunner.Limits LIMITS =
-      new TrialRunner.Limits(10, 60 * SECOND, 2 * SECOND, 60 * SECOND, 30 * SECOND);
+      new TrialRunner.Limits(
+          10, 60 * SECOND, 2 * SECOND, 60 * SECOND, 30 * SECOND, Liveness.DEFAULT);
 
   private final VirtualLoop scheduler = new VirtualLoop();
   private final List<Event> events = new ArrayList<>();

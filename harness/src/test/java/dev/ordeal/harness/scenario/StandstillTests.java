@@ -15,10 +15,13 @@ import dev.ordeal.testing.Needs;
 import java.util.Map;
 import java.util.Optional;
 import org.example.fragile.FragileTarget;
+import org.example.standby.StandbyTarget;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults at events of Java programs, and the ways in which such programs stop for good. */
 @Tag("slow")
@@ -38,6 +41,12 @@ class StandstillTests {
   private static SimulatedTrial run(String... lines) throws Exception {
     Registry registry = Registry.including(FragileTarget.class.getName());
     String text = "target fragile\nnodes 3\n" + String.join("\n", lines);
+    return ScenarioTrial.run(ScenarioReader.read(text, registry, new SimEnvironment()), SIMULATOR);
+  }
+
+  private static SimulatedTrial standby(String settings, String... lines) throws Exception {
+    Registry registry = Registry.including(StandbyTarget.class.getName());
+    String text = "target standby " + settings + "\nnodes 3\n" + String.join("\n", lines);
     return ScenarioTrial.run(ScenarioReader.read(text, registry, new SimEnvironment()), SIMULATOR);
   }
 
@@ -98,7 +107,7 @@ class StandstillTests {
     Failure failure = failure("kill n2", "back n2", "read n2", "kill n2");
 
     assertThat(failure.kind()).isEqualTo("left-behind");
-    assertThat(failure.words()).contains("n2 ran and was connected, but did not serve for 180 s");
+    assertThat(failure.words()).contains("n2 ran and was connected, but did not serve for 1800 s");
   }
 
   @Test
@@ -169,5 +178,41 @@ class StandstillTests {
       struck += walked.course().struckKinds().size();
     }
     assertThat(struck).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"fail-fsync n1", "cut n1"})
+  void a_cluster_has_not_stopped_while_a_node_that_counts_as_out_serves(String fault)
+      throws Exception {
+    SimulatedTrial run = standby("takeover=false", "kill n3", "back n3", fault, "write n2 n3");
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill n1 n2 n3", "at 0s n1 write k 1\nat 1s begin 1 kill n2"})
+  void a_late_recovery_is_reported_with_its_time_and_is_no_failure(String lines) throws Exception {
+    SimulatedTrial run = standby("restart=1710", "world serving=\"leader\"", lines);
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.course().lateRecoveries())
+        .singleElement()
+        .asString()
+        .containsPattern("after 1[67]\\d\\d s");
+  }
+
+  @Test
+  void a_system_that_survives_no_loss_owes_an_answer_only_while_all_nodes_run() throws Exception {
+    assertThat(Failure.of(standby("takeover=false", "kill n1", "write n2")).map(Failure::kind))
+        .contains("no-answer");
+    assertThat(
+            standby("takeover=false", "world survives=\"nothing\"", "kill n1", "write n2")
+                .verdict()
+                .status())
+        .isEqualTo(Verdict.Status.VALID);
+  }
+
+  @Test
+  void queues_are_drained_at_the_node_that_serves() throws Exception {
+    SimulatedTrial run = standby("", "workload queue keys=1", "kill n1", "write n2\n".repeat(60));
+    assertThat(run.verdict().reason()).startsWith("No element lost").endsWith("all dequeued.");
   }
 }

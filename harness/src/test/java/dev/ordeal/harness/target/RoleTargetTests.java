@@ -152,7 +152,7 @@ class RoleTargetTests {
         .contains("the fault 'pause' aims at n1, but the nodes are ledger till1 till2");
     assertThat(Trial.refusal(trial("kill").nodes(5).plan()))
         .contains("the roles of target till have 3 nodes, not 5: leave out --nodes");
-    assertThat(Trial.refusal(trial("walk").clients(3).plan()).orElseThrow())
-        .startsWith("a walk needs clients at every node");
+    assertThat(Trial.refusal(trial("walk").clients(1).plan()))
+        .contains("a walk needs a client at each node: use --clients 2");
   }
 }

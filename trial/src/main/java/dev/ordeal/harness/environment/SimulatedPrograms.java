@@ -27,6 +27,9 @@ public interface SimulatedPrograms {
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 
+  /** Allows this many times the steps that the world has set. */
+  default void extendBudget(int factor) {}
+
   /** Says whether the program, the client or the simulator keeps a node from serving, and why. */
   String blame(String node);
 

@@ -12,7 +12,7 @@ final class Aims {
 
   private Aims() {}
 
-  static Optional<String> refusal(TrialPlan plan, TrialScript script) {
+  static Optional<String> refusal(TrialPlan plan) {
     List<String> nodes = plan.nodeNames();
     for (Fault fault : plan.nemesis().faults()) {
       if (fault instanceof AimedFault aimed && !nodes.containsAll(aimed.nodes())) {
@@ -30,11 +30,6 @@ final class Aims {
           "the roles of target %s have %s nodes, not %s: leave out --nodes"
               .formatted(plan.target().name(), nodes.size(), plan.nodes()));
     }
-    return script
-        .walk()
-        .map(
-            walk ->
-                "a walk needs clients at every node, but target %s has roles: use kill,partition"
-                    .formatted(plan.target().name()));
+    return Optional.empty();
   }
 }

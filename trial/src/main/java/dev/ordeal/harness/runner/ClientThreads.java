@@ -75,6 +75,11 @@ final class ClientThreads {
   private boolean closed;
   private boolean finishing;
 
+  /** The nodes among which the final phase looks for the leader; none if every node serves. */
+  private List<String> mayLead = List.of();
+
+  private Optional<String> lastServer = Optional.empty();
+
   /** The operations of the final phase without a successful answer, by function and key. */
   private final Map<String, String> unanswered = new LinkedHashMap<>();
 
@@ -135,6 +140,12 @@ final class ClientThreads {
     generator = finalGenerator;
     finishing = true;
     begin(done);
+  }
+
+  /** Does the same where only the leader serves: a thread moves on if its node does not answer. */
+  void finishAtLeader(List<String> healed, Runnable done) {
+    mayLead = healed;
+    finish(lastServer.filter(healed::contains).map(List::of).orElse(healed), done);
   }
 
   /** Returns a thread of this node that has no operation pending. */
@@ -262,7 +273,12 @@ final class ClientThreads {
     slot.current = null;
     setFree(slot, true);
     record(slot, completion.type(), result, completion.error());
-    if (completion.type() == EventType.INFO) {
+    if (completion.type() == EventType.OK) {
+      lastServer = Optional.of(slot.node);
+    } else if (!mayLead.isEmpty()) {
+      renew(slot);
+      slot.node = mayLead.get((mayLead.indexOf(slot.node) + 1) % mayLead.size());
+    } else if (completion.type() == EventType.INFO) {
       renew(slot);
     }
     Consumer<Completion> afterwards = slot.afterwards;

@@ -12,13 +12,25 @@ import java.util.List;
  * @param steps the steps of a walk; traps only if they have sprung
  * @param eventKinds the kinds of events that the nodes of a walk had, in words
  * @param struckKinds those at which a fault landed
+ * @param lateRecoveries each stall that ended by itself, in words
  */
 public record Course(
     List<ObservedViolation> violations,
     List<String> doubts,
     List<Taken> steps,
     List<String> eventKinds,
-    List<String> struckKinds) {
+    List<String> struckKinds,
+    List<String> lateRecoveries) {
+  /** Creates the course of a trial without a late recovery. */
+  public Course(
+      List<ObservedViolation> violations,
+      List<String> doubts,
+      List<Taken> steps,
+      List<String> eventKinds,
+      List<String> struckKinds) {
+    this(violations, doubts, steps, eventKinds, struckKinds, List.of());
+  }
+
   /** A line of a scenario, and when its step began. */
   public record Taken(String line, long atNanos) {}
 

@@ -6,6 +6,7 @@ import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.harness.environment.Liveness;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,16 +26,16 @@ final class Patience {
   /** Nor is it to blame for the back-off of TCP, which ends after this time. */
   private static final long BACK_OFF_NANOS = 10 * SECOND;
 
-  /** How long to wait where no answer is promised. */
-  private static final long SHORT_PATIENCE_NANOS = 20 * SECOND;
-
   /** After this time, refusals by nodes that call themselves ready are the workload's business. */
   private static final long REFUSALS_NANOS = 3 * SECOND;
 
   private final Scheduler scheduler;
   private final Deployment deployment;
   private final WalkFaults faults;
-  private final boolean canRead;
+  private final List<String> withClients;
+  private final Liveness liveness;
+  private final Stalls stalls;
+  private final boolean isNeverRefused;
   private final Consumer<Violation> stopped;
 
   /** The number of the wait that counts; earlier ones were given up. */
@@ -43,19 +44,16 @@ final class Patience {
   /**
    * Prepares to wait.
    *
-   * @param canRead whether the workload has requests that a working system never refuses
    * @param stopped told of a node that cannot start; the wait does not end then
    */
-  Patience(
-      Scheduler scheduler,
-      Deployment deployment,
-      WalkFaults faults,
-      boolean canRead,
-      Consumer<Violation> stopped) {
-    this.scheduler = scheduler;
-    this.deployment = deployment;
-    this.faults = faults;
-    this.canRead = canRead;
+  Patience(Walker.Parts trial, Consumer<Violation> stopped) {
+    this.scheduler = trial.scheduler();
+    this.deployment = trial.deployment();
+    this.faults = trial.faults();
+    this.liveness = trial.liveness();
+    this.stalls = trial.stalls();
+    this.isNeverRefused = trial.clients().isNeverRefused();
+    this.withClients = trial.withClients();
     this.stopped = stopped;
   }
 
@@ -64,9 +62,17 @@ final class Patience {
     current++;
   }
 
-  /** Asks these nodes in turn for a short while, and tells whether one has served. */
+  /** Asks these nodes in turn for as long as a failover takes, and tells whether one has served. */
   void attempt(List<String> nodes, Request request, Consumer<Boolean> served) {
-    new Wait(nodes, request, /* isPromised= */ false, served).ask();
+    attempt(nodes, request, liveness.failoverNanos(), served);
+  }
+
+  void attempt(List<String> nodes, Request request, long nanos, Consumer<Boolean> served) {
+    if (nodes.isEmpty()) {
+      served.accept(false);
+    } else {
+      new Wait(nodes, request, /* isPromised= */ false, nanos, served).ask();
+    }
   }
 
   /**
@@ -77,32 +83,68 @@ final class Patience {
    */
   void demand(
       List<String> nodes, Request request, String what, Consumer<Optional<Violation>> then) {
-    new Wait(
-            nodes,
-            request,
-            /* isPromised= */ true,
-            served -> {
-              if (served) {
-                then.accept(Optional.empty());
-              } else {
-                blame(nodes, request, what, standstill -> then.accept(Optional.of(standstill)));
-              }
-            })
-        .ask();
+    await(new Demand(nodes, request, what, scheduler.now(), then), liveness.patienceNanos());
   }
 
-  private void blame(List<String> silent, Request request, String what, Consumer<Violation> then) {
-    List<String> in = faults.in();
-    List<String> others = in.stream().filter(node -> !silent.contains(node)).toList();
-    if (others.isEmpty()) {
-      then.accept(Standstill.noAnswer(in, what));
-      return;
-    }
+  private record Demand(
+      List<String> nodes,
+      Request request,
+      String what,
+      long began,
+      Consumer<Optional<Violation>> then) {}
+
+  private void await(Demand demand, long nanos) {
+    Consumer<Boolean> then =
+        served -> {
+          if (served) {
+            stalls.recovered(demand.nodes(), scheduler.now() - demand.began());
+            demand.then().accept(Optional.empty());
+          } else {
+            askOthers(demand);
+          }
+        };
+    new Wait(demand.nodes(), demand.request(), /* isPromised= */ true, nanos, then).ask();
+  }
+
+  /**
+   * Asks every other running node. One that counts as out, such as a leader that has survived a
+   * failed fsync, may still serve; then the others had no reason to take over.
+   */
+  private void askOthers(Demand demand) {
+    List<String> others =
+        withClients.stream()
+            .filter(node -> faults.runs(node) && !demand.nodes().contains(node))
+            .toList();
+    List<String> in = others.stream().filter(faults.in()::contains).toList();
+    List<String> out = others.stream().filter(node -> !in.contains(node)).toList();
+    Consumer<Boolean> afterOut =
+        served -> {
+          if (served) {
+            demand.then().accept(Optional.empty());
+          } else {
+            stalled(demand, /* othersServe= */ false);
+          }
+        };
     attempt(
-        others,
-        request,
-        served ->
-            then.accept(served ? Standstill.leftBehind(silent) : Standstill.noAnswer(in, what)));
+        in,
+        demand.request(),
+        served -> {
+          if (served) {
+            stalled(demand, /* othersServe= */ true);
+          } else {
+            attempt(out, demand.request(), afterOut);
+          }
+        });
+  }
+
+  private void stalled(Demand demand, boolean othersServe) {
+    long silentNanos = scheduler.now() - demand.began();
+    if (stalls.waitsOn(silentNanos)) {
+      await(demand, liveness.stoppedAfterNanos() - silentNanos);
+    } else {
+      List<String> silent = othersServe ? demand.nodes() : faults.in();
+      demand.then().accept(Optional.of(stalls.stopped(silent, othersServe, demand.what())));
+    }
   }
 
   private final class Wait {
@@ -111,12 +153,19 @@ final class Patience {
     private final List<String> nodes;
     private final Request request;
     private final boolean isPromised;
+    private final long limitNanos;
     private final Consumer<Boolean> served;
     private final Supervisor supervisor = new Supervisor(deployment, faults::restart);
     private long nextRestart;
     private int tries;
 
-    Wait(List<String> nodes, Request request, boolean isPromised, Consumer<Boolean> served) {
+    Wait(
+        List<String> nodes,
+        Request request,
+        boolean isPromised,
+        long limitNanos,
+        Consumer<Boolean> served) {
+      this.limitNanos = limitNanos;
       this.nodes = nodes;
       this.request = request;
       this.isPromised = isPromised;
@@ -135,7 +184,7 @@ final class Patience {
       }
       if (outcome == EventType.OK) {
         served.accept(true);
-      } else if (canRead || outcome != EventType.FAIL || waited() < REFUSALS_NANOS) {
+      } else if (isNeverRefused || outcome != EventType.FAIL || waited() < REFUSALS_NANOS) {
         failed();
       } else {
         deployment
@@ -160,7 +209,7 @@ final class Patience {
       if (!restartExited()) {
         return;
       }
-      if (waited() >= (isPromised ? Standstill.PATIENCE_NANOS : SHORT_PATIENCE_NANOS)) {
+      if (waited() >= limitNanos && tries >= nodes.size()) {
         served.accept(false);
         return;
       }

@@ -5,7 +5,6 @@ import dev.ordeal.harness.target.Violation;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** Waits until simulated programs are ready after the last fault, and starts those that exit. */
@@ -16,14 +15,23 @@ final class Recovery {
   private final Supervisor supervisor;
   private final Readiness readiness;
   private final List<String> healed;
-  private final long deadline;
+  private final Stalls stalls;
+  private final long began;
+  private List<String> silent;
 
-  Recovery(Scheduler scheduler, Deployment deployment, Readiness readiness, List<String> healed) {
+  Recovery(
+      Scheduler scheduler,
+      Deployment deployment,
+      Readiness readiness,
+      Stalls stalls,
+      List<String> healed) {
     this.scheduler = scheduler;
     this.supervisor = new Supervisor(deployment, deployment.cluster()::start);
     this.readiness = readiness;
     this.healed = healed;
-    this.deadline = scheduler.now() + Standstill.PATIENCE_NANOS;
+    this.stalls = stalls;
+    this.began = scheduler.now();
+    this.silent = healed;
   }
 
   /** Tells how the cluster has stopped for good; empty if it has recovered. */
@@ -35,22 +43,28 @@ final class Recovery {
       return;
     }
     supervisor.restart(exited);
+    // Frequent probes would cost more than the stalled cluster itself.
+    boolean isLong = stalls.isLong(waited());
     readiness.await(
         healed,
-        scheduler.now() + WAIT_NANOS,
-        () -> then.accept(Optional.empty()),
+        scheduler.now() + (isLong ? 0 : WAIT_NANOS),
+        () -> {
+          stalls.recovered(silent, waited());
+          then.accept(Optional.empty());
+        },
         unready -> {
-          if (scheduler.now() < deadline) {
-            await(then);
+          silent = healed.stream().filter(unready::containsKey).toList();
+          if (!stalls.waitsOn(waited())) {
+            then.accept(Optional.of(stalls.stopped(silent, !silent.equals(healed), "client")));
+          } else if (isLong) {
+            scheduler.schedule(scheduler.now() + WAIT_NANOS, () -> await(then));
           } else {
-            then.accept(Optional.of(standstill(unready.keySet())));
+            await(then);
           }
         });
   }
 
-  private Violation standstill(Set<String> unready) {
-    return unready.containsAll(healed)
-        ? Standstill.noAnswer(healed, "client")
-        : Standstill.leftBehind(healed.stream().filter(unready::contains).toList());
+  private long waited() {
+    return scheduler.now() - began;
   }
 }

@@ -2,11 +2,10 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.target.SearchableTarget;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The ways in which a cluster stops for good, each with its sentence. */
 public final class Standstill {
@@ -19,19 +18,19 @@ public final class Standstill {
   /** A node runs, but never serves again although others do. */
   public static final String LEFT_BEHIND = "left-behind";
 
-  /** How long a simulated cluster may take to recover. Idle virtual time is cheap. */
-  static final long PATIENCE_NANOS = 180_000_000_000L;
-
   /** A node that has exited is started again so often, as a supervisor would. */
   static final int RESTARTS = 3;
-
-  private static final long SECONDS = PATIENCE_NANOS / 1_000_000_000L;
 
   private Standstill() {}
 
   /** Returns whether a failure of this kind is one of them. */
   public static boolean isOne(String kind) {
     return List.of(NO_ANSWER, CANNOT_START, LEFT_BEHIND).contains(kind);
+  }
+
+  /** Returns whether a failure of this kind rests on how long the trial waited. */
+  public static boolean isStall(String kind) {
+    return kind.equals(NO_ANSWER) || kind.equals(LEFT_BEHIND);
   }
 
   /** Returns the nodes that have stopped, of all these. Each sentence here begins with them. */
@@ -47,26 +46,20 @@ public final class Standstill {
         : List.of();
   }
 
-  /** Returns whether a target promises to serve while a majority of each group is in. */
-  static boolean servesWithMajority(Target target) {
-    return target.messageProgram().isEmpty()
-        && (!(target instanceof SearchableTarget searchable) || searchable.servesWithMajority());
-  }
-
-  static Violation noAnswer(List<String> in, String what) {
+  static Violation noAnswer(List<String> in, String what, long nanos) {
     return new Violation(
         NO_ANSWER,
         "a majority that runs and is connected serves its clients",
         "%s ran and were connected, but served no %s for %s s"
-            .formatted(String.join(" ", in), what, SECONDS));
+            .formatted(String.join(" ", in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
   }
 
-  static Violation leftBehind(List<String> nodes) {
+  static Violation leftBehind(List<String> nodes, long nanos) {
     return new Violation(
         LEFT_BEHIND,
         "a node that runs and is connected to a majority catches up",
         "%s ran and was connected, but did not serve for %s s, while other nodes did"
-            .formatted(String.join(" ", nodes), SECONDS));
+            .formatted(String.join(" ", nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
   }
 
   static Violation cannotStart(String node, Deployment deployment) {

@@ -61,6 +61,10 @@ final class Traps implements Predicate<ProgramEvent> {
     return trap;
   }
 
+  boolean isAnySet() {
+    return !set.isEmpty();
+  }
+
   /** Removes all traps that have not sprung. */
   void remove() {
     set.clear();

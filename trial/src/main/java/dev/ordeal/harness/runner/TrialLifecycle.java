@@ -222,7 +222,7 @@ public final class TrialLifecycle {
           "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
               .formatted(plan.target().name(), plan.nodes()));
     }
-    Optional<String> ofNodes = SingleNode.refusal(plan).or(() -> Aims.refusal(plan, script));
+    Optional<String> ofNodes = SingleNode.refusal(plan).or(() -> Aims.refusal(plan));
     if (ofNodes.isPresent()) {
       return ofNodes;
     }

@@ -6,6 +6,8 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.Liveness.Serving;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
@@ -56,7 +58,8 @@ final class TrialRunner {
       long timeLimitNanos,
       long clientTimeoutNanos,
       long readyNanos,
-      long settleNanos) {
+      long settleNanos,
+      Liveness liveness) {
     private static final long SETTLE_NANOS = 30_000_000_000L;
 
     static Limits of(TrialPlan plan) {
@@ -65,7 +68,8 @@ final class TrialRunner {
           plan.timeLimit().toNanos(),
           plan.clientTimeout().toNanos(),
           plan.target().startLimit().toNanos(),
-          SETTLE_NANOS);
+          SETTLE_NANOS,
+          Liveness.of(plan.environment()));
     }
   }
 
@@ -93,6 +97,7 @@ final class TrialRunner {
   private final FileJournal journal = new FileJournal();
   private final Readiness readiness;
   private final LoginWatch logins = new LoginWatch();
+  private final Stalls stalls;
   private final List<String> remarks = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
   private final List<ObservedViolation> standstills = new ArrayList<>();
@@ -121,6 +126,7 @@ final class TrialRunner {
     this.listener = listener;
     this.whenOver = whenOver;
     this.readiness = new Readiness(scheduler, deployment, () -> over);
+    this.stalls = new Stalls(limits.liveness(), deployment);
     this.traps = new Traps(deployment.cluster().nodes());
   }
 
@@ -324,7 +330,9 @@ final class TrialRunner {
             deployment,
             faults(),
             new WalkClients(clients, script.workload()),
-            traps);
+            traps,
+            limits.liveness(),
+            stalls);
     walker = Optional.of(new Walker(parts, walk, this::stopped));
     if (!walk.drivesClients()) {
       clients.begin(() -> {});
@@ -361,7 +369,8 @@ final class TrialRunner {
         Stream.concat(doubts.stream(), walked.doubts().stream()).toList(),
         walked.steps(),
         walked.eventKinds(),
-        walked.struckKinds());
+        walked.struckKinds(),
+        stalls.lateRecoveries());
   }
 
   private long timeoutNanos(String function) {
@@ -387,12 +396,12 @@ final class TrialRunner {
   private void settle() {
     phase = "settling";
     healed = script.heal().core(deployment.cluster().nodes());
-    boolean promised = script.heal().isOfAll() || Standstill.servesWithMajority(target);
     if (deployment instanceof SimulatedPrograms programs) {
       programs.retransmit();
     }
+    boolean promised = script.heal().isOfAll() || limits.liveness().isOwedByMajority(target);
     if (deployment instanceof SimulatedPrograms && promised) {
-      new Recovery(scheduler, deployment, readiness, healed)
+      new Recovery(scheduler, deployment, readiness, stalls, healed)
           .await(
               standstill -> {
                 standstill.ifPresent(this::stopped);
@@ -440,26 +449,33 @@ final class TrialRunner {
 
   /** Returns observations that weaken the verdict, in words. */
   List<String> remarks() {
-    return Stream.concat(
-            walker.stream().flatMap(each -> each.remarks().stream()),
-            Stream.concat(
-                Stream.ofNullable(nemesis).flatMap(each -> each.remarks().stream()),
-                remarks.stream()))
+    return Stream.of(
+            walker.map(Walker::remarks).orElse(List.of()),
+            Optional.ofNullable(nemesis).map(NemesisProcess::remarks).orElse(List.of()),
+            stalls.lateRecoveries(),
+            remarks)
+        .flatMap(List::stream)
         .toList();
   }
 
   private void finalPhase() {
     phase = "final reads";
-    clients.finish(
-        RoleTarget.servingClients(target, healed),
-        () -> {
-          phase = "coming to rest";
-          List<String> unanswered = clients.unanswered();
-          remark(unanswered);
-          deployment
-              .settled(healed, unanswered)
-              .whenComplete((done, failure) -> scheduler.execute(() -> finish(null)));
-        });
+    List<String> nodes = RoleTarget.servingClients(target, healed);
+    Serving serving = walker.map(Walker::serving).orElse(limits.liveness().serving());
+    if (serving == Serving.LEADER) {
+      clients.finishAtLeader(nodes, this::comeToRest);
+    } else {
+      clients.finish(nodes, this::comeToRest);
+    }
+  }
+
+  private void comeToRest() {
+    phase = "coming to rest";
+    List<String> unanswered = clients.unanswered();
+    remark(unanswered);
+    deployment
+        .settled(healed, unanswered)
+        .whenComplete((done, failure) -> scheduler.execute(() -> finish(null)));
   }
 
   private void finish(TrialException why) {

@@ -8,6 +8,7 @@ import dev.ordeal.workload.Step;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ final class WalkClients {
 
   /** Operations that always store a value. Any other operation might delete the key. */
   private static final Set<String> FILLING = Set.of("write", "cas", "put", "append");
+
+  private static final String DEQUEUE = "dequeue";
 
   /** One try at a node. */
   interface Request {
@@ -55,8 +58,17 @@ final class WalkClients {
 
   private boolean hasSeenWrongAnswer;
 
+  private final boolean isQueue;
+  private final Set<String> servers = new HashSet<>();
+
+  /** The node at which the last operation succeeded, if that was in the present step. */
+  private Optional<String> lastServer = Optional.empty();
+
+  private boolean isFaultPending;
+
   WalkClients(ClientThreads clients, Workload workload) {
     this.clients = clients;
+    this.isQueue = workload.functions().containsAll(List.of("enqueue", DEQUEUE));
     this.reading = Stream.of("read", "get").filter(workload.functions()::contains).findFirst();
     this.emptyIsWrong = workload.checker() instanceof Linearizability;
   }
@@ -66,9 +78,35 @@ final class WalkClients {
     return hasSeenWrongAnswer;
   }
 
-  /** Returns whether the workload has plain reads, which a working system never refuses. */
   boolean canRead() {
     return reading.isPresent();
+  }
+
+  /** Returns whether the workload has requests that a working system never refuses. */
+  boolean isNeverRefused() {
+    return canRead() || isQueue;
+  }
+
+  /** Begins a step, in the middle of which a fault may or may not land. */
+  void beginStep(boolean faultPending) {
+    lastServer = Optional.empty();
+    isFaultPending = faultPending;
+  }
+
+  boolean hasServed(String node) {
+    return servers.contains(node);
+  }
+
+  boolean hasJustServed(String node) {
+    return lastServer.equals(Optional.of(node));
+  }
+
+  private Consumer<EventType> noting(String node, Consumer<EventType> then) {
+    return outcome -> {
+      lastServer = Optional.of(node).filter(any -> outcome == EventType.OK);
+      lastServer.ifPresent(servers::add);
+      then.accept(outcome);
+    };
   }
 
   /** Returns the request for the workload's next change; each try draws another. */
@@ -78,17 +116,24 @@ final class WalkClients {
         return false;
       }
       Optional<Step.Emit> drawn = clients.draw(node);
-      for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isRead(drawn.get()); i++) {
+      for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isSkipped(drawn.get(), node); i++) {
         drawn = clients.draw(node);
       }
       // If the workload has nothing to do there, the node owes no answer.
-      drawn.ifPresentOrElse(emit -> change(emit, outcome), () -> outcome.accept(EventType.OK));
+      Consumer<EventType> then = noting(node, outcome);
+      drawn.ifPresentOrElse(emit -> change(emit, then), () -> then.accept(EventType.OK));
       return true;
     };
   }
 
-  private boolean isRead(Step.Emit emit) {
-    return reading.equals(Optional.of(emit.operation().f()));
+  /**
+   * A dequeue without an answer may have taken any element, and would excuse a loss. So it goes
+   * only where an answer is all but certain.
+   */
+  private boolean isSkipped(Step.Emit emit, String node) {
+    String function = emit.operation().f();
+    return reading.equals(Optional.of(function))
+        || (isQueue && function.equals(DEQUEUE) && (isFaultPending || !hasJustServed(node)));
   }
 
   private void change(Step.Emit emit, Consumer<EventType> then) {
@@ -167,7 +212,7 @@ final class WalkClients {
             note(node, read, completion);
             boolean isEmpty = completion.type() == EventType.OK && completion.value() == null;
             hasSeenWrongAnswer |= emptyIsWrong && isWritten && isEmpty;
-            outcome.accept(completion.type());
+            noting(node, outcome).accept(completion.type());
           };
       thread.ifPresent(free -> clients.invoke(free, read, then));
       return thread.isPresent();

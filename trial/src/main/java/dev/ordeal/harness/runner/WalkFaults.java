@@ -83,7 +83,7 @@ public final class WalkFaults {
         .toList();
   }
 
-  private boolean hasFailedDisk(String node) {
+  boolean hasFailedDisk(String node) {
     return inForce.containsKey(FAILED_DISK_OF + node);
   }
 
@@ -99,7 +99,7 @@ public final class WalkFaults {
     return runs(node) || inForce.get(node).injection().family().equals(Way.PAUSE.fault());
   }
 
-  private boolean runs(String node) {
+  boolean runs(String node) {
     return !inForce.containsKey(node);
   }
 

@@ -5,14 +5,15 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.WalkClients.Request;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.walk.EventKind;
-import dev.ordeal.harness.walk.RandomWalk;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -37,7 +38,13 @@ final class Walker implements Walk.Position {
       Deployment deployment,
       WalkFaults faults,
       WalkClients clients,
-      Traps traps) {}
+      Traps traps,
+      Liveness liveness,
+      Stalls stalls) {
+    List<String> withClients() {
+      return RoleTarget.servingClients(target, deployment.cluster().nodes());
+    }
+  }
 
   private record Taken(WalkStep step, long atNanos, Optional<Traps.Trap> trap) {
     boolean happened() {
@@ -61,6 +68,7 @@ final class Walker implements Walk.Position {
   private final Walk walk;
   private final Walk.Steps steps;
   private final Patience patience;
+  private final WalkRouting routing;
   private final Consumer<Violation> stopped;
   private final List<String> nodes;
   private final List<List<String>> groups;
@@ -69,7 +77,7 @@ final class Walker implements Walk.Position {
   private final List<String> doubts = new ArrayList<>();
   private Runnable done = () -> {};
   private long untilNanos;
-  private boolean everyNodeServes = true;
+
   private boolean sprung;
   private boolean stalled;
   private boolean ending;
@@ -91,12 +99,10 @@ final class Walker implements Walk.Position {
     this.nodes = trial.deployment().cluster().nodes();
     this.groups = trial.target().groups(nodes);
     this.stopped = stopped;
+    this.routing = new WalkRouting(trial);
     this.patience =
         new Patience(
-            trial.scheduler(),
-            trial.deployment(),
-            faults,
-            clients.canRead(),
+            trial,
             standstill -> {
               stopped.accept(standstill);
               done.run();
@@ -109,8 +115,9 @@ final class Walker implements Walk.Position {
     if (!plan.heal().isOfAll()) {
       return Optional.of("a walk ends with all nodes back: use --heal all");
     }
-    if (walk.drivesClients() && plan.clients() < plan.nodes()) {
-      return Optional.of("a walk needs a client at each node: use --clients " + plan.nodes());
+    int needed = RoleTarget.servingClients(plan.target(), plan.nodeNames()).size();
+    if (walk.drivesClients() && plan.clients() < needed) {
+      return Optional.of("a walk needs a client at each node: use --clients " + needed);
     }
     boolean hasEvents =
         plan.environment() instanceof SimEnvironment
@@ -140,11 +147,11 @@ final class Walker implements Walk.Position {
     }
     Runnable goOn = goOn();
     patience.attempt(
-        nodes,
+        trial.withClients(),
         clients.change(),
         served -> {
           if (served) {
-            each(nodes, this::tryOut, goOn);
+            each(trial.withClients(), (node, rest) -> routing.tryOut(node, patience, rest), goOn);
           } else {
             doubts.add("The cluster took no write even before the first fault.");
             done.run();
@@ -152,24 +159,8 @@ final class Walker implements Walk.Position {
         });
   }
 
-  /** Checks whether a node serves clients at all. In some systems only the leader does. */
-  private void tryOut(String node, Runnable then) {
-    if (!everyNodeServes) {
-      then.run();
-      return;
-    }
-    Request write = clients.change();
-    patience.attempt(
-        List.of(node),
-        clients.lastReads().stream().findFirst().orElse(write),
-        read ->
-            patience.attempt(
-                List.of(node),
-                write,
-                written -> {
-                  everyNodeServes = read && written;
-                  then.run();
-                }));
+  Liveness.Serving serving() {
+    return routing.serving();
   }
 
   /** Stops the walk where it is. */
@@ -197,8 +188,9 @@ final class Walker implements Walk.Position {
     Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
     sprung = false;
     stalled = false;
+    clients.beginStep(trial.traps().isAnySet());
     if (step.isPresent()) {
-      take(step.get(), goOn());
+      take(routing.routed(step.get()), goOn());
     } else if (nowNanos() < untilNanos) {
       trial.scheduler().schedule(trial.recorder().schedulerTime(untilNanos), goOn());
     } else {
@@ -293,7 +285,7 @@ final class Walker implements Walk.Position {
   }
 
   private boolean isServed(List<String> some) {
-    return RandomWalk.isMajority(in(), groups) && some.stream().anyMatch(in()::contains);
+    return hasQuorum(in(), groups) && some.stream().anyMatch(in()::contains);
   }
 
   private void send(List<String> some, Request request) {
@@ -306,10 +298,7 @@ final class Walker implements Walk.Position {
       after(ARRIVAL_NANOS, () -> served.accept(false));
       return;
     }
-    List<String> asked = new ArrayList<>(some.stream().filter(in()::contains).toList());
-    if (!everyNodeServes) {
-      in().stream().filter(node -> !some.contains(node)).forEach(asked::add);
-    }
+    List<String> asked = routing.asked(some, what.equals("write"));
     if (isPromised()) {
       patience.demand(
           asked,
@@ -341,7 +330,7 @@ final class Walker implements Walk.Position {
     return trial.deployment().trace().isPresent()
         && !hasStalled
         && !faults.isAnyDiskFull()
-        && (Standstill.servesWithMajority(trial.target()) || in().equals(nodes));
+        && (trial.liveness().isOwedByMajority(trial.target()) || in().equals(nodes));
   }
 
   private void noteSilence(List<String> silent, String what) {
@@ -364,12 +353,12 @@ final class Walker implements Walk.Position {
     Runnable readAll =
         () ->
             each(
-                everyNodeServes ? nodes : nodes.subList(0, 1),
+                routing.finalReaders(),
                 (node, rest) -> read(node, clients.allReads(), rest),
                 this::askAgain);
     Runnable check =
         walk.drivesClients()
-            ? () -> ask(nodes, clients.change(), "write", served -> readAll.run())
+            ? () -> ask(trial.withClients(), clients.change(), "write", served -> readAll.run())
             : done;
     faults.fast(() -> faults.back(nodes, check));
   }
@@ -429,6 +418,11 @@ final class Walker implements Walk.Position {
   @Override
   public List<String> in() {
     return faults.in();
+  }
+
+  @Override
+  public int quorum(int groupSize) {
+    return trial.liveness().quorum(trial.target(), groupSize);
   }
 
   @Override

@@ -22,6 +22,10 @@ final class Rounds implements Walk.Steps {
   private final List<String> nodes;
   private final Position position;
   private final StepDraw draw;
+
+  /** The nodes that every quorum has, such as a single coordinator. */
+  private final List<String> indispensable;
+
   private final Deque<WalkStep> round = new ArrayDeque<>();
 
   /**
@@ -55,6 +59,8 @@ final class Rounds implements Walk.Steps {
     this.nodes = walk.nodes();
     this.position = position;
     this.draw = new StepDraw(walk);
+    this.indispensable =
+        nodes.stream().filter(node -> !isQuorum(without(nodes, List.of(node)))).toList();
     boolean isMixed = nodes.size() > 2 && draw.oneIn(2);
     this.depositions =
         isMixed && (draw.has(Way.CUT) || draw.has(Way.PAUSE)) ? draw.any(List.of(0, 2, 6)) : 0;
@@ -132,7 +138,7 @@ final class Rounds implements Walk.Steps {
       round.add(draw.aWhile(7));
     }
     // The victims of a trap may stay out, so that the others go on without them.
-    boolean stays = position.sprung() && isMajority(in) && draw.oneIn(2);
+    boolean stays = position.sprung() && isQuorum(in) && draw.oneIn(2);
     List<String> next = stays ? in : nextIn(in);
     List<String> leaving = without(in, next);
     List<String> coming = without(next, in);
@@ -166,16 +172,21 @@ final class Rounds implements Walk.Steps {
     }
     straggler = nextStraggler(without(nodes, in));
     straggler.ifPresent(order::remove);
-    List<String> chosen = draw.oneIn(4) ? order : firstMajority(order);
+    List<String> chosen = draw.oneIn(4) ? order : firstQuorum(order);
     if (chosen.size() == nodes.size() && in.size() == nodes.size()) {
       // Nothing would happen in this round.
-      List<String> gone = draw.oneIn(2) ? nodes : List.of(draw.any(nodes));
-      round.addAll(draw.underWay(true, gone));
-      round.add(new WalkStep.Out(draw.way(), gone));
-      round.add(draw.aWhile(9));
-      back(gone);
+      restart(draw.oneIn(2) ? nodes : List.of(draw.any(nodes)));
+    } else if (!indispensable.isEmpty() && draw.oneIn(3)) {
+      restart(List.of(draw.any(indispensable)));
     }
     return nodes.stream().filter(chosen::contains).toList();
+  }
+
+  private void restart(List<String> gone) {
+    round.addAll(draw.underWay(true, gone));
+    round.add(new WalkStep.Out(draw.way(), gone));
+    round.add(draw.aWhile(9));
+    back(gone);
   }
 
   private Optional<String> nextStraggler(List<String> out) {
@@ -183,7 +194,7 @@ final class Rounds implements Walk.Steps {
       return straggler.filter(node -> !draw.oneIn(3));
     }
     return nodes.size() > 3 && out.size() > 1 && draw.oneIn(2)
-        ? Optional.of(draw.any(out)).filter(node -> isMajority(without(nodes, List.of(node))))
+        ? Optional.of(draw.any(out)).filter(node -> isQuorum(without(nodes, List.of(node))))
         : Optional.empty();
   }
 
@@ -216,7 +227,7 @@ final class Rounds implements Walk.Steps {
   /** A catch-up needs a majority that can write, a node that misses the write, and events. */
   private boolean canCatchUp() {
     List<String> in = position.in();
-    return isMajority(in) && in.size() < nodes.size() && !position.eventKinds().isEmpty();
+    return isQuorum(in) && in.size() < nodes.size() && !position.eventKinds().isEmpty();
   }
 
   /** Lets the nodes that are out catch up from as few others as possible, and sets a trap. */
@@ -224,7 +235,7 @@ final class Rounds implements Walk.Steps {
     List<String> in = position.in();
     List<String> order = draw.shuffled(nodes);
     order.sort(Comparator.comparing(in::contains));
-    List<String> next = firstMajority(order);
+    List<String> next = firstQuorum(order);
     CatchUp drawn = CatchUp.of(next, in);
     catchUp = Optional.of(drawn);
     round.add(new WalkStep.Write(draw.shuffled(in)));
@@ -238,7 +249,7 @@ final class Rounds implements Walk.Steps {
   /** Forms a majority from the learners of an interrupted catch-up, without their sources. */
   private void leaveSources(CatchUp interrupted) {
     List<String> in = position.in();
-    List<String> next = firstMajority(interrupted.sourcesLast(draw.shuffled(nodes)));
+    List<String> next = firstQuorum(interrupted.sourcesLast(draw.shuffled(nodes)));
     round.addAll(draw.out(without(in, next)));
     if (isSlow) {
       round.add(new WalkStep.Fast());
@@ -253,7 +264,7 @@ final class Rounds implements Walk.Steps {
     List<String> gone = new ArrayList<>();
     for (String node : draw.shuffled(nodes)) {
       List<String> left = without(without(nodes, gone), List.of(node));
-      if (isMajority(left)) {
+      if (isQuorum(left)) {
         gone.add(node);
         round.add(new WalkStep.Out(draw.way(), List.of(node)));
         round.add(new WalkStep.Write(draw.shuffled(left)));
@@ -270,7 +281,7 @@ final class Rounds implements Walk.Steps {
     round.add(new WalkStep.Out(draw.restartIfAny(), last));
     List<String> order = new ArrayList<>(gone);
     order.addAll(draw.shuffled(last));
-    List<String> next = new ArrayList<>(gone.isEmpty() ? order : firstMajority(order));
+    List<String> next = new ArrayList<>(gone.isEmpty() ? order : firstQuorum(order));
     List<String> first = List.of(next.remove(0));
     if (draw.oneIn(3)) {
       round.addAll(draw.traps(position.eventKinds(), first, first));
@@ -300,16 +311,21 @@ final class Rounds implements Walk.Steps {
     }
   }
 
-  private List<String> firstMajority(List<String> order) {
-    int size = 1;
-    while (!isMajority(order.subList(0, size))) {
-      size++;
+  /** Takes nodes in this order, but none whose groups have enough already. */
+  private List<String> firstQuorum(List<String> order) {
+    List<String> chosen = new ArrayList<>();
+    for (String node : order) {
+      List<List<String>> own =
+          walk.groups().stream().filter(group -> group.contains(node)).toList();
+      if (chosen.isEmpty() || !position.hasQuorum(chosen, own.isEmpty() ? walk.groups() : own)) {
+        chosen.add(node);
+      }
     }
-    return order.subList(0, size);
+    return chosen;
   }
 
-  private boolean isMajority(List<String> in) {
-    return RandomWalk.isMajority(in, walk.groups());
+  private boolean isQuorum(List<String> in) {
+    return position.hasQuorum(in, walk.groups());
   }
 
   private static List<String> without(List<String> all, List<String> some) {

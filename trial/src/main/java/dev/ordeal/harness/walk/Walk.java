@@ -32,6 +32,18 @@ public interface Walk {
 
     /** Removes all traps. */
     void removeTraps();
+
+    /** Returns how many nodes of a group the system needs. */
+    default int quorum(int groupSize) {
+      return groupSize / 2 + 1;
+    }
+
+    /** Returns whether these nodes are a quorum of every group. */
+    default boolean hasQuorum(List<String> nodes, List<List<String>> groups) {
+      return groups.stream()
+          .allMatch(
+              group -> group.stream().filter(nodes::contains).count() >= quorum(group.size()));
+    }
   }
 
   /** The steps of one run. */

@@ -295,6 +295,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public void extendBudget(int factor) {
+    simulation.limitSteps(Math.min(world.steps(), Long.MAX_VALUE / factor) * factor);
+  }
+
+  @Override
   public void watch(Predicate<ProgramEvent> listener) {
     simulation.watch(listener);
   }

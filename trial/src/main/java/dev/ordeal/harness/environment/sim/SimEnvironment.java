@@ -15,6 +15,7 @@ import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.simulator.Simulation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ public final class SimEnvironment implements Environment {
   /** For Java programs. */
   private final ProgramWorld world;
 
+  private final Liveness liveness;
   private final boolean twice;
 
   /** Creates an environment with the default conditions. */
@@ -59,10 +61,12 @@ public final class SimEnvironment implements Environment {
   }
 
   private SimEnvironment(Conditions conditions, ProgramWorld world) {
-    this(conditions, world, false);
+    this(conditions, world, Liveness.DEFAULT, false);
   }
 
-  private SimEnvironment(Conditions conditions, ProgramWorld world, boolean twice) {
+  private SimEnvironment(
+      Conditions conditions, ProgramWorld world, Liveness liveness, boolean twice) {
+    this.liveness = liveness;
     this.twice = twice;
     this.conditions = conditions;
     this.world = world;
@@ -85,6 +89,7 @@ public final class SimEnvironment implements Environment {
   public Map<String, Object> settings() {
     Map<String, Object> settings = new LinkedHashMap<>(conditions.settings());
     settings.putAll(world.settings());
+    settings.putAll(liveness.settings().changes());
     if (twice) {
       settings.put(TWICE, true);
     }
@@ -95,11 +100,13 @@ public final class SimEnvironment implements Environment {
   public Environment with(Map<String, Object> settings) {
     Map<String, Object> ofModels = new LinkedHashMap<>(settings);
     ProgramWorld.SETTINGS.forEach(ofModels::remove);
+    Liveness.SETTINGS.forEach(ofModels::remove);
     Object again = Objects.requireNonNullElse(ofModels.remove(TWICE), twice);
     if (!(again instanceof Boolean flag)) {
       throw new IllegalArgumentException("the setting 'twice' must be true or false, not " + again);
     }
-    return new SimEnvironment(conditions.with(ofModels), world.with(settings), flag);
+    return new SimEnvironment(
+        conditions.with(ofModels), world.with(settings), liveness.with(settings), flag);
   }
 
   /** Returns whether an environment has the setting {@link #TWICE}. */
@@ -110,9 +117,13 @@ public final class SimEnvironment implements Environment {
   /** Returns environments with less random trouble for this target. */
   public List<SimEnvironment> quieter(Target target) {
     if (target.simulated().isPresent()) {
-      return conditions.quieter().stream().map(SimEnvironment::new).toList();
+      return conditions.quieter().stream()
+          .map(each -> new SimEnvironment(each, world, liveness, false))
+          .toList();
     }
-    return world.quieter().stream().map(each -> new SimEnvironment(conditions, each)).toList();
+    return world.quieter().stream()
+        .map(each -> new SimEnvironment(conditions, each, liveness, false))
+        .toList();
   }
 
   @Override

@@ -1,0 +1,133 @@
+package dev.ordeal.harness.environment;
+
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * When a simulated system owes its clients an answer. These are settings of the world, so that a
+ * scenario keeps what a search has learned about its system.
+ */
+public record Liveness(Settings settings) {
+  /** Which nodes answer clients. */
+  public enum Serving {
+    ALL,
+    /** Every node serves reads. */
+    LEADER_WRITES,
+    LEADER
+  }
+
+  /** Which nodes of each group the system can lose. */
+  public enum Survives {
+    /** A minority, unless the target says that it needs more nodes. */
+    AS_PROMISED,
+    MINORITY,
+    ALL_BUT_ONE,
+    NOTHING
+  }
+
+  /** A stalled cluster gets this many times the patience before it counts as stopped. */
+  public static final int CONFIRMING_FACTOR = 10;
+
+  public static final Setting<Serving> SERVING =
+      new Setting<>(
+          "serving", ValueType.oneOf(Serving.class), Serving.ALL, "Which nodes answer clients");
+  public static final Setting<Survives> SURVIVES =
+      new Setting<>(
+          "survives",
+          ValueType.oneOf(Survives.class),
+          Survives.AS_PROMISED,
+          "Which nodes the system can lose");
+  public static final Setting<Duration> FAILOVER =
+      new Setting<>(
+          "failover",
+          ValueType.duration(),
+          Duration.ofSeconds(20),
+          "How long a walk waits where no answer is promised");
+  public static final Setting<Duration> PATIENCE =
+      new Setting<>(
+          "patience",
+          ValueType.duration(),
+          Duration.ofSeconds(180),
+          "After how long a silent cluster has stalled");
+  private static final Setting<Boolean> CONFIRM_STALLS =
+      new Setting<>(
+          "confirmStalls",
+          ValueType.flag(),
+          true,
+          "Whether a stalled cluster gets ten times as long");
+
+  /** What a trial assumes unless its world says otherwise. */
+  public static final Liveness DEFAULT =
+      new Liveness(Settings.of(SERVING, SURVIVES, FAILOVER, PATIENCE, CONFIRM_STALLS));
+
+  /** The names of the settings. */
+  public static final List<String> SETTINGS =
+      DEFAULT.settings.declared().stream().map(Setting::name).toList();
+
+  /** Reads it from the settings of an environment. */
+  public static Liveness of(Environment environment) {
+    return DEFAULT.with(environment.settings());
+  }
+
+  /** Returns a simulation that does not wait for a late recovery, so its stalls prove nothing. */
+  public static Environment withUnconfirmedStalls(Environment simulation) {
+    return simulation.with(Map.of(CONFIRM_STALLS.name(), false));
+  }
+
+  /** Returns a copy with those settings changed that are among {@link #SETTINGS}. */
+  public Liveness with(Map<String, Object> changes) {
+    Map<String, Object> own = new LinkedHashMap<>(changes);
+    own.keySet().retainAll(SETTINGS);
+    return new Liveness(settings.with(own));
+  }
+
+  public Serving serving() {
+    return settings.get(SERVING);
+  }
+
+  public Survives survives() {
+    return settings.get(SURVIVES);
+  }
+
+  public long failoverNanos() {
+    return settings.get(FAILOVER).toNanos();
+  }
+
+  public long patienceNanos() {
+    return settings.get(PATIENCE).toNanos();
+  }
+
+  /** Returns how long a cluster must be silent to count as stopped. */
+  public long stoppedAfterNanos() {
+    int factor = settings.get(CONFIRM_STALLS) ? CONFIRMING_FACTOR : 1;
+    return Math.min(patienceNanos(), Long.MAX_VALUE / factor) * factor;
+  }
+
+  /**
+   * Returns whether any majority of each group must serve. Other systems may wait for the node with
+   * the newest data, so they owe an answer only while all nodes run.
+   */
+  public boolean isOwedByMajority(Target target) {
+    return switch (survives()) {
+      case AS_PROMISED ->
+          target.messageProgram().isEmpty()
+              && (!(target instanceof SearchableTarget searchable)
+                  || searchable.servesWithMajority());
+      case MINORITY -> true;
+      case ALL_BUT_ONE, NOTHING -> false;
+    };
+  }
+
+  /** Returns how many nodes of a group a walk leaves in. */
+  public int quorum(Target target, int groupSize) {
+    boolean isPair = groupSize == 2 && !isOwedByMajority(target);
+    return isPair || survives() == Survives.ALL_BUT_ONE ? 1 : groupSize / 2 + 1;
+  }
+}
