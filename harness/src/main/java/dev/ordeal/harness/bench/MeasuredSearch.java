@@ -15,12 +15,13 @@ import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,6 @@ import java.util.Optional;
  * time includes the start, and no search warms up the next.
  */
 final class MeasuredSearch {
-  private static final int SHRINK_ATTEMPTS = 50_000;
 
   /** After so many like failures that did not count, further ones are not examined. */
   private static final int MOST_ALIKE = 10;
@@ -50,6 +50,7 @@ final class MeasuredSearch {
   private final TrialSimulator ofFixed = new TrialSimulator();
 
   private final SearchRow row;
+  private final Optional<SystemProbe> probe;
   private final ExplorationSpace space;
   private final SearchLimits limits;
   private final FailureStore store;
@@ -62,11 +63,16 @@ final class MeasuredSearch {
   private Duration searched = Duration.ZERO;
   private long trials;
 
-  private MeasuredSearch(SearchRow row, Registry registry, SearchLimits limits, Path store) {
+  private MeasuredSearch(SearchRow row, Registry registry, SearchLimits limits, Path store)
+      throws TrialException {
     this.row = row;
-    this.space = row.space(registry);
+    ExplorationSpace given = row.space(registry);
+    this.probe =
+        SystemProbe.fits(given) ? Optional.of(SystemProbe.run(given, simulator)) : Optional.empty();
+    this.space =
+        probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
     this.limits = limits;
-    this.store = new FailureStore(space, store, SHRINK_ATTEMPTS);
+    this.store = new FailureStore(space, store, Shrinker.Limits.RUNS);
   }
 
   /**
@@ -100,7 +106,7 @@ final class MeasuredSearch {
 
   private SearchResult run(long seed) throws TrialException, IOException, InterruptedException {
     List<SearchResult.Found> failures = new ArrayList<>();
-    Corpus corpus = new Corpus(seed, 1, List.of());
+    Corpus corpus = new Corpus(seed, 1, probe.map(SystemProbe::failed).orElse(List.of()));
     boolean counts = false;
     while (!counts && searched.compareTo(limits.search()) < 0) {
       // An exploration reports only the first of like failures, so it begins anew after each.
@@ -167,7 +173,8 @@ final class MeasuredSearch {
   private boolean repeatsWhenFixed(SeedPath path, Failure failure) {
     Duration before = clock.read();
     try {
-      return Failure.of(ofFixed.keepingClasses().run(fixed(store.plan(path))))
+      return RunOutcome.unconfirmed(fixed(store.plan(path)), ofFixed.keepingClasses()::run)
+          .failure()
           .filter(other -> other.kind().equals(failure.kind()))
           .isPresent();
     } catch (TrialException e) {
@@ -193,18 +200,12 @@ final class MeasuredSearch {
       Scenario scenario, int offset, Finding finding, TrialSimulator simulator)
       throws TrialException {
     TrialPlan plan = scenario.plan().change().seed(scenario.plan().seed() + offset).plan();
-    try {
-      SimulatedTrial run = ScenarioTrial.run(scenario.with(plan), finding.quickest(simulator));
-      Optional<Failure> failure = Failure.of(run);
-      if (failure.isEmpty()) {
-        return run.verdict().status() == Verdict.Status.VALID ? VALID : UNKNOWN;
-      }
-      return finding.failure().isShownBy(failure.get()) ? SAME_FAILURE : OTHER_FAILURE;
-    } catch (TrialException e) {
-      if (Failure.of(e).isEmpty()) {
-        throw e;
-      }
-      return OTHER_FAILURE;
+    RunOutcome seen =
+        RunOutcome.unconfirmed(
+            plan, RunOutcome.Runner.of(scenario, finding.quickest(simulator)));
+    if (seen.failure().isEmpty()) {
+      return seen.run().orElseThrow().verdict().status() == Verdict.Status.VALID ? VALID : UNKNOWN;
     }
+    return seen.shows(finding.failure()) ? SAME_FAILURE : OTHER_FAILURE;
   }
 }

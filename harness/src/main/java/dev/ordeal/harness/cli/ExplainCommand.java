@@ -8,8 +8,9 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialJson;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
@@ -17,8 +18,7 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.scenario.Shrinking;
-import dev.ordeal.harness.scenario.StepShrinking;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
@@ -35,9 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -154,30 +152,18 @@ final class ExplainCommand implements Callable<Integer> {
 
   private Scenario shrink(RunDirectory run) throws IOException, TrialException {
     TrialPlan plan = TrialJson.read(Files.readString(run.trial()), classPath.registry());
-    SimulatedTrial failed = simulator.run(plan);
+    RunOutcome failed = RunOutcome.unconfirmed(plan, simulator::run);
     Failure failure =
-        Failure.of(failed).orElseThrow(() -> new IOException("its seed does not repeat it"));
-    // Keeping classes is much faster, but the result must fail with new classes too.
+        failed.failure().orElseThrow(() -> new IOException("its seed does not repeat it"));
     TrialSimulator warm = simulator.keepingClasses();
-    TrialSimulator quick = shows(warm.run(plan), failure) ? warm : simulator;
-    long begun = System.nanoTime();
-    BooleanSupplier enough = () -> System.nanoTime() - begun > limit.toNanos();
-    List<Scenario> simpler;
-    if (failed.course().steps().isEmpty()) {
-      Scenario whole = Scenario.of(plan, failed.history(), Optional.of(failure.kind()));
-      simpler = List.of(whole, Shrinking.of(whole, ExploreCommand.SHRINK_ATTEMPTS, enough, quick));
-    } else {
-      simpler = StepShrinking.of(plan, failed, enough, quick);
-    }
-    int best = simpler.size() - 1;
-    while (best > 0 && !shows(ScenarioTrial.run(simpler.get(best), simulator), failure)) {
-      best--;
-    }
-    return simpler.get(best);
-  }
-
-  private static boolean shows(SimulatedTrial run, Failure failure) {
-    return Failure.of(run).filter(failure::isShownBy).isPresent();
+    TrialSimulator quick =
+        RunOutcome.unconfirmed(plan, warm::run).shows(failure) ? warm : simulator;
+    Shrinker.Limits limits =
+        Shrinker.Limits.of(
+            limit, NemesisText.walks(plan) ? 1 : Runtime.getRuntime().availableProcessors());
+    return Shrinker.shrink(failed, limits, quick, simulator, each -> {})
+        .orElseThrow(() -> new IOException("only the trial as a whole shows the failure"))
+        .scenario();
   }
 
   private static void print(Suspects suspects, RunDirectory run, PrintWriter out) {

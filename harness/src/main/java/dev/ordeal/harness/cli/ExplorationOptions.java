@@ -40,6 +40,12 @@ final class ExplorationOptions {
           "Faults that each trial draws from; with walk, only walks (default: ${DEFAULT-VALUE}).")
   private String nemesis;
 
+  @Option(
+      names = {"--nodes", "--node-count"},
+      paramLabel = "N",
+      description = "Number of nodes (default: drawn for each trial).")
+  private Integer nodes;
+
   @Mixin private SettingsOption settings;
 
   @Mixin private ClassPathOption classPath;
@@ -80,6 +86,6 @@ final class ExplorationOptions {
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
     }
-    return space;
+    return nodes == null ? space : space.withNodes(nodes);
   }
 }

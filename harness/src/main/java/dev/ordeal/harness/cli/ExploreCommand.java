@@ -14,29 +14,26 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.ScenarioResult;
 import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Scenario;
-import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -55,8 +52,8 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Each failure is stored as a run with a report, and shrunk to a scenario of a few lines.",
-      "That takes up to a minute more than --time-limit, or five for a program's random schedule.",
-      "Exit codes: 0 nothing found, 1 failure found, 2 no trial had a verdict, 254 bad arguments, 255 harness error.",
+      "Shrinking takes up to a minute (five for a program's timed trial) or a fifth of --time-limit, whichever is longer. Ctrl-C keeps the shortest scenario so far.",
+      "Exit codes: 0 nothing found, 1 failure found, 2 most trials had no verdict, 254 bad arguments, 255 harness error.",
       "",
       "Examples:",
       "  ordeal explore --target zookeeper --set version=3.9.3",
@@ -66,8 +63,6 @@ import picocli.CommandLine.Option;
 final class ExploreCommand implements Callable<Integer> {
   private static final Duration EXPLAIN_LIMIT = Duration.ofSeconds(20);
 
-  static final int SHRINK_ATTEMPTS = 50_000;
-  private static final int GLANCE_EVENTS = 20;
   private static final Duration SHRINK = Duration.ofMinutes(1);
   private static final Duration SHRINK_PROGRAM = Duration.ofMinutes(5);
 
@@ -171,44 +166,52 @@ final class ExploreCommand implements Callable<Integer> {
 
   private int one(PrintWriter out, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
-    ExplorationSpace space = options.space(options.registry(), plant);
-    new SimEnvironment().check(space.target());
-    SeedFile file = corpus == null ? null : SeedFile.in(corpus, space);
+    ExplorationSpace given = options.space(options.registry(), plant);
+    new SimEnvironment().check(given.target());
+    SeedFile file = corpus == null ? null : SeedFile.in(corpus, given);
     List<SeedPath> earlier = file == null ? List.of() : file.read();
     Shard share = shard == null ? Shard.WHOLE : shard;
     // A node that cannot start is found early, and must not hide a lost write.
-    boolean ofPrograms = plant == null && space.isOfJavaPrograms();
-    boolean seeksBoth = ofPrograms && stopAfter == null;
+    boolean ofPrograms = plant == null && given.isOfJavaPrograms();
     Explorer.Bounds bounds = bounds(out, ofPrograms);
-    Corpus trials =
-        new Corpus(bounds.firstSeed() + share.number() - 1, share.count(), share.of(earlier));
-    FailureStore failures = new FailureStore(space, store.path(), SHRINK_ATTEMPTS);
-    ExploreLine line = ExploreLine.on(out);
-    Set<SeedPath> told = new HashSet<>();
-    Explorer explorer = new Explorer(space, bounds, trials, simulator);
-    ExplorationProgress progress =
-        (seeksBoth ? explorer.untilBothKinds() : explorer)
-            .run(
-                each -> {
-                  tell(out, line, each, told, failures);
-                  show(line, each);
-                });
-    // The last one may have come after the last report of the progress.
-    tell(out, line, progress, told, failures);
-    line.clear();
-    if (file != null) {
-      keep(out, file, earlier, share, trials);
+    ExploreOutput output = new ExploreOutput(out, json);
+    Optional<SystemProbe> probe = Optional.empty();
+    if (SystemProbe.fits(given)) {
+      output.say("probing " + given.target().name() + ", with each node out in turn");
+      probe = Optional.of(SystemProbe.run(given, simulator));
     }
+    ExplorationSpace space =
+        probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
+    probe.ifPresent(done -> output.learned(done, space));
+    List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
+    first.addAll(share.of(earlier));
+    Corpus trials = new Corpus(bounds.firstSeed() + share.number() - 1, share.count(), first);
+    FailureStore failures = new FailureStore(space, store.path(), Shrinker.Limits.RUNS);
+    Explorer explorer =
+        new Explorer(space, bounds, trials, simulator)
+            .telling(output.listener(space, failures, simulator));
+    ExplorationProgress progress =
+        (ofPrograms && stopAfter == null ? explorer.untilBothKinds() : explorer)
+            .run(each -> output.progress(each, failures));
+    output.progress(progress, failures);
+    if (file != null) {
+      keep(
+          output,
+          new SeedFile(file.path(), SeedFile.in(corpus, space).command()),
+          earlier,
+          share,
+          trials);
+    }
+
     Function<Finding, Duration> most =
         finding ->
             shrinkLimit(
                 bounds.time(), space.target().simulated().isEmpty() && !finding.path().walks());
     for (Finding finding : progress.findings()) {
-      say(
-          out,
+      output.say(
           "%s at seed %s; shrinking it for up to %s"
               .formatted(
-                  finding.failure().kind(), finding.path(), Durations.text(most.apply(finding))));
+                  finding.failure().name(), finding.path(), Durations.text(most.apply(finding))));
     }
     List<FailureStore.Kept> kept =
         failures.keep(
@@ -216,52 +219,46 @@ final class ExploreCommand implements Callable<Integer> {
             most,
             bounds.threads(),
             simulator,
-            (finding, stored) -> tell(out, finding, stored, failures));
+            (finding, stored) ->
+                output.shrunk(finding, stored, space, failures.command(finding.path())));
     for (FailureStore.Kept each : kept) {
-      each.scenario().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
+      each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }
+
     String bug = plant == null ? "none" : plant;
+    output.say(ExploreLine.words(progress));
     if (json) {
-      out.print(JsonLine.of(ExploreTable.json(bug, progress, kept)));
+      Map<String, Object> result = ExploreTable.json(bug, progress, kept);
+      result.put("world", space.world());
+      out.print(JsonLine.of(result));
+    } else if (progress.findings().isEmpty()) {
+      out.println(nothingFound(progress));
     } else {
-      out.println(ExploreLine.words(progress));
-      if (progress.findings().isEmpty()) {
-        out.println(nothingFound(progress));
-      } else {
-        found(out, bug, space.workload().name(), progress, kept);
-      }
-      progress
-          .newClassesSince()
-          .ifPresent(
-              path ->
-                  out.printf(
-                      "seed %s took another course with kept classes, so all later trials loaded new ones%n",
-                      path));
-      ExploreLine.covered(progress).ifPresent(out::println);
+      found(out, bug, space.workload().name(), progress, kept);
     }
+    output.caveats(progress);
     out.flush();
     if (!progress.findings().isEmpty()) {
       return ExitCode.INVALID;
     }
-    return isDecided(progress) ? ExitCode.VALID : ExitCode.UNKNOWN;
-  }
-
-  private static boolean isDecided(ExplorationProgress progress) {
-    return progress.seeds() > progress.coverage().undecided();
+    return progress.isDecided() ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
   /** Keeps what this exploration learned; other machines decide about their share. */
-  private void keep(
-      PrintWriter out, SeedFile file, List<SeedPath> earlier, Shard share, Corpus trials)
+  private static void keep(
+      ExploreOutput output, SeedFile file, List<SeedPath> earlier, Shard share, Corpus trials)
       throws IOException {
     List<SeedPath> all = new ArrayList<>(earlier);
     all.removeAll(share.of(earlier));
     all.addAll(trials.fruitful());
     file.write(all);
-    say(out, "%d trials in %s, before %d".formatted(all.size(), file.path(), earlier.size()));
+    output.say("%d trials in %s, before %d".formatted(all.size(), file.path(), earlier.size()));
   }
 
   private String nothingFound(ExplorationProgress progress) {
+    if (progress.seeds() > 0 && !progress.isDecided()) {
+      return "nothing found, but most trials had no verdict";
+    }
     if (!progress.isTooShort()) {
       return "nothing found";
     }
@@ -287,26 +284,6 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints a finding as soon as it is shrunk, since the others may take minutes more. */
-  private void tell(PrintWriter out, Finding finding, FailureStore.Kept kept, FailureStore failures)
-      throws IOException {
-    say(out, "%n%s: %s".formatted(finding.failure().kind(), finding.failure().words()));
-    say(out, "kept in " + kept.directory());
-    say(out, "again:  " + failures.command(finding.path()));
-    if (kept.scenario().isEmpty()) {
-      say(out, "not shrunk: only the trial as a whole shows it");
-      return;
-    }
-    say(out, "shrunk: " + replay(kept));
-    if (kept.scenario().get().length() <= GLANCE_EVENTS) {
-      say(
-          out,
-          Files.readString(kept.directory().resolve(FailureStore.SCENARIO))
-              .indent(2)
-              .stripTrailing());
-    }
-  }
-
   /** The trials of a large system are slow, so a long search also gets more time for shrinking. */
   static Duration shrinkLimit(Duration search, boolean isScheduleOfProgram) {
     Duration least = isScheduleOfProgram ? SHRINK_PROGRAM : SHRINK;
@@ -314,19 +291,18 @@ final class ExploreCommand implements Callable<Integer> {
   }
 
   /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
-  private void explain(Path run, Scenario shrunk, TrialSimulator simulator) {
+  private void explain(Path run, Shrinker.Shrunk shrunk, TrialSimulator simulator) {
     try {
-      if (shrunk.length() <= Explainer.LINES_MAX) {
-        new Explainer(RunDirectory.open(run), shrunk, simulator).explainShrunk(EXPLAIN_LIMIT);
+      // Each run of a stall waits for a late recovery, which would take far longer than the limit.
+      if (shrunk.scenario().length() <= Explainer.LINES_MAX
+          && shrunk.outcome().run().isPresent()
+          && !shrunk.outcome().isStall()) {
+        new Explainer(RunDirectory.open(run), shrunk.scenario(), simulator)
+            .explainShrunk(EXPLAIN_LIMIT);
       }
     } catch (TrialException | IOException e) {
       spec.commandLine().getErr().println("no suspects for " + run + ": " + e.getMessage());
     }
-  }
-
-  private static String replay(FailureStore.Kept kept) {
-    Path scenario = kept.directory().resolve(FailureStore.SCENARIO);
-    return Shell.ordeal("replay", scenario) + UserClassPath.option();
   }
 
   private int matrix(PrintWriter out, List<String> bugs)
@@ -363,7 +339,7 @@ final class ExploreCommand implements Callable<Integer> {
     if (rows.stream().anyMatch(BugMatrix.Row::isCaught)) {
       return ExitCode.INVALID;
     }
-    boolean decided = rows.stream().anyMatch(row -> isDecided(row.progress()));
+    boolean decided = rows.stream().anyMatch(row -> row.progress().isDecided());
     return decided ? ExitCode.VALID : ExitCode.UNKNOWN;
   }
 
@@ -384,7 +360,7 @@ final class ExploreCommand implements Callable<Integer> {
         ScenarioResult each = row.scripted().get();
         out.printf(
             "no seed found %s, only its own scenario: %s%n",
-            row.bug().orElseThrow().id(), replay(each.kept()));
+            row.bug().orElseThrow().id(), ExploreOutput.replay(each.kept()));
         missing(out, row, each.catcher());
       }
       for (Finding finding : row.progress().findings()) {
@@ -406,38 +382,9 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints new failures at once, since the search may go on for hours or be interrupted. */
-  private void tell(
-      PrintWriter out,
-      ExploreLine line,
-      ExplorationProgress progress,
-      Set<SeedPath> told,
-      FailureStore failures) {
-    for (Finding finding : progress.findings()) {
-      if (told.add(finding.path())) {
-        line.clear();
-        say(out, finding.failure().kind() + ": " + finding.failure().words());
-        say(out, "again:  " + failures.command(finding.path()));
-      }
-    }
-    for (SeedPath path : progress.coverage().firstUndecided()) {
-      if (told.add(path)) {
-        line.clear();
-        say(out, "no verdict: " + failures.command(path));
-      }
-    }
-  }
-
   private void show(ExploreLine line, ExplorationProgress progress) {
     if (!json) {
       line.show(progress);
-    }
-  }
-
-  private void say(PrintWriter out, String words) {
-    if (!json) {
-      out.println(words);
-      out.flush();
     }
   }
 }

@@ -7,12 +7,14 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.ScenarioResult;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.nemesis.TimedSchedule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -73,7 +75,10 @@ final class ExploreTable {
         workload,
         scenario.map(ExploreTable::faults).orElse("?"),
         finding.catcher().word(),
-        finding.failure().kind(),
+        kept.flatMap(FailureStore.Kept::shrunk)
+            .map(Shrinker.Shrunk::failure)
+            .orElse(finding.failure())
+            .name(),
         finding.afterSeeds(),
         finding.afterNanos() / 1e9,
         finding.path(),
@@ -132,6 +137,21 @@ final class ExploreTable {
     json.put(
         "firstUndecided",
         progress.coverage().firstUndecided().stream().map(SeedPath::toString).toList());
+    json.put(
+        "undecidedReasons",
+        progress.coverage().reasons().stream()
+            .map(
+                each ->
+                    new TreeMap<>(
+                        Map.of(
+                            "reason",
+                            each.words(),
+                            "seed",
+                            each.first().toString(),
+                            "trials",
+                            each.trials())))
+            .toList());
+    json.put("lateRecoveries", progress.coverage().lateRecoveries());
     json.put("eventsWithFault", progress.coverage().struck());
     json.put("eventsWithoutFault", progress.coverage().spared());
     progress.newClassesSince().ifPresent(path -> json.put("newClassesSince", path.toString()));
@@ -143,6 +163,7 @@ final class ExploreTable {
                   Map<String, Object> finding = new LinkedHashMap<>();
                   finding.put("seed", each.path().toString());
                   finding.put("kind", each.failure().kind());
+                  finding.put("cause", each.failure().cause());
                   finding.put("caughtBy", each.catcher().word());
                   finding.put("afterSeeds", each.afterSeeds());
                   finding.put("words", each.failure().words());

@@ -33,7 +33,7 @@ final class Mistakes {
 
   /** The options of a single trial that an exploration chooses by itself. */
   private static final Set<String> DRAWN =
-      Set.of("--nodes", "--node-count", "--clients", "--interval", "--nemesis-interval", "--heal");
+      Set.of("--clients", "--interval", "--nemesis-interval", "--heal");
 
   private static final String COMPOSE =
       "a Compose file is tested with: test --compose FILE --target NAME";

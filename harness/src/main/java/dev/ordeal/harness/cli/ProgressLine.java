@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.plan.NemesisText;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -21,7 +22,7 @@ final class ProgressLine implements TrialListener {
 
   private final PrintWriter out;
   private final LiveLine line;
-  private long timeLimitNanos;
+  private String limit = "";
   private boolean hasLeaders = true;
   private Progress last;
   private Progress printed;
@@ -43,20 +44,22 @@ final class ProgressLine implements TrialListener {
 
   @Override
   public synchronized void planned(TrialPlan plan, Path directory) {
-    timeLimitNanos = plan.timeLimit().toNanos();
+    // A walk waits for the cluster, and has neither a rate nor a known length.
+    boolean walks = NemesisText.walks(plan);
+    limit = walks ? "" : "/" + plan.timeLimit().toSeconds() + " s";
     hasLeaders = plan.target().messageProgram().isEmpty();
     out.printf(
         Locale.ROOT,
-        "trial %s: %d %s nodes on %s, %s, %d clients at %.0f op/s, nemesis %s, %d s, seed %d%n",
+        "trial %s: %d %s nodes on %s, %s, %d clients%s, nemesis %s%s, seed %d%n",
         plan.name(),
         plan.nodes(),
         plan.target().name(),
         plan.environment().name(),
         plan.workload().name(),
         plan.clients(),
-        plan.rate(),
+        walks ? "" : String.format(Locale.ROOT, " at %.0f op/s", plan.rate()),
         plan.nemesis().text(),
-        plan.timeLimit().toSeconds(),
+        walks ? "" : ", " + plan.timeLimit().toSeconds() + " s",
         plan.seed());
     out.println("in " + directory);
     out.flush();
@@ -98,9 +101,9 @@ final class ProgressLine implements TrialListener {
     double rate = nanos <= 0 ? 0 : invoked * 1e9 / nanos;
     return String.format(
         Locale.ROOT,
-        "%4.0f s/%d s  %s  %4.0f op/s  ok %d fail %d info %d  %s%s",
+        "%4.0f s%s  %s  %4.0f op/s  ok %d fail %d info %d  %s%s",
         now.elapsedNanos() / 1e9,
-        timeLimitNanos / 1_000_000_000L,
+        limit,
         now.phase(),
         rate,
         now.ok(),

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
@@ -13,6 +12,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.Inspection;
@@ -69,7 +69,7 @@ import picocli.CommandLine.Parameters;
 final class ReplayCommand implements Callable<Integer> {
   /** Options that apply only to a seed; a recorded trial contains these choices. */
   private static final List<String> OF_SEEDS =
-      List.of("--target", "--workload", "--nemesis", "--set", "--plant");
+      List.of("--target", "--workload", "--nemesis", "--set", "--plant", "--nodes");
 
   @Parameters(index = "0", paramLabel = "SEED|RUN|FILE", description = "The trial to repeat.")
   private String what;
@@ -144,14 +144,14 @@ final class ReplayCommand implements Callable<Integer> {
    * A trial to repeat.
    *
    * @param trace the recorded trace to compare with, if there is one
-   * @param expected the kind of the expected failure, if a scenario names one
+   * @param expected the expected failure, if a scenario names one
    * @param note a remark for the user
    */
   private record Repetition(
       TrialPlan plan,
       Replay replay,
       Optional<Trace> trace,
-      Optional<String> expected,
+      Optional<Failure> expected,
       Optional<String> note) {}
 
   @Override
@@ -196,12 +196,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String compared(Repetition again, TrialResult result) {
     StringBuilder text = new StringBuilder();
-    // Only walks retry the read of a missing write. In other trials the node may just be lagging.
-    if (result.verdict().status() == Verdict.Status.INVALID
-        && SimulatedFailure.walks(again.plan())) {
-      Failure.loss(result.verdict(), result.history())
-          .ifPresent(loss -> text.append(loss).append('\n'));
-    }
+
     if (again.trace().isPresent() && result.trace().isPresent()) {
       text.append(
           again.trace().equals(result.trace())
@@ -211,14 +206,15 @@ final class ReplayCommand implements Callable<Integer> {
                   + "): the recording is of another build\n");
     }
     if (again.expected().isPresent()) {
-      Optional<String> kind = Failure.of(result.violations(), result.verdict()).map(Failure::kind);
+      Failure expected = again.expected().get();
+      Optional<Failure> found = Failure.of(result.violations(), result.verdict());
       text.append(
-          again.expected().equals(kind)
-              ? "failed as expected: " + kind.get() + "\n"
+          found.filter(expected::isShownBy).isPresent()
+              ? "failed as expected: " + expected.expectation() + "\n"
               : "did NOT fail as expected: expected "
-                  + again.expected().get()
+                  + expected.expectation()
                   + ", found "
-                  + kind.orElse("no failure")
+                  + found.map(Failure::expectation).orElse("no failure")
                   + "\n");
     }
     return text.toString();
@@ -362,7 +358,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
     Path history = folder.resolve("history.jsonl");
     TrialPlan there = isElsewhere(plan) ? plan.with(elsewhere()) : plan;
-    if (SimulatedFailure.walks(plan)) {
+    if (NemesisText.walks(plan)) {
       return drawn(there, Optional.empty(), Optional.of("the walk is drawn from its seed again"));
     }
     if (Files.exists(history)) {
@@ -387,7 +383,7 @@ final class ReplayCommand implements Callable<Integer> {
         there.plan(),
         listener -> ScenarioTrial.store(there, stopping(), listener),
         Optional.empty(),
-        scenario.expected(),
+        scenario.expectedFailure(),
         scenario.late() == 0
             ? Optional.empty()
             : Optional.of(

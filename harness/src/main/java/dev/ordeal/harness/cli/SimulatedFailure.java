@@ -5,16 +5,16 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TraceJson;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
@@ -36,12 +36,8 @@ record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
 
   /** Returns the trial that a plan draws from its seed. */
   static SimulatedFailure of(TrialPlan plan, TrialSimulator simulator) throws TrialException {
-    SimulatedTrial run = simulator.run(plan);
     return new SimulatedFailure(
-        walks(plan)
-            ? Scenario.ofWalk(plan, run.course(), Optional.empty())
-            : Scenario.of(plan, run.history(), Optional.empty()),
-        Optional.empty());
+        RunOutcome.of(plan, simulator.run(plan)).scenario(), Optional.empty());
   }
 
   /** Reads a scenario, a run or its {@code trial.json}; empty if that was not simulated. */
@@ -76,14 +72,10 @@ record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
       return Optional.empty();
     }
     Scenario scenario =
-        run.isPresent() && !walks(plan)
+        run.isPresent() && !NemesisText.walks(plan)
             ? Scenario.of(plan, JsonlHistory.read(run.get().history()), Optional.empty())
             : of(plan, simulator).scenario();
     return Optional.of(new SimulatedFailure(scenario, run));
-  }
-
-  static boolean walks(TrialPlan plan) {
-    return WalkText.parse(plan.nemesis().text()).isPresent();
   }
 
   private static Optional<RunDirectory> simulatedRun(Path folder) {

@@ -85,7 +85,7 @@ public final class Confirming {
 
   /** Returns the failure in the simulation. */
   public Failure failure() {
-    return rehearsal.wanted().failure();
+    return rehearsal.wanted();
   }
 
   /** Returns the steps that cannot be done in the environment, each with the reason. */
@@ -235,7 +235,7 @@ public final class Confirming {
   private Optional<String> seen(TrialResult result, Performance performance) throws IOException {
     if (rehearsal.standstill().isEmpty()) {
       return Failure.of(result.violations(), result.verdict(), result.history())
-          .filter(real -> rehearsal.wanted().isShownBy(real, result.verdict()))
+          .filter(rehearsal.wanted()::isShownBy)
           .map(Failure::words);
     }
     List<String> exceptions = Standstill.exceptions(rehearsal.standstill().get());

@@ -6,6 +6,7 @@ import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.Violation;
@@ -24,7 +25,7 @@ import java.util.Optional;
  * @param races each race, with the state of the cluster after it
  */
 record Rehearsal(
-    WantedFailure wanted,
+    Failure wanted,
     Optional<Violation> standstill,
     Moves moves,
     List<Hold> holds,
@@ -37,11 +38,11 @@ record Rehearsal(
   static Optional<Rehearsal> of(Scenario scenario, Faults faults, TrialSimulator simulator)
       throws TrialException {
     SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
-    Optional<WantedFailure> failure = WantedFailure.of(run);
+    Optional<Failure> failure = Failure.of(run);
     if (failure.isEmpty()) {
       return Optional.empty();
     }
-    boolean stopped = Standstill.isOne(failure.get().failure().kind());
+    boolean stopped = Standstill.isOne(failure.get().kind());
     long until = stopped ? run.violations().get(0).timeNanos() : Long.MAX_VALUE;
     Moves moves = Moves.of(run.history(), until, scenario.plan().clients(), faults);
     List<Hold> holds = List.of();

@@ -26,7 +26,7 @@ public final class VersionSweep {
   static final String SETTING = "version";
 
   private final Scenario scenario;
-  private final WantedFailure wanted;
+  private final Failure wanted;
   private final TrialSimulator simulator;
 
   /** The seeds to try. Those with which the scenario's own version fails come first. */
@@ -34,7 +34,7 @@ public final class VersionSweep {
 
   private int failing;
 
-  private VersionSweep(Scenario scenario, WantedFailure wanted, TrialSimulator simulator) {
+  private VersionSweep(Scenario scenario, Failure wanted, TrialSimulator simulator) {
     this.scenario = scenario;
     this.wanted = wanted;
     this.simulator = simulator;
@@ -48,7 +48,7 @@ public final class VersionSweep {
    */
   public static Optional<VersionSweep> of(Scenario scenario, int seeds, TrialSimulator simulator)
       throws TrialException {
-    Optional<WantedFailure> wanted = WantedFailure.of(ScenarioTrial.run(scenario, simulator));
+    Optional<Failure> wanted = Failure.of(ScenarioTrial.run(scenario, simulator));
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
@@ -69,7 +69,7 @@ public final class VersionSweep {
   }
 
   private boolean shows(SimulatedTrial run) {
-    return Failure.of(run).filter(other -> wanted.isShownBy(other, run.verdict())).isPresent();
+    return Failure.of(run).filter(wanted::isShownBy).isPresent();
   }
 
   /**

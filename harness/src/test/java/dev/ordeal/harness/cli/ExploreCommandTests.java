@@ -60,7 +60,7 @@ class ExploreCommandTests {
             "--seeds=1");
 
     assertThat(result.out())
-        .contains("1 without a verdict")
+        .contains("1 without a verdict", "1 trial without a verdict, such as 1: No ", "  to do: ")
         .containsPattern("no verdict: .* replay .* 1\\R");
     assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
   }
@@ -180,7 +180,9 @@ class ExploreCommandTests {
           explore --target etcd     | unknown target 'etcd' (available: paxos, stdio)
           explore --node ./none -w txn-rw-register | the program ./none does not exist
           explore --node bash       | nodes on stdin and stdout need -w with one of echo, unique-ids,
-          explore --node bash -w echo --node-count 3 | --node-count is drawn anew for each trial: leave it out
+          explore --clients 3       | --clients is drawn anew for each trial: leave it out
+          explore --set disk=ext4   | the simulation of target paxos has no settings [disk], which are for Java programs
+          explore --set patience=0s | patience: expected a duration above zero
           replay                    | Missing required parameter: 'SEED|RUN|FILE'
           replay nothing            | cannot replay nothing: no such file or run, and not a seed such as 4711.3
           replay 4711.x             | cannot replay 4711.x: no such file or run

@@ -17,27 +17,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A try must neither claim another failure as the simulated one, nor make one up by a retry. */
 class SameFailureTests {
-  private static WantedFailure wrongAnswer(String anomaly, String cause) {
-    return new WantedFailure(
-        new Failure("nonlinearizable-read", "", cause),
-        new Verdict.Invalid("", Findings.NONE, null, Anomaly.of(anomaly, "")));
+  private static Failure wrongAnswer(String anomaly) {
+    return Failure.of(
+            List.of(), new Verdict.Invalid("", Findings.NONE, null, Anomaly.of(anomaly, "")))
+        .orElseThrow();
   }
 
   @ParameterizedTest
   @CsvSource({
-    "stale read, '', lost write, lost, true",
-    "stale read, lost, stale read, lost, true",
-    "stale read, lost, stale read, '', false",
-    "stale read, '', invented value, '', false",
-    "write skew, '', write skew, '', true",
-    "write skew, '', lost update, '', false"
+    "stale read, lost write, true",
+    "lost element, lost elements, true",
+    "lost write, stale read, false",
+    "stale read, invented value, false",
+    "write skew, write skew, true",
+    "write skew, lost update, false"
   })
   void a_wrong_answer_counts_only_if_it_is_of_the_same_kind(
-      String anomaly, String cause, String otherAnomaly, String otherCause, boolean counts) {
-    WantedFailure other = wrongAnswer(otherAnomaly, otherCause);
-
-    assertThat(wrongAnswer(anomaly, cause).isShownBy(other.failure(), other.verdict()))
-        .isEqualTo(counts);
+      String anomaly, String other, boolean counts) {
+    assertThat(wrongAnswer(anomaly).isShownBy(wrongAnswer(other))).isEqualTo(counts);
   }
 
   @Test

@@ -117,4 +117,16 @@ class CorpusTests {
         .containsExactlyInAnyOrderElementsOf(
             LongStream.rangeClosed(1, 30).mapToObj(SeedPath::ofWalk).toList());
   }
+
+  @Test
+  void walks_join_the_corpus_and_do_not_keep_timed_trials_out() {
+    Corpus corpus = new Corpus(1);
+    BitSet coverage = BitSet.valueOf(new long[] {1});
+
+    corpus.add(corpus.nextWalk(), coverage);
+    corpus.add(corpus.next(), coverage);
+
+    assertThat(corpus.fruitful()).map(SeedPath::toString).containsExactly("w1", "1");
+    assertThat(Stream.generate(corpus::nextWalk).limit(4)).contains(SeedPath.parse("w1.3"));
+  }
 }

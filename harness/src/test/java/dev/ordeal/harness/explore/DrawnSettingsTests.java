@@ -6,6 +6,8 @@ import dev.ordeal.harness.SingleServer;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
@@ -134,5 +136,26 @@ class DrawnSettingsTests {
         .containsExactly(
             Map.of("lease", true, "fsync", true), Map.of("snapshots", 2, "fsync", true));
     assertThat(space("all").target().simpler()).isEmpty();
+  }
+
+  private record WithRole(String name, String description, List<Role> roles)
+      implements RoleTarget {}
+
+  @Test
+  void a_role_gets_no_fault_that_it_does_not_promise_to_survive() {
+    Target system = new WithRole("shop", "", List.of(new Role("store", 3, space("all").target())));
+
+    assertThat(ExplorationSpace.of(system, new RegisterWorkload(), Faults.BUILT_IN, "all").faults())
+        .contains("kill")
+        .doesNotContain("power");
+  }
+
+  @Test
+  void timed_trials_draw_the_settings_of_the_target_and_the_world_too() {
+    ExplorationSpace space = space("all");
+
+    assertThat(IntStream.range(0, 40).boxed())
+        .flatMap(seed -> space.drawnSettings(SeedPath.of(seed).plan(space)))
+        .contains("snapshots=2", "disk=ext4", "shortReads=true");
   }
 }

@@ -6,6 +6,9 @@ import dev.ordeal.harness.SingleServer;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.workload.RegisterWorkload;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -70,5 +73,14 @@ class ExplorationSpaceTests {
   private static List<String> faults(Registry registry, Target target) {
     return ExplorationSpace.of(target, registry.workload("register"), registry.faults(), "all")
         .faults();
+  }
+
+  @Test
+  void no_member_leaves_where_the_simulator_cannot_do_that() {
+    ExplorationSpace cores =
+        ExplorationSpace.of(new PaxosTarget(), new RegisterWorkload(), Faults.BUILT_IN, "all");
+
+    assertThat(cores.faults()).contains("leave");
+    assertThat(cores.set("simulate", "program").faults()).doesNotContain("leave");
   }
 }

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.scenario.Failure;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ExplorerTests {
   private static final Failure STALE = new Failure("nonlinearizable-read", "Stale read");
@@ -31,5 +35,17 @@ class ExplorerTests {
             .map(each -> new Finding(SeedPath.ofWalk(1), each, Finding.Catcher.CHECKER, 1, 0))
             .toList();
     return Explorer.hasBothKinds(new ExplorationProgress(1, 0, 0, since.toNanos(), 0, 1, findings));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0, false", "4, 2, true", "5, 3, false"})
+  void a_search_is_decided_unless_most_trials_lack_a_verdict(
+      long trials, long undecided, boolean decided) {
+    Coverage coverage = new Coverage(0, undecided, List.of(), new TreeSet<>(), new TreeSet<>());
+
+    assertThat(
+            new ExplorationProgress(trials, 0, 0, 0, 0, 0, List.of(), coverage, Optional.empty())
+                .isDecided())
+        .isEqualTo(decided);
   }
 }

@@ -2,6 +2,10 @@ package dev.ordeal.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.check.Findings;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FailureTests {
@@ -21,5 +25,18 @@ class FailureTests {
     assertThat(stale.isShownBy(lost)).isTrue();
     assertThat(lost.isShownBy(stale)).isFalse();
     assertThat(new Failure("no-answer", "No answer").isShownBy(lost)).isFalse();
+  }
+
+  @Test
+  void wrong_answers_without_a_counterexample_differ_by_their_anomaly() {
+    assertThat(wrong("lost elements").isLoss()).isTrue();
+    assertThat(wrong("lost elements").isLike(wrong("lost element"))).isTrue();
+    assertThat(wrong("lost elements").isLike(wrong("duplicate element"))).isFalse();
+  }
+
+  private static Failure wrong(String anomaly) {
+    return Failure.of(
+            List.of(), new Verdict.Invalid("", Findings.NONE, null, Anomaly.of(anomaly, "")))
+        .orElseThrow();
   }
 }

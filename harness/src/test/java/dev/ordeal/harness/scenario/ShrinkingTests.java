@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.TimedOperation;
 import java.time.Duration;
@@ -48,6 +51,7 @@ class ShrinkingTests {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void what_is_left_shows_the_same_failure_and_needs_all_that_is_left() throws Exception {
     Scenario failing = firstFailing();
 
@@ -64,5 +68,32 @@ class ShrinkingTests {
 
   private static Optional<String> failure(Scenario scenario) throws Exception {
     return Failure.of(SimulatedTrial.of(scenario.plan(), scenario.script())).map(Failure::kind);
+  }
+
+  @Test
+  void a_lost_write_does_not_shrink_to_a_stale_read() throws Exception {
+    Needs.tool(SimulatorJvm::find);
+    StringBuilder text =
+        new StringBuilder(
+            "target paxos simulate=\"program\"\nnodes 1\nat 1s n1 write k 1\nat 2s begin 1 wipe n1\nat 3s end 1\n");
+    for (int second = 8; second < 20; second++) {
+      text.append("at %ds n1 read k\n".formatted(second));
+    }
+    Scenario whole = ScenarioReader.read(text.toString(), Registry.load(), new SimEnvironment());
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      RunOutcome failed = RunOutcome.of(whole.plan(), RunOutcome.Runner.of(whole, simulator));
+
+      Shrinker.Shrunk shrunk =
+          Shrinker.shrink(
+                  failed,
+                  new Shrinker.Limits(8, () -> false, 1),
+                  simulator.keepingClasses(),
+                  simulator,
+                  each -> {})
+              .orElseThrow();
+
+      assertThat(failed.failure().orElseThrow().name()).isEqualTo("lost write");
+      assertThat(shrunk.failure().name()).isEqualTo("lost write");
+    }
   }
 }

@@ -65,12 +65,9 @@ class WalkTests {
       SimulatedTrial run =
           SimulatedTrial.of(walk(seed).workload(REGISTRY.workload(workload)).plan());
 
-      // A dequeue that got no answer may have taken any element.
       assertThat(run.verdict().status())
           .as("seed %d: %s", seed, run.verdict().reason())
-          .isIn(
-              Verdict.Status.VALID,
-              workload.equals("queue") ? Verdict.Status.UNKNOWN : Verdict.Status.VALID);
+          .isEqualTo(Verdict.Status.VALID);
       assertThat(Availability.of(run.history()).faults())
           .hasSizeGreaterThan(5)
           .allMatch(each -> each.fault().installing().installed() && each.fault().healed());
@@ -162,6 +159,7 @@ class WalkTests {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
   void a_failure_shrinks_to_a_few_steps_that_still_show_it() throws Exception {
     for (long seed = 1; seed <= 50; seed++) {
       TrialPlan plan = walk(seed).target(new PaxosTarget().planted("M09")).plan();

@@ -136,6 +136,11 @@ public record JGroupsRaftTarget(Settings settings) implements RaftTarget, Search
   }
 
   @Override
+  public boolean servesWithMajority() {
+    return true;
+  }
+
+  @Override
   public Optional<String> artifact() {
     return Optional.of("org.jgroups:jgroups-raft");
   }

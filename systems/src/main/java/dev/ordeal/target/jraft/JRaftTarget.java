@@ -122,6 +122,11 @@ public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTa
   }
 
   @Override
+  public boolean servesWithMajority() {
+    return true;
+  }
+
+  @Override
   public Optional<String> artifact() {
     return Optional.of("com.alipay.sofa:jraft-core");
   }

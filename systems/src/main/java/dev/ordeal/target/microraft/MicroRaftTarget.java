@@ -103,6 +103,11 @@ public record MicroRaftTarget(Settings settings) implements RaftTarget, Searchab
   }
 
   @Override
+  public boolean servesWithMajority() {
+    return true;
+  }
+
+  @Override
   public Optional<String> artifact() {
     return Optional.of("io.microraft:microraft");
   }

@@ -118,6 +118,11 @@ public record RatisTarget(Settings settings) implements RaftTarget, SearchableTa
   }
 
   @Override
+  public boolean servesWithMajority() {
+    return true;
+  }
+
+  @Override
   public Optional<String> artifact() {
     return Optional.of("org.apache.ratis:ratis-server");
   }

@@ -167,6 +167,11 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget, Jo
   }
 
   @Override
+  public boolean servesWithMajority() {
+    return true;
+  }
+
+  @Override
   public Optional<String> artifact() {
     return Optional.of("org.apache.zookeeper:zookeeper");
   }

@@ -76,9 +76,13 @@ public record Liveness(Settings settings) {
     return DEFAULT.with(environment.settings());
   }
 
-  /** Returns a simulation that does not wait for a late recovery, so its stalls prove nothing. */
-  public static Environment withUnconfirmedStalls(Environment simulation) {
-    return simulation.with(Map.of(CONFIRM_STALLS.name(), false));
+  /** Returns a simulation that waits for a late recovery, or one whose stalls prove nothing. */
+  public static Environment confirmingStalls(Environment simulation, boolean confirms) {
+    return simulation.with(Map.of(CONFIRM_STALLS.name(), confirms));
+  }
+
+  public boolean confirmsStalls() {
+    return settings.get(CONFIRM_STALLS);
   }
 
   /** Returns a copy with those settings changed that are among {@link #SETTINGS}. */
@@ -106,7 +110,7 @@ public record Liveness(Settings settings) {
 
   /** Returns how long a cluster must be silent to count as stopped. */
   public long stoppedAfterNanos() {
-    int factor = settings.get(CONFIRM_STALLS) ? CONFIRMING_FACTOR : 1;
+    int factor = confirmsStalls() ? CONFIRMING_FACTOR : 1;
     return Math.min(patienceNanos(), Long.MAX_VALUE / factor) * factor;
   }
 

@@ -218,7 +218,7 @@ public final class Explainer {
           ? new Neighbour(variant.change(), Outcome.PASSES, "")
           : new Neighbour(variant.change(), Outcome.UNKNOWN, words);
     }
-    if (!own.get().isLike(failure)) {
+    if (!failure.isShownBy(own.get())) {
       return new Neighbour(variant.change(), Outcome.FAILS_OTHERWISE, words);
     }
     ranking.addFailing(lines(trial, Long.MAX_VALUE));

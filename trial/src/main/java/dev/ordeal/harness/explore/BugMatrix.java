@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
@@ -23,9 +24,6 @@ import java.util.function.Function;
  */
 public final class BugMatrix {
   private static final int BASELINE_TIMES = 10;
-
-  /** Enough for a scenario of a few lines; more would take longer than finding the bug. */
-  private static final int SHRINK_ATTEMPTS = 50_000;
 
   /** The table matters here more than the shortest scenario. */
   private static final long SHRINK_NANOS_MAX = 8_000_000_000L;
@@ -142,7 +140,7 @@ public final class BugMatrix {
         new Explorer(space, within, new Corpus(within.firstSeed()), simulator).run(listener);
     Optional<FailureStore.Kept> kept = Optional.empty();
     if (!progress.findings().isEmpty()) {
-      FailureStore failures = new FailureStore(space, store, SHRINK_ATTEMPTS);
+      FailureStore failures = new FailureStore(space, store, Shrinker.Limits.RUNS);
       long until = System.nanoTime() + Math.min(SHRINK_NANOS_MAX, bounds.time().toNanos());
       Finding first = progress.findings().get(0);
       kept = Optional.of(failures.keep(first, () -> System.nanoTime() > until, simulator));

@@ -25,16 +25,38 @@ public final class Corpus {
   /** Limits the length of a seed path, and with it the memory of the corpus. */
   private static final int DEPTH_MAX = 50;
 
-  private final BitSet seen = new BitSet();
-  private final Deque<SeedPath> promising = new ArrayDeque<>();
+  /** Walks and timed trials have one each, so that the many of one kind do not starve the other. */
+  private final class Pool {
+    private final BitSet seen = new BitSet();
+    private final Deque<SeedPath> promising = new ArrayDeque<>();
+    private final SeedPath.Kind kind;
+    private long nextSeed;
+    private long handedOut;
+
+    Pool(SeedPath.Kind kind, long firstSeed) {
+      this.kind = kind;
+      this.nextSeed = firstSeed;
+    }
+
+    /** Returns a mutation once in so many trials, if one is waiting. */
+    SeedPath next(int every) {
+      return handedOut++ % every != 0 || promising.isEmpty() ? fresh() : promising.removeLast();
+    }
+
+    SeedPath fresh() {
+      SeedPath path = new SeedPath(nextSeed, List.of(), kind);
+      nextSeed += step;
+      return path;
+    }
+  }
+
+  private final Pool timed;
+  private final Pool walks;
   private final long step;
   private final Deque<SeedPath> earlier;
   private final Set<SeedPath> fruitful = new LinkedHashSet<>();
   private final List<SeedPath> firstWalks = new ArrayList<>();
   private boolean hasSorted;
-  private long nextSeed;
-  private long nextWalk;
-  private long handedOut;
 
   Corpus(long firstSeed) {
     this(firstSeed, 1, List.of());
@@ -47,8 +69,8 @@ public final class Corpus {
    * @param earlier trials to run first
    */
   public Corpus(long firstSeed, long step, Collection<SeedPath> earlier) {
-    this.nextSeed = firstSeed;
-    this.nextWalk = firstSeed;
+    this.timed = new Pool(SeedPath.Kind.TIMED, firstSeed);
+    this.walks = new Pool(SeedPath.Kind.WALK, firstSeed);
     this.step = step;
     this.earlier = new ArrayDeque<>(earlier);
   }
@@ -58,10 +80,7 @@ public final class Corpus {
     if (!earlier.isEmpty()) {
       return earlier.removeFirst();
     }
-    handedOut++;
-    return promising.isEmpty() || handedOut % 2 == 0
-        ? SeedPath.of(freshSeed())
-        : promising.removeLast();
+    return timed.next(2);
   }
 
   /** Returns the next walk, once all trials of an earlier exploration have run. */
@@ -69,7 +88,7 @@ public final class Corpus {
     if (!earlier.isEmpty()) {
       return earlier.removeFirst();
     }
-    return firstWalks.isEmpty() ? freshWalk() : firstWalks.remove(0);
+    return firstWalks.isEmpty() ? walks.next(4) : firstWalks.remove(0);
   }
 
   /**
@@ -78,20 +97,8 @@ public final class Corpus {
   synchronized void sortFirstWalks(long count, Comparator<SeedPath> order) {
     if (!hasSorted) {
       hasSorted = true;
-      Stream.generate(this::freshWalk).limit(count).sorted(order).forEach(firstWalks::add);
+      Stream.generate(walks::fresh).limit(count).sorted(order).forEach(firstWalks::add);
     }
-  }
-
-  private SeedPath freshWalk() {
-    SeedPath walk = SeedPath.ofWalk(nextWalk);
-    nextWalk += step;
-    return walk;
-  }
-
-  private long freshSeed() {
-    long seed = nextSeed;
-    nextSeed += step;
-    return seed;
   }
 
   /**
@@ -106,13 +113,14 @@ public final class Corpus {
 
   /** Adds the states that a trial reached; if some are new, queues mutations of the trial. */
   synchronized void add(SeedPath path, BitSet coverage) {
+    Pool pool = path.walks() ? walks : timed;
     BitSet fresh = (BitSet) coverage.clone();
-    fresh.andNot(seen);
+    fresh.andNot(pool.seen);
     if (fresh.isEmpty()) {
       return;
     }
-    seen.or(fresh);
-    if (path.walks()) {
+    pool.seen.or(fresh);
+    if (path.kind() == SeedPath.Kind.PROBE) {
       return;
     }
     fruitful.add(path);
@@ -120,20 +128,22 @@ public final class Corpus {
       return;
     }
     for (int change = 1; change <= MUTATIONS; change++) {
-      promising.addLast(path.changed(change));
+      pool.promising.addLast(path.changed(change));
     }
-    while (promising.size() > WAITING_MAX) {
-      promising.removeFirst();
+    while (pool.promising.size() > WAITING_MAX) {
+      pool.promising.removeFirst();
     }
   }
 
   /** Returns the number of waiting mutations. */
   synchronized int waiting() {
-    return promising.size();
+    return timed.promising.size() + walks.promising.size();
   }
 
   /** Returns the number of different states reached so far. */
   synchronized int states() {
-    return seen.cardinality();
+    BitSet all = (BitSet) timed.seen.clone();
+    all.or(walks.seen);
+    return all.cardinality();
   }
 }

@@ -56,6 +56,11 @@ public record ExplorationProgress(
         Optional.empty());
   }
 
+  /** Returns whether there were trials, and at least half of them had a verdict. */
+  public boolean isDecided() {
+    return seeds > 0 && 2 * coverage.undecided() <= seeds;
+  }
+
   /** Returns whether there were too few trials to conclude anything from finding nothing. */
   public boolean isTooShort() {
     return findings.isEmpty() && seeds < TRIALS_MIN;

@@ -13,19 +13,25 @@ import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.nemesis.LinkFault;
+import dev.ordeal.nemesis.PartitionFault;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Settings;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * The space of trials that an exploration draws from.
@@ -35,9 +41,17 @@ import java.util.SplittableRandom;
  * @param known all faults by name
  * @param nemesis the faults as given on the command line
  * @param faults the faults to draw from, each as on the command line
+ * @param nodes the size of every cluster; drawn if empty
+ * @param world the settings of the simulated world that no trial draws
  */
 public record ExplorationSpace(
-    Target target, WorkloadPlan workload, Faults known, String nemesis, List<String> faults) {
+    Target target,
+    WorkloadPlan workload,
+    Faults known,
+    String nemesis,
+    List<String> faults,
+    OptionalInt nodes,
+    Map<String, Object> world) {
   private static final String ALL = "all";
 
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */
@@ -53,6 +67,13 @@ public record ExplorationSpace(
   /** Copies the list. */
   public ExplorationSpace {
     faults = List.copyOf(faults);
+    world = Collections.unmodifiableMap(new TreeMap<>(world));
+  }
+
+  /** Creates a space in which trials draw their nodes and their world. */
+  public ExplorationSpace(
+      Target target, WorkloadPlan workload, Faults known, String nemesis, List<String> faults) {
+    this(target, workload, known, nemesis, faults, OptionalInt.empty(), Map.of());
   }
 
   /**
@@ -80,13 +101,15 @@ public record ExplorationSpace(
     if (isAll && target.simulated().isEmpty()) {
       faults.addAll(OF_PROGRAMS);
     }
-    if (isAll && target.changesMembers()) {
+    if (isAll
+        && target.changesMembers()
+        && simulation.capabilities(target).contains(Capability.LEAVE)) {
       faults.add(TrialParameters.LEAVE);
     }
     if (isAll) {
       faults.addAll(neededBy(bugOf(target), target, known));
     }
-    for (Fault fault : known.parse(nemesis)) {
+    for (Fault fault : known.parse(nemesis, RoleTarget.aims(target))) {
       boolean possible = simulation.capabilities(target).containsAll(fault.needs());
       Optional<String> refusal =
           possible
@@ -118,7 +141,8 @@ public record ExplorationSpace(
 
   private static boolean promises(Target target, Faults known, String fault) {
     return !(target instanceof SearchableTarget searchable)
-        || known.parse(fault).stream().allMatch(each -> searchable.unpromised(each).isEmpty());
+        || known.parse(fault, RoleTarget.aims(target)).stream()
+            .allMatch(each -> searchable.unpromised(each).isEmpty());
   }
 
   private static List<Variation<?>> variations(Target target) {
@@ -153,13 +177,68 @@ public record ExplorationSpace(
   }
 
   /**
-   * Returns the space with a setting of the target or workload changed, as {@link
-   * dev.ordeal.harness.Trial#set} does.
+   * Returns the space with a setting of the target, the workload or the world changed. A name that
+   * the target or workload has too needs {@code world.} before it.
    */
   public ExplorationSpace set(String name, String value) {
+    boolean isTaken =
+        target.settings().find(name).or(() -> workload.settings().find(name)).isPresent();
+    if (!isTaken && WorldSettings.has(name)) {
+      return withWorld(WorldSettings.parse(name, value, target));
+    }
     Trial trial = Trial.named("explore").target(target).on(new SimEnvironment());
     TrialPlan plan = trial.workload(workload).set(name, value).plan();
-    return of(plan.target(), plan.workload(), known, nemesis);
+    List<String> promised = of(plan.target(), plan.workload(), known, nemesis).faults;
+    return new ExplorationSpace(
+        plan.target(), plan.workload(), known, nemesis, promised, nodes, world);
+  }
+
+  ExplorationSpace withWorld(Map<String, Object> settings) {
+    Map<String, Object> all = new TreeMap<>(world);
+    all.putAll(settings);
+    return new ExplorationSpace(target, workload, known, nemesis, faults, nodes, all);
+  }
+
+  /**
+   * Returns the space of clusters with this many nodes.
+   *
+   * @throws IllegalArgumentException with one line, if the target has no such cluster
+   */
+  public ExplorationSpace withNodes(int count) {
+    TrialPlan plan =
+        Trial.named("explore")
+            .target(target)
+            .on(new SimEnvironment())
+            .workload(workload)
+            .nemesis("none")
+            .nodes(count)
+            .plan();
+    Optional<String> refusal = Trial.refusal(plan);
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+    return new ExplorationSpace(
+        target, workload, known, nemesis, faults, OptionalInt.of(count), world);
+  }
+
+  /** Returns the size of a cluster for which this size was drawn. */
+  int size(int drawn) {
+    return target.nodeNames(nodes.orElse(target.replicates() ? drawn : 1)).size();
+  }
+
+  /**
+   * Returns the settings that a trial has drawn and that differ from the default, as {@code
+   * name=value}.
+   */
+  public List<String> drawnSettings(TrialPlan plan) {
+    Map<String, Object> drawn = new LinkedHashMap<>(plan.environment().settings());
+    drawn.keySet().removeIf(name -> world.containsKey(name) || !WorldSettings.isDrawn(name));
+    Map<String, Object> ofTarget = plan.target().settings().changes();
+    variations(target).stream()
+        .map(Variation::setting)
+        .filter(each -> !target.settings().isGiven(each) && ofTarget.containsKey(each.name()))
+        .forEach(each -> drawn.put(each.name(), ofTarget.get(each.name())));
+    return drawn.entrySet().stream().map(Object::toString).toList();
   }
 
   /** Returns whether the simulation runs whole programs, which have no random conditions. */
@@ -169,12 +248,25 @@ public record ExplorationSpace(
 
   /** Returns whether its nodes are Java programs. */
   public boolean isOfJavaPrograms() {
-    return isOfPrograms() && !isOfMessagePrograms();
+    return SimEnvironment.runsJavaPrograms(target);
   }
 
   /** Returns whether its nodes speak over standard input and output. */
   boolean isOfMessagePrograms() {
     return target.messageProgram().isPresent();
+  }
+
+  /** Returns the faults that timed trials draw from. A single node has no links. */
+  List<String> timedFaults() {
+    return size(3) > 1
+        ? faults
+        : faults.stream()
+            .filter(
+                each ->
+                    known.parse(each, RoleTarget.aims(target)).stream()
+                        .noneMatch(
+                            fault -> fault instanceof PartitionFault || fault instanceof LinkFault))
+            .toList();
   }
 
   /** Returns the faults that walks draw from; none if none of them takes a node out. */
@@ -186,7 +278,7 @@ public record ExplorationSpace(
                     faults.contains(each)
                         || faults.contains(each.split(":", -1)[0])
                         || isImplied(each))
-            .filter(each -> target.replicates() || !List.of("partition", "delay").contains(each))
+            .filter(each -> size(3) > 1 || !List.of("partition", "delay").contains(each))
             .toList();
     return usable.stream().anyMatch(WalkText.WAYS::contains) ? usable : List.of();
   }
@@ -207,10 +299,7 @@ public record ExplorationSpace(
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()
-        || (!walkFaults().isEmpty()
-            && isOfJavaPrograms()
-            && !(target instanceof RoleTarget)
-            && number % SCHEDULE_EVERY != 0);
+        || (!walkFaults().isEmpty() && isOfJavaPrograms() && number % SCHEDULE_EVERY != 0);
   }
 
   /** Returns how fast things happen in its trials. */
@@ -218,8 +307,7 @@ public record ExplorationSpace(
     if (isOfMessagePrograms()) {
       return Pace.MESSAGES;
     }
-    Pace pace = isOfPrograms() ? Pace.PROGRAMS : Pace.MODELS;
-    return target.replicates() ? pace : pace.ofSingleNodes();
+    return isOfPrograms() ? Pace.PROGRAMS : Pace.MODELS;
   }
 
   /** Returns the planted bug, if any. */
@@ -278,6 +366,9 @@ public record ExplorationSpace(
         .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     settings.remove(PLANT);
     settings.putAll(workload.settings().changes());
+
+    world.forEach((name, value) -> settings.put(WorldSettings.PREFIX + name, value));
+    nodes.ifPresent(count -> command.append(" --nodes ").append(count));
     Secrets.masked(settings)
         .forEach(
             (name, value) -> command.append(" --set " + TrialCommand.quoted(name + "=" + value)));
@@ -287,10 +378,14 @@ public record ExplorationSpace(
     return command.append(UserClassPath.option()).toString();
   }
 
-  /** Returns the target with this layout; one without such settings stays unchanged. */
+  /**
+   * Returns the built-in store with this layout. Other targets may mean anything by these names.
+   */
   Target target(int partitions, int replicas) {
-    return target.with(
-        changed(target.settings(), Map.of("partitions", partitions, "replicas", replicas)));
+    return target.name().equals("paxos")
+        ? target.with(
+            changed(target.settings(), Map.of("partitions", partitions, "replicas", replicas)))
+        : target;
   }
 
   /** Returns the workload with this load; one without such settings stays unchanged. */

@@ -1,17 +1,15 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,9 +20,6 @@ import java.util.function.Predicate;
  */
 public final class Explorer {
   private static final long PROGRESS_MILLIS = 1_000;
-
-  /** Among this many first walks, those of three nodes run first: they cost half as much. */
-  private static final long SORTED_WALKS = 24;
 
   private static final long OTHER_KIND_NANOS = 15_000_000_000L;
 
@@ -52,14 +47,17 @@ public final class Explorer {
     }
   }
 
-  private final ExplorationSpace space;
+  private final Strategy strategy;
   private final Bounds bounds;
-  private final Corpus corpus;
-  private final ShortCut simulator;
+  private final SearchRunner runner;
   private final long startNanos = System.nanoTime();
   private final List<Finding> findings = new ArrayList<>();
   private Coverage coverage = Coverage.NONE;
-  private final AtomicLong chosen = new AtomicLong();
+
+  /** The new failures that are being repeated. */
+  private final List<Failure> pending = new ArrayList<>();
+
+  private SearchListener trialListener = SearchListener.NONE;
   private Predicate<ExplorationProgress> isEnough = progress -> false;
   private BiPredicate<SeedPath, Failure> isWanted = (path, failure) -> true;
   private boolean isCutOff;
@@ -73,10 +71,14 @@ public final class Explorer {
 
   /** Prepares an exploration that runs its trials with this simulator. */
   public Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
-    this.space = space;
+    this(new ClusterStrategy(space, corpus, bounds.seeds()), bounds, simulator);
+  }
+
+  /** Prepares a search with any strategy. */
+  public Explorer(Strategy strategy, Bounds bounds, TrialSimulator simulator) {
+    this.strategy = strategy;
     this.bounds = bounds;
-    this.simulator = new ShortCut(space, simulator);
-    this.corpus = corpus;
+    this.runner = new SearchRunner(strategy::isFixed, simulator);
   }
 
   /**
@@ -137,6 +139,12 @@ public final class Explorer {
     return this;
   }
 
+  /** Tells a listener of each failure when it is seen. */
+  public Explorer telling(SearchListener listener) {
+    trialListener = listener;
+    return this;
+  }
+
   static boolean hasBothKinds(ExplorationProgress progress) {
     boolean other = progress.findings().stream().anyMatch(each -> !each.failure().isWrongAnswer());
     return progress.findings().stream()
@@ -147,7 +155,7 @@ public final class Explorer {
   /** Explores, as {@link #run(ExplorationSpace, Bounds, Consumer)} does. */
   public ExplorationProgress run(Consumer<ExplorationProgress> listener)
       throws TrialException, InterruptedException {
-    corpus.sortFirstWalks(Math.min(SORTED_WALKS, bounds.seeds()), WalkParameters.smallFirst(space));
+
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < bounds.threads(); i++) {
       Thread thread = new Thread(this::work, "ordeal-explore-" + i);
@@ -161,7 +169,7 @@ public final class Explorer {
           TimeUnit.MILLISECONDS.timedJoin(thread, PROGRESS_MILLIS);
           listener.accept(progress());
           if (cutsOff()) {
-            threads.forEach(Thread::interrupt);
+            runner.abort();
           }
         }
       }
@@ -178,17 +186,10 @@ public final class Explorer {
     return progress();
   }
 
-  /**
-   * Returns whether to abort the running trials, since a trial of a Java program can take a minute.
-   * At least one trial must finish first, or the exploration would have no result; and a failure
-   * that is being repeated must not get lost.
-   */
+  /** At least one trial must finish, or the exploration would have no result. */
   private synchronized boolean cutsOff() {
-    boolean isLate = System.nanoTime() - startNanos > bounds.time().toNanos();
-    boolean now =
-        isLate && !isCutOff && finished > 0 && space.isOfJavaPrograms() && !simulator.isRepeating();
-    isCutOff |= now;
-    return now;
+    isCutOff = finished > 0 && System.nanoTime() - startNanos > bounds.time().toNanos();
+    return isCutOff;
   }
 
   private synchronized void stop() {
@@ -199,8 +200,9 @@ public final class Explorer {
     SeedPath path = null;
     try {
       while (more()) {
-        path = space.walksAt(chosen.incrementAndGet()) ? corpus.nextWalk() : corpus.next();
-        explore(path);
+        Strategy.Choice trial = strategy.next();
+        path = trial.path();
+        explore(trial);
       }
     } catch (RuntimeException | Error e) {
       // If the thread just ended, the exploration would report "nothing found".
@@ -208,13 +210,23 @@ public final class Explorer {
     }
   }
 
-  private void explore(SeedPath path) {
+  private void explore(Strategy.Choice trial) {
+    SeedPath path = trial.path();
     try {
-      SimulatedTrial run = simulator.run(path, path.plan(space), failure -> isNew(path, failure));
-      corpus.add(path, run.footprint());
-      done(path, run);
+      RunOutcome seen = runner.run(trial, failure -> isNew(path, failure), trialListener);
+      if (seen.failure().isPresent() && claim(path, seen.failure().get())) {
+        try {
+          done(path, runner.repeat(path, seen, trialListener), /* isRepeated= */ true);
+        } finally {
+          release(seen.failure().get());
+        }
+      } else {
+        done(path, seen, /* isRepeated= */ false);
+      }
     } catch (TrialException e) {
-      done(path, e);
+      brokeOff(e);
+    } catch (IOException | InterruptedException e) {
+      brokeOff(new TrialException(TrialException.Kind.FAILED, e.getMessage(), e));
     }
   }
 
@@ -230,26 +242,38 @@ public final class Explorer {
     return more;
   }
 
-  private synchronized void done(SeedPath path, SimulatedTrial run) {
+  private synchronized void done(SeedPath path, RunOutcome outcome, boolean isRepeated) {
     finished++;
-    events += run.trace().events();
-    simulatedNanos += run.endedAtNanos();
-    coverage = path.walks() ? coverage.with(run.course()) : coverage;
-    if (run.verdict().status() == Verdict.Status.UNKNOWN) {
-      coverage = coverage.withUndecided(path);
+    outcome
+        .run()
+        .ifPresent(
+            run -> {
+              strategy.learn(path, run);
+              events += run.trace().events();
+              simulatedNanos += run.endedAtNanos();
+              coverage = coverage.with(path, run);
+            });
+
+    if (outcome.failure().isPresent()) {
+      failed++;
+      Failure failure = outcome.failure().get();
+      if (isRepeated && isNew(path, failure)) {
+        Finding.Catcher catcher =
+            outcome.run().map(Finding.Catcher::of).orElse(Finding.Catcher.INVARIANT);
+        findings.add(
+            new Finding(
+                path,
+                failure,
+                catcher,
+                finished,
+                System.nanoTime() - startNanos,
+                runner.newClassesSince().isEmpty()));
+      }
     }
-    Failure.of(run).ifPresent(failure -> found(path, failure, Finding.Catcher.of(run)));
   }
 
-  private synchronized void done(SeedPath path, TrialException e) {
-    if (isCutOff) {
-      return;
-    }
-    finished++;
-    Optional<Failure> failure = Failure.of(e);
-    if (failure.isPresent()) {
-      found(path, failure.get(), Finding.Catcher.INVARIANT);
-    } else {
+  private synchronized void brokeOff(TrialException e) {
+    if (!isCutOff || e.kind() != TrialException.Kind.INTERRUPTED) {
       harnessFailure = e;
     }
   }
@@ -259,13 +283,20 @@ public final class Explorer {
     crash = new IllegalStateException("the harness failed " + where + ": " + e, e);
   }
 
-  private void found(SeedPath path, Failure failure, Finding.Catcher catcher) {
-    failed++;
-    if (isNew(path, failure)) {
-      long nanos = System.nanoTime() - startNanos;
-      findings.add(
-          new Finding(path, failure, catcher, finished, nanos, simulator.givenUpAt().isEmpty()));
+  /**
+   * Returns whether this thread is to repeat a failure. If another one is repeating its like, this
+   * waits for the result.
+   */
+  private synchronized boolean claim(SeedPath path, Failure failure) throws InterruptedException {
+    while (pending.stream().anyMatch(failure::isLike)) {
+      wait();
     }
+    return isNew(path, failure) && pending.add(failure);
+  }
+
+  private synchronized void release(Failure failure) {
+    pending.remove(failure);
+    notifyAll();
   }
 
   private synchronized boolean isNew(SeedPath path, Failure failure) {
@@ -279,10 +310,10 @@ public final class Explorer {
         simulatedNanos,
         events,
         System.nanoTime() - startNanos,
-        corpus.states(),
+        strategy.states(),
         failed,
         findings,
         coverage,
-        simulator.givenUpAt());
+        runner.newClassesSince());
   }
 }

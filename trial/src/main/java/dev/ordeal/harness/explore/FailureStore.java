@@ -3,17 +3,18 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
-import dev.ordeal.harness.scenario.ScenarioTrial;
-import dev.ordeal.harness.scenario.Shrinking;
-import dev.ordeal.harness.scenario.StepShrinking;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,34 +24,45 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Stores the findings of an exploration: repeats the trial with a run directory and a report, and
- * adds the shrunk scenario.
+ * Stores the failures of a search. Each gets a run with a report, and a scenario file that holds
+ * the simplest failing scenario at any time.
  */
 public final class FailureStore {
   /** The name of the file with the shrunk scenario in the run directory. */
   public static final String SCENARIO = "shrunk.scenario";
 
+  private static final String UNFINISHED = "Found by exploration; shrinking has not ended.";
+
   private final ExplorationSpace space;
   private final Path store;
   private final int attempts;
+  private final Map<SeedPath, Stored> stored = new ConcurrentHashMap<>();
 
   /**
    * A stored finding.
    *
    * @param directory the run directory
-   * @param scenario the shrunk scenario; empty if the cluster never became ready, so that nothing
-   *     happened, or if a Java program takes another course when operations and faults come from a
-   *     scenario
+   * @param scenario the shrunk scenario; empty if a Java program takes another course when
+   *     operations and faults come from a scenario
+   * @param shrunk the same, with how it fails
    */
-  public record Kept(Path directory, Optional<Scenario> scenario) {}
+  public record Kept(
+      Path directory, Optional<Scenario> scenario, Optional<Shrinker.Shrunk> shrunk) {
+    /** Creates one whose scenario does not come from shrinking. */
+    public Kept(Path directory, Optional<Scenario> scenario) {
+      this(directory, scenario, Optional.empty());
+    }
+  }
 
   /** Receives each finding as soon as it is stored. Calls never overlap. */
   @FunctionalInterface
@@ -59,7 +71,7 @@ public final class FailureStore {
     void kept(Finding finding, Kept kept) throws IOException;
   }
 
-  private record Shrunk(Scenario scenario, Failure failure) {}
+  private record Stored(RunDirectory run, RunOutcome outcome) {}
 
   /**
    * Creates a store for findings in a space.
@@ -74,17 +86,65 @@ public final class FailureStore {
 
   /** Returns the plan that repeats a trial with a run directory. */
   public TrialPlan plan(SeedPath path) {
-    return path.plan(space)
-        .change()
+    return named(path, path.plan(space));
+  }
+
+  private TrialPlan named(SeedPath path, TrialPlan plan) {
+    return plan.change()
         .name(ExplorationSpace.runs(space.bug()))
         .store(store)
-        .origin(command(path))
+        .origin(command(path, plan))
         .plan();
   }
 
   /** Returns the command line that replays a trial. */
   public String command(SeedPath path) {
-    return space.replayCommand() + " " + path;
+    return stored.containsKey(path)
+        ? command(path, stored.get(path).outcome().plan())
+        : space.replayCommand() + " " + path;
+  }
+
+  private String command(SeedPath path, TrialPlan plan) {
+    return space.replayCommand()
+        + (Liveness.of(plan.environment()).confirmsStalls() ? " " : " --set confirmStalls=false ")
+        + path;
+  }
+
+  /**
+   * Stores a trial that has failed. Its scenario is on disk before the trial runs again.
+   *
+   * @param written told the run's directory at that moment
+   * @return the trace of the stored run; empty if it has none that repeats
+   */
+  public Optional<Trace> store(
+      SeedPath path, RunOutcome failed, TrialSimulator simulator, Consumer<Path> written)
+      throws TrialException {
+    TrialListener keeper =
+        new TrialListener() {
+          @Override
+          public void planned(TrialPlan planned, Path directory) {
+            try {
+              stored.put(path, new Stored(RunDirectory.open(directory), failed));
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+            write(path, new Shrinker.Shrunk(failed.scenario(), failed, false), UNFINISHED);
+            written.accept(directory);
+          }
+        };
+    TrialPlan plan = named(path, failed.plan());
+    try {
+      return failed.run().isPresent()
+          ? simulator.storeAgain(plan, keeper, failed.run().get().trace()).trace()
+          : simulator.store(plan, keeper).trace();
+    } catch (UncheckedIOException e) {
+      throw new TrialException(TrialException.Kind.FAILED, e.getCause().getMessage(), e);
+    } catch (TrialException e) {
+      if (Failure.of(e).isEmpty()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   /**
@@ -126,11 +186,11 @@ public final class FailureStore {
         Callable<Kept> task =
             () -> {
               long until = System.nanoTime() + limit.apply(finding).toNanos();
-              Kept stored = keep(finding, () -> System.nanoTime() > until, simulator);
+              Kept done = keep(finding, () -> System.nanoTime() > until, simulator);
               synchronized (this) {
-                listener.kept(finding, stored);
+                listener.kept(finding, done);
               }
-              return stored;
+              return done;
             };
         tasks.put(finding, pool.submit(task));
       }
@@ -155,111 +215,57 @@ public final class FailureStore {
   /** Stores a finding, using a simulator whose workers may already be running. */
   public Kept keep(Finding finding, BooleanSupplier enough, TrialSimulator simulator)
       throws TrialException, IOException {
-    TrialPlan plan = plan(finding.path());
-    RunDirectory[] run = new RunDirectory[1];
-    TrialListener directory =
-        new TrialListener() {
-          @Override
-          public void planned(TrialPlan planned, Path path) {
-            try {
-              run[0] = RunDirectory.open(path);
-            } catch (IOException e) {
-              throw new IllegalStateException("cannot open the new run directory " + path, e);
-            }
-          }
-        };
+    SeedPath path = finding.path();
+    TrialSimulator quick = finding.quickest(simulator);
+    if (!stored.containsKey(path) || !stored.get(path).outcome().shows(finding.failure())) {
+      RunOutcome again = RunOutcome.unconfirmed(path.plan(space), quick::run);
+      store(
+          path,
+          again.shows(finding.failure()) && !again.isStall()
+              ? again
+              : RunOutcome.of(path.plan(space), quick::run),
+          simulator,
+          directory -> {});
+    }
+    Stored whole = stored.get(path);
+    int threads = path.walks() ? 1 : Runtime.getRuntime().availableProcessors();
     try {
-      Optional<SimulatedTrial> walk =
-          finding.path().walks() ? walkAgain(plan, finding, simulator) : Optional.empty();
-      Optional<Shrunk> shrunk = Optional.empty();
-      TrialResult result;
-      if (walk.isPresent()) {
-        shrunk = shrinkWalk(plan, walk.get(), finding, enough, simulator);
-        result = simulator.storeAgain(plan, directory, walk.get().trace());
-      } else {
-        result = simulator.store(plan, directory);
-      }
-      if (!finding.path().walks()) {
-        shrunk =
-            shrink(plan, result, finding, enough, simulator)
-                .map(scenario -> new Shrunk(scenario, finding.failure()));
-      }
+      Optional<Shrinker.Shrunk> shrunk =
+          whole.outcome().failure().isEmpty()
+              ? Optional.empty()
+              : Shrinker.shrink(
+                  whole.outcome(),
+                  new Shrinker.Limits(attempts, enough, threads),
+                  quick,
+                  simulator,
+                  each -> write(path, each, UNFINISHED));
       if (shrunk.isPresent()) {
-        result.run().write(result.run().path().resolve(SCENARIO), text(shrunk.get(), finding));
+        write(path, shrunk.get(), "Found by exploration and shrunk.");
+      } else if (space.isOfPrograms()) {
+        Files.delete(whole.run().path().resolve(SCENARIO));
+      } else {
+        throw new TrialException(
+            TrialException.Kind.FAILED,
+            "the scenario of seed %s does not show %s".formatted(path, finding.failure().kind()));
       }
-      return new Kept(result.run().path(), shrunk.map(Shrunk::scenario));
-    } catch (TrialException e) {
-      if (e.kind() == TrialException.Kind.NEVER_READY) {
-        return new Kept(run[0].path(), Optional.empty());
-      }
-      throw e;
+      return new Kept(whole.run().path(), shrunk.map(Shrinker.Shrunk::scenario), shrunk);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
   }
 
-  private Optional<Scenario> shrink(
-      TrialPlan plan,
-      TrialResult result,
-      Finding finding,
-      BooleanSupplier enough,
-      TrialSimulator simulator)
-      throws TrialException {
-    Scenario whole = Scenario.of(plan, result.history(), Optional.of(finding.failure().kind()));
-    Scenario shrunk = Shrinking.of(whole, attempts, enough, finding.quickest(simulator));
-    // Make sure that the stored scenario fails as stated.
-    SimulatedTrial last = ScenarioTrial.run(shrunk, simulator);
-    if (Failure.of(last).map(Failure::kind).equals(shrunk.expected())) {
-      return Optional.of(shrunk);
-    }
-    if (plan.target().simulated().isPresent()) {
-      throw new TrialException(
-          TrialException.Kind.FAILED,
-          "the shrunk scenario of seed %s does not show %s"
-              .formatted(finding.path(), finding.failure().kind()));
-    }
-    return Optional.empty();
-  }
-
-  /** Runs a walk again; empty if that does not give a history with its failure. */
-  private static Optional<SimulatedTrial> walkAgain(
-      TrialPlan plan, Finding finding, TrialSimulator simulator) throws TrialException {
+  private void write(SeedPath path, Shrinker.Shrunk shrunk, String state) {
+    List<String> title = new ArrayList<>(List.of(state + " The original trial: " + command(path)));
+    shrunk
+        .outcome()
+        .failure()
+        .flatMap(failure -> failure.words().lines().findFirst())
+        .ifPresent(title::add);
+    RunDirectory run = stored.get(path).run();
     try {
-      return Optional.of(finding.quickest(simulator).run(plan))
-          .filter(run -> shown(run, finding).isPresent());
-    } catch (TrialException e) {
-      if (e.kind() != TrialException.Kind.NEVER_READY) {
-        throw e;
-      }
-      return Optional.empty();
+      run.write(run.path().resolve(SCENARIO), ScenarioText.of(shrunk.scenario(), title));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-  }
-
-  /** Returns the shortest scenario that fails with new classes too. */
-  private static Optional<Shrunk> shrinkWalk(
-      TrialPlan plan,
-      SimulatedTrial failed,
-      Finding finding,
-      BooleanSupplier enough,
-      TrialSimulator simulator)
-      throws TrialException {
-    List<Scenario> failing = StepShrinking.of(plan, failed, enough, finding.quickest(simulator));
-    for (int i = failing.size() - 1; i >= 0; i--) {
-      Optional<Failure> failure = shown(ScenarioTrial.run(failing.get(i), simulator), finding);
-      if (failure.isPresent()) {
-        return Optional.of(new Shrunk(failing.get(i), failure.get()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<Failure> shown(SimulatedTrial run, Finding finding) {
-    return Failure.of(run).filter(finding.failure()::isShownBy);
-  }
-
-  private String text(Shrunk shrunk, Finding finding) {
-    return ScenarioText.of(
-        shrunk.scenario(),
-        List.of(
-            "Found by exploration and shrunk. The original trial: " + command(finding.path()),
-            shrunk.failure().words().lines().findFirst().orElse("")));
   }
 }

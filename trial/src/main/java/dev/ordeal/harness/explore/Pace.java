@@ -50,9 +50,4 @@ record Pace(
           List.of(5, 10, 20, 40),
           List.of(1_000, 2_000, 5_000),
           List.of(1_000, 2_000, 4_000));
-
-  /** Returns the same with one node in each cluster. */
-  Pace ofSingleNodes() {
-    return new Pace(List.of(1), seconds, rates, timeoutMillis, intervalMillis);
-  }
 }

@@ -7,21 +7,36 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Identifies a trial of an exploration by the seed that its parameters are drawn from and the
  * mutations applied to them since. Written {@code 4711} or {@code 4711.3.1}. The same sources
- * always derive the same trial from it. A walk has no mutations, and is written {@code w4711}.
+ * always derive the same trial from it. A walk is written {@code w4711}, and the probe of a search
+ * {@code p4711}.
  *
  * @param seed the seed of the original parameters
  * @param changes the number of each mutation, in order
- * @param walks whether it is a walk
  */
-public record SeedPath(long seed, List<Integer> changes, boolean walks) {
-  private static final Pattern FORM = Pattern.compile("(?:w(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
+public record SeedPath(long seed, List<Integer> changes, Kind kind) {
+  private static final Pattern FORM =
+      Pattern.compile("(?:w|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
+
+  /** How the trial chooses its faults. */
+  public enum Kind {
+    WALK("w"),
+    PROBE("p"),
+    TIMED("");
+    private final String prefix;
+
+    Kind(String prefix) {
+      this.prefix = prefix;
+    }
+  }
 
   /** Copies the list. */
   public SeedPath {
@@ -31,6 +46,16 @@ public record SeedPath(long seed, List<Integer> changes, boolean walks) {
   /** Creates the path of a trial with a random schedule. */
   public SeedPath(long seed, List<Integer> changes) {
     this(seed, changes, false);
+  }
+
+  /** Creates the path of a walk, or of a trial with a random schedule. */
+  public SeedPath(long seed, List<Integer> changes, boolean walks) {
+    this(seed, changes, walks ? Kind.WALK : Kind.TIMED);
+  }
+
+  /** Returns whether its trial takes steps. */
+  public boolean walks() {
+    return kind != Kind.TIMED;
   }
 
   /** Returns the path of a walk. */
@@ -64,38 +89,55 @@ public record SeedPath(long seed, List<Integer> changes, boolean walks) {
           "'%s' is not a seed of an exploration: expected e.g. 4711, 4711.3.1 or w4711"
               .formatted(text));
     }
-    if (text.startsWith("w")) {
-      return ofWalk(Long.parseLong(text.substring(1)));
-    }
-    List<String> parts = Arrays.asList(text.split("\\.", -1));
+    Kind kind =
+        Stream.of(Kind.values())
+            .filter(each -> text.startsWith(each.prefix))
+            .findFirst()
+            .orElseThrow();
+    List<String> parts = Arrays.asList(text.substring(kind.prefix.length()).split("\\.", -1));
     return new SeedPath(
         Long.parseLong(parts.get(0)),
-        parts.subList(1, parts.size()).stream().map(Integer::valueOf).toList());
+        parts.subList(1, parts.size()).stream().map(Integer::valueOf).toList(),
+        kind);
   }
 
   /** Returns the path with another mutation. */
   SeedPath changed(int number) {
     List<Integer> more = new ArrayList<>(changes);
     more.add(number);
-    return new SeedPath(seed, more);
+    return new SeedPath(seed, more, kind);
   }
 
   /** Derives the plan of the trial. */
   TrialPlan plan(ExplorationSpace space) {
-    if (walks && space.walkFaults().isEmpty()) {
+    if (walks() && space.walkFaults().isEmpty()) {
       throw new IllegalArgumentException(
           "a walk needs one of the faults " + String.join(", ", WalkText.WAYS));
     }
-    return walks ? WalkParameters.plan(space, seed) : parameters(space).plan(space);
+    return switch (kind) {
+      case TIMED -> parameters(space).plan(space);
+      case WALK ->
+          mutated(
+                  WalkParameters.draw(new SplittableRandom(seed), space),
+                  (walk, random) -> walk.changed(random, space))
+              .plan(space);
+      case PROBE -> SystemProbe.plan(space, seed);
+    };
   }
 
   /** Derives the parameters of the trial. */
   TrialParameters parameters(ExplorationSpace space) {
-    TrialParameters parameters = TrialParameters.draw(new SplittableRandom(seed), space);
+    return mutated(
+        TrialParameters.draw(new SplittableRandom(seed), space),
+        (trial, random) -> trial.changed(random, space));
+  }
+
+  private <P> P mutated(P drawn, BiFunction<P, SplittableRandom, P> mutation) {
+    P parameters = drawn;
     long mixed = seed;
     for (int change : changes) {
       mixed = mixed * 0x9E37_79B9_7F4A_7C15L + change;
-      parameters = parameters.changed(new SplittableRandom(mixed), space);
+      parameters = mutation.apply(parameters, new SplittableRandom(mixed));
     }
     return parameters;
   }
@@ -104,6 +146,6 @@ public record SeedPath(long seed, List<Integer> changes, boolean walks) {
   public String toString() {
     return changes.stream()
         .map(each -> "." + each)
-        .collect(Collectors.joining("", (walks ? "w" : "") + seed, ""));
+        .collect(Collectors.joining("", kind.prefix + seed, ""));
   }
 }

@@ -2,13 +2,15 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.environment.jvm.InterleavingKind;
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.Conditions;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.nemesis.Heal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
@@ -18,8 +20,7 @@ import java.util.SplittableRandom;
  * @param load the load of the clients
  * @param nemesis the faults and their frequency
  * @param heal the nodes to heal at the end
- * @param world the quality of the simulated network and disks; for Java programs, how their threads
- *     take turns
+ * @param world the quality of the simulated network and disks
  * @param seconds the time limit
  * @param seed the seed of the trial
  */
@@ -28,14 +29,14 @@ record TrialParameters(
     Load load,
     Nemesis nemesis,
     Heal heal,
-    SimEnvironment world,
+    Environment world,
     int seconds,
     long seed) {
 
   /** The number of nodes, of groups, and of members of a group. */
   record Cluster(int nodes, int partitions, int replicas) {
-    static Cluster draw(SplittableRandom random, Pace pace) {
-      int nodes = oneOf(random, pace.nodes());
+    static Cluster draw(SplittableRandom random, ExplorationSpace space) {
+      int nodes = space.size(oneOf(random, space.pace().nodes()));
       return new Cluster(
           nodes, oneOf(random, 1, 1, 2, 4, 8), Math.min(nodes, oneOf(random, 3, 3, 3, 5)));
     }
@@ -83,9 +84,9 @@ record TrialParameters(
 
   static TrialParameters draw(SplittableRandom random, ExplorationSpace space) {
     return new TrialParameters(
-        Cluster.draw(random, space.pace()),
+        Cluster.draw(random, space),
         Load.draw(random, space.pace()),
-        Nemesis.draw(random, space.faults(), space.pace()),
+        Nemesis.draw(random, space.timedFaults(), space.pace()),
         heal(random, space),
         world(random, space),
         seconds(random, space),
@@ -96,9 +97,9 @@ record TrialParameters(
   TrialParameters changed(SplittableRandom random, ExplorationSpace space) {
     int which = random.nextInt(7);
     return new TrialParameters(
-        which == 0 ? Cluster.draw(random, space.pace()) : cluster,
+        which == 0 ? Cluster.draw(random, space) : cluster,
         which == 1 ? Load.draw(random, space.pace()) : load,
-        which == 2 ? Nemesis.draw(random, space.faults(), space.pace()) : nemesis,
+        which == 2 ? Nemesis.draw(random, space.timedFaults(), space.pace()) : nemesis,
         which == 3 ? heal(random, space) : heal,
         which == 4 ? world(random, space) : world,
         which == 5 ? seconds(random, space) : seconds,
@@ -114,13 +115,14 @@ record TrialParameters(
     return core && !space.isOfMessagePrograms() ? Heal.CORE : Heal.ALL;
   }
 
-  private static SimEnvironment world(SplittableRandom random, ExplorationSpace space) {
+  private static Environment world(SplittableRandom random, ExplorationSpace space) {
     int which = random.nextInt(4);
     if (space.isOfMessagePrograms()) {
       return new SimEnvironment();
     }
     if (space.isOfPrograms()) {
-      return new SimEnvironment(which < 2 ? InterleavingKind.PRIORITIES : InterleavingKind.RANDOM);
+      return SimEnvironment.drawnForPrograms(random)
+          .with(Map.of(WorldSettings.STEPS, ProgramWorld.DEFAULT.steps()));
     }
     return new SimEnvironment(
         switch (which) {
@@ -151,9 +153,11 @@ record TrialParameters(
   TrialPlan plan(ExplorationSpace space) {
     String faults = nemesis.faults().isEmpty() ? "none" : String.join(",", nemesis.faults());
     return Trial.named("explore")
-        .target(space.target(cluster.partitions(), cluster.replicas()))
-        .on(world)
-        .nodes(space.target().nodeNames(cluster.nodes()).size())
+        .target(
+            space.drawn(
+                space.target(cluster.partitions(), cluster.replicas()), new SplittableRandom(seed)))
+        .on(world.with(space.world()))
+        .nodes(cluster.nodes())
         .workload(space.workload(load.keys(), load.small() ? "small" : "unique"))
         .nemesis(faults, space.known())
         .heal(nemesis.faults().stream().anyMatch(MOVING_DATA::contains) ? Heal.ALL : heal)

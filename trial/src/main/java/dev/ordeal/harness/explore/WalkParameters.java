@@ -2,8 +2,11 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,32 +15,60 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** Draws the plan of a walk of an exploration. */
-final class WalkParameters {
+/**
+ * The parameters that an exploration varies from walk to walk.
+ *
+ * @param perKey how many operations each key gets
+ */
+record WalkParameters(
+    int nodes, List<String> faults, int perKey, Target target, Environment world, long seed) {
   private static final int ROUNDS = 12;
 
-  private WalkParameters() {}
-
-  static TrialPlan plan(ExplorationSpace space, long seed) {
-    SplittableRandom random = new SplittableRandom(seed);
+  static WalkParameters draw(SplittableRandom random, ExplorationSpace space) {
     int nodes = nodes(space, random);
     List<String> faults = faults(space.walkFaults(), random);
-    String nemesis = WalkText.WALK + ":" + ROUNDS + "," + String.join(",", faults);
     // On a new key, no later write can hide that this one was lost.
     boolean reads = space.workload().draw(0).functions().contains("read");
     int perKey = random.nextInt(4) == 0 || !reads ? 8 : 1;
+    return new WalkParameters(
+        nodes,
+        faults,
+        perKey,
+        space.drawn(space.target(1, nodes), random.split()),
+        world(space, random.split()).with(space.world()),
+        random.nextLong(1, Integer.MAX_VALUE));
+  }
+
+  /** Returns the same cluster with other steps, and perhaps other faults or another world. */
+  WalkParameters changed(SplittableRandom random, ExplorationSpace space) {
+    WalkParameters other = draw(random, space);
+    int which = random.nextInt(3);
+    return new WalkParameters(
+        nodes,
+        which == 0 ? other.faults : faults,
+        perKey,
+        target,
+        which == 1 ? other.world : world,
+        other.seed);
+  }
+
+  TrialPlan plan(ExplorationSpace space) {
+    return plan(space, WalkText.WALK + ":" + ROUNDS);
+  }
+
+  TrialPlan plan(ExplorationSpace space, String walk) {
     return Trial.named("explore")
-        .target(space.drawn(space.target(1, nodes), random.split()))
-        .on(world(space, random.split()))
+        .target(target)
+        .on(world)
         .nodes(nodes)
         .workload(space.workload(Map.of("keys", 1, "ops-per-key", perKey)))
-        .nemesis(NemesisText.parse(nemesis, space.known()))
+        .nemesis(NemesisText.parse(walk + "," + String.join(",", faults), space.known()))
         .timeLimit(Duration.ofHours(1))
-        .clients(2 * nodes)
+        .clients(2 * RoleTarget.servingClients(target, target.nodeNames(nodes)).size())
         .clientTimeout(
             Duration.ofSeconds(faults.stream().allMatch(WalkText.WAYS::contains) ? 2 : 6))
         .checkTimeout(Duration.ofSeconds(10))
-        .seed(random.nextLong(1, Integer.MAX_VALUE))
+        .seed(seed)
         .plan();
   }
 
@@ -48,7 +79,7 @@ final class WalkParameters {
 
   /** Must be the first draw of a walk, because {@link #smallFirst} repeats it. */
   private static int nodes(ExplorationSpace space, SplittableRandom random) {
-    return !space.target().replicates() ? 1 : random.nextInt(4) == 0 ? 5 : 3;
+    return space.size(random.nextInt(4) == 0 ? 5 : 3);
   }
 
   /** With few kinds of fault, a trial gets far with each. */

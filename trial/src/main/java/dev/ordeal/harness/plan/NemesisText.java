@@ -1,5 +1,6 @@
 package dev.ordeal.harness.plan;
 
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -152,5 +153,10 @@ public final class NemesisText {
             "%s ends after the time limit of %s".formatted(text(each), Durations.text(timeLimit)));
       }
     }
+  }
+
+  /** Returns whether the nemesis of a plan is a walk. */
+  public static boolean walks(TrialPlan plan) {
+    return WalkText.parse(plan.nemesis().text()).isPresent();
   }
 }

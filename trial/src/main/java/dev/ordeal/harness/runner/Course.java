@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import java.util.List;
 
@@ -13,6 +14,7 @@ import java.util.List;
  * @param eventKinds the kinds of events that the nodes of a walk had, in words
  * @param struckKinds those at which a fault landed
  * @param lateRecoveries each stall that ended by itself, in words
+ * @param serving which nodes answered clients
  */
 public record Course(
     List<ObservedViolation> violations,
@@ -20,7 +22,8 @@ public record Course(
     List<Taken> steps,
     List<String> eventKinds,
     List<String> struckKinds,
-    List<String> lateRecoveries) {
+    List<String> lateRecoveries,
+    Liveness.Serving serving) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -28,7 +31,7 @@ public record Course(
       List<Taken> steps,
       List<String> eventKinds,
       List<String> struckKinds) {
-    this(violations, doubts, steps, eventKinds, struckKinds, List.of());
+    this(violations, doubts, steps, eventKinds, struckKinds, List.of(), Liveness.Serving.ALL);
   }
 
   /** A line of a scenario, and when its step began. */

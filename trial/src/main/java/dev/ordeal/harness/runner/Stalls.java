@@ -1,9 +1,10 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.Violation;
-import dev.ordeal.harness.environment.Liveness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -51,5 +52,30 @@ final class Stalls {
 
   List<String> lateRecoveries() {
     return List.copyOf(lateRecoveries);
+  }
+
+  /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
+  static Course confirmedOnly(Course course, Liveness liveness) {
+    List<ObservedViolation> violations = new ArrayList<>();
+    List<String> doubts = new ArrayList<>(course.doubts());
+    for (ObservedViolation each : course.violations()) {
+      if (liveness.confirmsStalls() || !Standstill.isStall(each.violation().invariant())) {
+        violations.add(each);
+      } else {
+        doubts.add(
+            0,
+            "The cluster stalled, and with confirmStalls=false the trial did not wait: "
+                + each.violation().observed()
+                + ".");
+      }
+    }
+    return new Course(
+        violations,
+        doubts,
+        course.steps(),
+        course.eventKinds(),
+        course.struckKinds(),
+        course.lateRecoveries(),
+        course.serving());
   }
 }

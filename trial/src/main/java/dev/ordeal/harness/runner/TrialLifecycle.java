@@ -13,6 +13,7 @@ import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
@@ -465,7 +466,9 @@ public final class TrialLifecycle {
   }
 
   private TrialResult judge(RunDirectory run, Seen seen) throws TrialException, IOException {
-    List<ObservedViolation> violations = new ArrayList<>(seen.course().violations());
+
+    Course course = Stalls.confirmedOnly(seen.course(), Liveness.of(plan.environment()));
+    List<ObservedViolation> violations = new ArrayList<>(course.violations());
     violations.addAll(examine(run));
     maskNodes(run); // Only now, so that the target has judged what its nodes really wrote.
     tornDown.countDown();
@@ -473,8 +476,7 @@ public final class TrialLifecycle {
       listener.said("checking");
     }
     Verdict clients = seen.clients().isPresent() ? seen.clients().get() : checkClients(run);
-    Verdict verdict =
-        TrialVerdicts.of(script.workload(), clients, violations, seen.course().doubts());
+    Verdict verdict = TrialVerdicts.of(script.workload(), clients, violations, course.doubts());
     run.write(run.verdict(), VerdictJson.of(verdict));
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();

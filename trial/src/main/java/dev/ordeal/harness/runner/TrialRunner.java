@@ -370,7 +370,8 @@ final class TrialRunner {
         walked.steps(),
         walked.eventKinds(),
         walked.struckKinds(),
-        stalls.lateRecoveries());
+        stalls.lateRecoveries(),
+        serving());
   }
 
   private long timeoutNanos(String function) {
@@ -461,12 +462,15 @@ final class TrialRunner {
   private void finalPhase() {
     phase = "final reads";
     List<String> nodes = RoleTarget.servingClients(target, healed);
-    Serving serving = walker.map(Walker::serving).orElse(limits.liveness().serving());
-    if (serving == Serving.LEADER) {
+    if (serving() == Serving.LEADER) {
       clients.finishAtLeader(nodes, this::comeToRest);
     } else {
       clients.finish(nodes, this::comeToRest);
     }
+  }
+
+  private Serving serving() {
+    return walker.map(Walker::serving).orElse(limits.liveness().serving());
   }
 
   private void comeToRest() {

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
@@ -60,7 +62,12 @@ public record TrialScript(
     if (text.isPresent()) {
       List<String> nodes = plan.nodeNames();
       long until = plan.timeLimit().toNanos();
-      Walk walk = new RandomWalk(nodes, plan.target().groups(nodes), text.get(), until, seed);
+      List<List<String>> groups = plan.target().groups(nodes);
+      boolean isUnknown = !Liveness.of(plan.environment()).isOwedByMajority(plan.target());
+      Walk walk =
+          text.get().probes()
+              ? new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true)
+              : new RandomWalk(nodes, groups, text.get(), until, seed);
       // A walk has few operations, and each of them is there to prove something.
       return new TrialScript(
           drawn.withEvidence(Map.of()), Schedule.NONE, heal(plan), Optional.of(walk));

@@ -37,8 +37,13 @@ final class TrialVerdicts {
     Writes writes = new Writes(workload);
     history.events().forEach(succeeded::accept);
     history.events().forEach(faults::accept);
+
     history.events().forEach(writes::accept);
-    Verdict seen = workload.checker().check(history, budget);
+
+    Verdict checked = workload.checker().check(history, budget);
+    Verdict seen =
+        LostWrites.canTell(script, checked) ? LostWrites.named(checked, history) : checked;
+
     return of(
         workload,
         proven(seen, succeeded, writes, faults, workload),
@@ -61,6 +66,7 @@ final class TrialVerdicts {
     FaultEffects faults = new FaultEffects(script);
     Writes writes = new Writes(workload);
     try {
+
       KeyGroups groups =
           KeyGroups.of(
               history,
@@ -70,7 +76,14 @@ final class TrialVerdicts {
                 writes.accept(event);
               },
               faults::accept);
-      return proven(checker.checkGroups(groups, budget), succeeded, writes, faults, workload);
+
+      Verdict checked = checker.checkGroups(groups, budget);
+      Verdict seen =
+          LostWrites.canTell(script, checked)
+              ? LostWrites.named(checked, JsonlHistory.read(history))
+              : checked;
+      return proven(seen, succeeded, writes, faults, workload);
+
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

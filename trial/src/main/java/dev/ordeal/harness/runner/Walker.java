@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.WalkClients.Request;
@@ -13,7 +14,6 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
-import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -121,8 +121,7 @@ final class Walker implements Walk.Position {
     }
     boolean hasEvents =
         plan.environment() instanceof SimEnvironment
-            && plan.target().simulated().isEmpty()
-            && plan.target().messageProgram().isEmpty();
+            && SimEnvironment.runsJavaPrograms(plan.target());
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
           .filter(step -> step instanceof WalkStep.AtEvent || step instanceof WalkStep.PauseClients)

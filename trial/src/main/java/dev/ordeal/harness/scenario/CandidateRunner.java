@@ -2,183 +2,172 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 
 /**
- * Runs candidates of the shrinking on all cores to find out whether they still fail in the same
- * way. If a candidate passes with its own seed, other seeds are tried, because removing an event
- * shifts the remaining random choices, such as link delays and election timers.
- *
- * <p>If the failure is an invariant violation, a run ends with the first violation and the history
- * is not checked.
+ * Runs the candidates of a {@link Shrinker} within its limits, several at a time, and none twice.
  */
 final class CandidateRunner implements AutoCloseable {
-  /** The time limit of the checker; a short history needs milliseconds. */
-  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
-
   private static final long SPARE_NANOS = 100_000_000L;
 
-  private final String kind;
+  /** A candidate that reproduces the failure, and when in the trial it did. */
+  record Failing(Scenario scenario, RunOutcome outcome, long atNanos) {
+    static Failing of(Scenario scenario, RunOutcome outcome) {
+      return new Failing(
+          scenario, outcome, outcome.run().map(CandidateRunner::failedAt).orElse(0L));
+    }
 
-  /** Whether trials run in this JVM, where they can end at their first violation. */
-  private final boolean ofModels;
+    Failure failure() {
+      return outcome.failure().orElseThrow();
+    }
+  }
 
-  private final int runsMax;
-  private final BooleanSupplier enough;
+  private final Shrinker.Limits limits;
   private final TrialSimulator simulator;
-  private final int threads = Runtime.getRuntime().availableProcessors();
-  private final ExecutorService workers =
-      Executors.newFixedThreadPool(
-          threads,
-          work -> {
-            Thread thread = new Thread(work, "ordeal-shrink");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ExecutorService workers;
   private final AtomicInteger runs = new AtomicInteger();
+
+  /** Digests of the candidates that did not fail. */
+  private final Set<UUID> passed = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean interrupted;
   private boolean stopsAtTimeLimit;
 
-  CandidateRunner(
-      String kind,
-      boolean ofModels,
-      int runsMax,
-      BooleanSupplier enough,
-      TrialSimulator simulator) {
-    this.ofModels = ofModels;
-    this.kind = kind;
-    this.runsMax = runsMax;
-    this.enough = enough;
+  CandidateRunner(Shrinker.Limits limits, TrialSimulator simulator) {
+    this.limits = limits;
     this.simulator = simulator;
+    this.workers =
+        Executors.newFixedThreadPool(
+            limits.threads(),
+            work -> {
+              Thread thread = new Thread(work, "ordeal-shrink");
+              thread.setDaemon(true);
+              return thread;
+            });
   }
 
+  /** However late it is, the first candidate runs: it drops the lines after the failure. */
   boolean isExhausted() {
-    return runs.get() >= runsMax || enough.getAsBoolean();
+    return interrupted
+        || runs.get() >= limits.runs()
+        || (runs.get() > 0 && limits.enough().getAsBoolean());
   }
 
-  /**
-   * Sets whether the failure happens before the final phase, so that runs can end at the time
-   * limit.
-   */
+  boolean wasInterrupted() {
+    return interrupted;
+  }
+
+  /** Sets whether the failure comes before the final phase, so that runs can leave that out. */
   void stopAtTimeLimit(boolean inTime) {
     stopsAtTimeLimit = inTime;
+    passed.clear();
   }
 
   /** Returns whether runs end without the final phase. */
-  boolean stopsEarly() {
-    return stopsAtTimeLimit && isInvariant();
+  boolean stopsEarly(Failing best) {
+    return stopsAtTimeLimit && endsAtViolation(best.scenario(), best.failure());
   }
 
-  /**
-   * Returns the scenario with a seed for which it fails, or nothing if there is none. The result
-   * does not depend on the number of cores.
-   *
-   * @param seeds the number of seeds to try, starting with the scenario's own
-   */
-  Optional<Scenario> findFailing(Scenario scenario, int seeds) {
-    for (int first = 0; first < seeds && !isExhausted(); first += threads) {
-      List<Callable<Optional<Scenario>>> batch = new ArrayList<>();
-      for (int i = first; i < Math.min(seeds, first + threads); i++) {
-        Scenario candidate = seeded(scenario, i == 0 ? scenario.plan().seed() : i);
-        batch.add(() -> stillFails(candidate) ? Optional.of(candidate) : Optional.empty());
-      }
-      for (Optional<Scenario> each : all(batch)) {
-        if (each.isPresent()) {
-          return each;
+  /** A timed trial that runs in this JVM can end at its first violation, without the checker. */
+  private static boolean endsAtViolation(Scenario scenario, Failure failure) {
+    return !SimEnvironment.runsJavaPrograms(scenario.plan().target())
+        && scenario.steps().isEmpty()
+        && !failure.isWrongAnswer();
+  }
+
+  /** Returns the first variant that fails, whatever the number of threads. */
+  Optional<Failing> first(int count, IntFunction<Scenario> variants, Failure failure) {
+    try {
+      for (int first = 0; first < count && !isExhausted(); first += limits.threads()) {
+        List<Callable<Optional<Failing>>> batch = new ArrayList<>();
+        for (int i = first; i < Math.min(count, first + limits.threads()); i++) {
+          Scenario candidate = variants.apply(i);
+          batch.add(() -> once(candidate, failure));
+        }
+        for (Future<Optional<Failing>> each : workers.invokeAll(batch)) {
+          if (each.get().isPresent()) {
+            return each.get();
+          }
         }
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      interrupted = true;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a candidate could not be run: " + e.getCause(), e);
     }
     return Optional.empty();
   }
 
-  private static Scenario seeded(Scenario scenario, long seed) {
-    return scenario.with(scenario.plan().change().seed(seed).checkTimeout(CHECK_TIMEOUT).plan());
-  }
-
-  private List<Optional<Scenario>> all(List<Callable<Optional<Scenario>>> batch) {
-    try {
-      List<Optional<Scenario>> results = new ArrayList<>();
-      for (Future<Optional<Scenario>> each : workers.invokeAll(batch)) {
-        results.add(each.get());
-      }
-      return results;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return List.of();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a candidate could not be run: " + e.getCause(), e);
+  private Optional<Failing> once(Scenario candidate, Failure failure) {
+    UUID digest =
+        UUID.nameUUIDFromBytes(
+            ScenarioText.of(candidate, List.of()).getBytes(StandardCharsets.UTF_8));
+    if (passed.contains(digest)) {
+      return Optional.empty();
     }
-  }
-
-  /**
-   * Returns the time of the failure since the beginning of the trial; empty if it does not fail.
-   */
-  OptionalLong failedAt(Scenario scenario) {
     runs.incrementAndGet();
+    Optional<Failing> failing = Optional.empty();
     try {
-      if (isInvariant()) {
-        return SimulatedTrial.firstViolation(scenario.plan(), scenario.script(), Long.MAX_VALUE)
-            .filter(this::matches)
-            .map(each -> OptionalLong.of(each.timeNanos()))
-            .orElse(OptionalLong.empty());
-      }
-      SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
-      return Failure.of(run).filter(each -> each.kind().equals(kind)).isPresent()
-          ? OptionalLong.of(failedAt(run))
-          : OptionalLong.empty();
+      failing = run(candidate, failure);
     } catch (TrialException e) {
-      // For example because the cluster never became ready, which is another failure.
-      return OptionalLong.empty();
+      // Any other candidate that cannot run just does not reproduce the failure.
+      if (e.kind() == TrialException.Kind.INTERRUPTED) {
+        interrupted = true;
+      }
     }
+    if (failing.isEmpty()) {
+      passed.add(digest);
+    }
+    return failing;
   }
 
-  /** Returns when a client saw the failure of a run; else when it was seen inside, or its end. */
-  static long failedAt(SimulatedTrial run) {
-    if (run.clientsSaw() != Verdict.Status.INVALID && !run.violations().isEmpty()) {
+  private Optional<Failing> run(Scenario candidate, Failure failure) throws TrialException {
+    TrialPlan plan = candidate.plan();
+    if (endsAtViolation(candidate, failure)) {
+      long until = stopsAtTimeLimit ? plan.timeLimit().toNanos() + SPARE_NANOS : Long.MAX_VALUE;
+      RunOutcome same = new RunOutcome(plan, Optional.empty(), Optional.of(failure));
+      return SimulatedTrial.firstViolation(plan, candidate.script(), until)
+          .filter(first -> first.violation().invariant().equals(failure.kind()))
+          .map(first -> new Failing(candidate, same, first.timeNanos()));
+    }
+    RunOutcome outcome = RunOutcome.unconfirmed(plan, RunOutcome.Runner.of(candidate, simulator));
+    if (!outcome.shows(failure)) {
+      return Optional.empty();
+    }
+    // A walk keeps only the steps that it took.
+    Scenario taken =
+        candidate.steps().isEmpty()
+            ? candidate.with(outcome.plan()).expecting(outcome.failure().orElseThrow())
+            : outcome.scenario();
+    return Optional.of(Failing.of(taken, outcome));
+  }
+
+  /** Returns when an invariant failed or a client saw the failure; else the end of the run. */
+  private static long failedAt(SimulatedTrial run) {
+    if (!Failure.of(run).orElseThrow().isWrongAnswer()) {
       return run.violations().get(0).timeNanos();
     }
     return run.verdict() instanceof Verdict.Invalid invalid && invalid.counterexample() != null
         ? invalid.counterexample().unplaced().returnTime()
         : run.endedAtNanos();
-  }
-
-  private boolean isInvariant() {
-    return ofModels && !Failure.isOfClients(kind);
-  }
-
-  private boolean matches(ObservedViolation observed) {
-    return observed.violation().invariant().equals(kind);
-  }
-
-  private boolean stillFails(Scenario scenario) {
-    runs.incrementAndGet();
-    try {
-      if (isInvariant()) {
-        long until =
-            stopsAtTimeLimit ? scenario.plan().timeLimit().toNanos() + SPARE_NANOS : Long.MAX_VALUE;
-        return SimulatedTrial.firstViolation(scenario.plan(), scenario.script(), until)
-            .filter(this::matches)
-            .isPresent();
-      }
-      return Failure.of(ScenarioTrial.run(scenario, simulator))
-          .filter(each -> each.kind().equals(kind))
-          .isPresent();
-    } catch (TrialException e) {
-      return false;
-    }
   }
 
   @Override

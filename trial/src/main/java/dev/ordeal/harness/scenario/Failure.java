@@ -4,25 +4,25 @@ import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.runner.LostWrites;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.target.Violation;
-import dev.ordeal.history.Event;
-import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 
 /**
- * The failure of a trial.
+ * The failure of a trial. Two relations compare failures everywhere: {@link #isLike} finds
+ * duplicates, and {@link #isShownBy} says whether another trial reproduces one.
  *
  * @param kind the invariant that was violated first, or {@code nonlinearizable-} and the function
  *     of the operation without a valid linearization point, or {@code wrong-history}
  * @param words a description in one line
- * @param cause tells failures of one kind apart, such as by the words of an exception; may be empty
+ * @param cause tells failures of one kind apart: the anomaly of a wrong answer, or the words of an
+ *     exception; may be empty
  */
 public record Failure(String kind, String words, String cause) {
   private static final String CLIENTS = "nonlinearizable-";
@@ -31,6 +31,13 @@ public record Failure(String kind, String words, String cause) {
   private static final String HISTORY = "wrong-history";
 
   private static final String LOST = "lost";
+
+  private static final Set<String> LOSSES =
+      Set.of("lost write", "lost element", "lost elements", "lost message");
+
+  /** Which of these a missing write shows as depends on the operations that happen to follow it. */
+  private static final Set<String> MISSED_WRITES =
+      Set.of(LOST, "stale read", "stale compare-and-set", "lost update");
 
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
@@ -41,17 +48,42 @@ public record Failure(String kind, String words, String cause) {
     this(kind, words, "");
   }
 
-  /** Returns whether both are the same failure, as far as that can be seen from outside. */
+  /** Returns whether one is a duplicate of the other, as far as that can be seen from outside. */
   public boolean isLike(Failure other) {
     return kind.equals(other.kind) && cause.equals(other.cause);
   }
 
   /**
-   * Returns whether a shorter trial with that failure still shows this one. A stale read is often a
-   * lost write that later faults have mended, so a loss shows it too.
+   * Returns whether a trial with the other failure reproduces this one. A stale read is often a
+   * lost write that later faults have mended, so a loss reproduces it, but not the other way round.
    */
-  public boolean isShownBy(Failure shorter) {
-    return isLike(shorter) || (kind.equals(shorter.kind) && shorter.isLoss());
+  public boolean isShownBy(Failure other) {
+    if (missesWrite() && other.missesWrite()) {
+      return !isLoss() || other.isLoss();
+    }
+    return kind.equals(other.kind) && (cause.isEmpty() || cause.equals(other.cause));
+  }
+
+  private boolean missesWrite() {
+    return isWrongAnswer() && MISSED_WRITES.contains(cause);
+  }
+
+  /** Returns its name as on its page, such as {@code lost write} or {@code no-answer}. */
+  public String name() {
+    int colon = words.indexOf(':');
+    return isWrongAnswer() && !cause.isEmpty() && colon > 0
+        ? words.substring(0, colon).toLowerCase(Locale.ROOT)
+        : kind;
+  }
+
+  /** Returns its kind and cause, as a scenario expects them. */
+  public String expectation() {
+    return cause.isEmpty() ? kind : kind + ": " + cause;
+  }
+
+  /** Returns whether it rests on how long the trial waited for an answer. */
+  public boolean isStall() {
+    return Standstill.isStall(kind);
   }
 
   /**
@@ -71,59 +103,32 @@ public record Failure(String kind, String words, String cause) {
 
   /** Returns the failure of a trial; empty if it passed. */
   public static Optional<Failure> of(SimulatedTrial trial) {
-    return of(trial.violations(), trial.verdict(), trial.history());
+    return of(trial.violations(), trial.verdict());
   }
 
   /** Returns the failure of a trial in any environment; empty if it passed. */
   public static Optional<Failure> of(
       List<ObservedViolation> violations, Verdict verdict, History history) {
-    return of(violations, verdict).map(failure -> failure.ifLost(verdict, history));
-  }
-
-  private Failure ifLost(Verdict verdict, History history) {
-    if (!kind.equals(CLIENTS + "read")) {
-      return this;
-    }
-    return loss(verdict, history)
-        .map(loss -> new Failure(kind, loss + " " + words, LOST))
-        .orElse(this);
+    return of(violations, LostWrites.named(verdict, history));
   }
 
   /**
-   * Describes the lost write, if there is one. A write is lost if the failing read missed it, and
-   * some node still did not return it after the last fault had ended.
+   * Describes the lost write, if there is one.
+   *
+   * @deprecated the verdict of a walk names it; see {@link #isLoss}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Optional<String> loss(Verdict verdict, History history) {
-    if (!(verdict instanceof Verdict.Invalid invalid)
-        || invalid.counterexample() == null
-        || !invalid.counterexample().unplaced().operation().f().equals("read")
-        || invalid.counterexample().unplaced().operation().value() != null) {
-      return Optional.empty();
-    }
-    Map<String, Event> lastReads = new TreeMap<>();
-    for (Event event : history.events()) {
-      if (event.type() == EventType.OK
-          && event.operation().f().equals("read")
-          && Objects.equals(event.operation().key(), invalid.counterexample().key())) {
-        lastReads.put(String.valueOf(event.node()), event);
-      }
-    }
-    long healedAt =
-        history.events().stream()
-            .filter(Event::isNemesis)
-            .mapToLong(Event::time)
-            .reduce(0, Math::max);
-    lastReads.values().removeIf(read -> read.operation().value() != null || read.time() < healedAt);
-    return lastReads.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "Lost write: the value of %s was still missing at %s after all faults had ended."
-                .formatted(invalid.counterexample().key(), String.join(" ", lastReads.keySet())));
+    return LostWrites.describe(verdict, history);
   }
 
   /** Leaves out paths and numbers, also hexadecimal ones. */
-  static String withoutNumbers(String message) {
-    return message.replaceAll("\\S*[\\d/]\\S*|\\b[a-f]+\\b\\S*", "").replaceAll("\\s+", " ");
+  public static String withoutNumbers(String message) {
+    return message
+        .replaceAll("\\S*[\\d/]\\S*|\\b[a-f]+\\b\\S*", "")
+        .replaceAll("\\s+", " ")
+        .strip();
   }
 
   /** Returns whether a confirmed write was still missing after all faults had ended. */
@@ -154,7 +159,9 @@ public record Failure(String kind, String words, String cause) {
     if (verdict instanceof Verdict.Invalid invalid) {
       Counterexample example = invalid.counterexample();
       String kind = example == null ? HISTORY : CLIENTS + example.unplaced().operation().f();
-      return Optional.of(new Failure(kind, verdict.reason()));
+      String anomaly = invalid.anomaly() == null ? "" : invalid.anomaly().kind();
+      return Optional.of(
+          new Failure(kind, verdict.reason(), LOSSES.contains(anomaly) ? LOST : anomaly));
     }
     return Optional.empty();
   }

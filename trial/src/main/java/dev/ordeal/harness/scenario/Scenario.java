@@ -32,19 +32,30 @@ import java.util.stream.Stream;
  *     lasts until the time limit
  * @param steps the steps of a walk, which take the place of the injections
  * @param expected the kind of the expected failure; empty if none is expected
+ * @param cause the cause of that failure; empty if any will do
  */
 public record Scenario(
     TrialPlan plan,
     List<TimedOperation> operations,
     List<TimedSchedule.Entry> injections,
     List<WalkStep> steps,
-    Optional<String> expected) {
-
+    Optional<String> expected,
+    Optional<String> cause) {
   /** Copies the lists. */
   public Scenario {
     operations = List.copyOf(operations);
     injections = List.copyOf(injections);
     steps = List.copyOf(steps);
+  }
+
+  /** Creates a scenario that expects no particular cause. */
+  public Scenario(
+      TrialPlan plan,
+      List<TimedOperation> operations,
+      List<TimedSchedule.Entry> injections,
+      List<WalkStep> steps,
+      Optional<String> expected) {
+    this(plan, operations, injections, steps, expected, Optional.empty());
   }
 
   /** Creates a scenario without steps. */
@@ -64,6 +75,22 @@ public record Scenario(
         .withSteps(steps.isEmpty() ? List.of(new WalkStep.Wait(0)) : steps);
   }
 
+  /** Returns the failure that it expects. */
+  public Optional<Failure> expectedFailure() {
+    return expected.map(kind -> new Failure(kind, "", cause.orElse("")));
+  }
+
+  /** Returns the same lines, which expect this failure. */
+  public Scenario expecting(Failure failure) {
+    return new Scenario(
+        plan,
+        operations,
+        injections,
+        steps,
+        Optional.of(failure.kind()),
+        Optional.of(failure.cause()).filter(words -> !words.isEmpty()));
+  }
+
   /** Returns the same with other steps, and with their faults as the plan's nemesis. */
   Scenario withSteps(List<WalkStep> newSteps) {
     List<String> faults =
@@ -73,7 +100,7 @@ public record Scenario(
             String.join(",", Stream.concat(Stream.of(WalkText.WALK), faults.stream()).toList()),
             faults.stream().flatMap(each -> Faults.BUILT_IN.parse(each).stream()).toList());
     return new Scenario(
-        plan.change().nemesis(walk).plan(), operations, injections, newSteps, expected);
+        plan.change().nemesis(walk).plan(), operations, injections, newSteps, expected, cause);
   }
 
   /**
@@ -176,13 +203,13 @@ public record Scenario(
 
   /** Returns the same events with another plan. */
   public Scenario with(TrialPlan newPlan) {
-    return new Scenario(newPlan, operations, injections, steps, expected);
+    return new Scenario(newPlan, operations, injections, steps, expected, cause);
   }
 
   /** Returns the same plan with other events. */
   public Scenario with(
       List<TimedOperation> newOperations, List<TimedSchedule.Entry> newInjections) {
-    return new Scenario(plan, newOperations, newInjections, steps, expected);
+    return new Scenario(plan, newOperations, newInjections, steps, expected, cause);
   }
 
   /**

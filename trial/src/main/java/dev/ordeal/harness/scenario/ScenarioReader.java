@@ -28,13 +28,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the text of a scenario, as {@link ScenarioText} writes it. Only steps have an order. */
 public final class ScenarioReader {
@@ -109,12 +109,18 @@ public final class ScenarioReader {
       checkEnds(injections);
       checkInTime(plan.timeLimit().toNanos(), injections);
       number = 0;
+      List<String> expected =
+          Stream.ofNullable(options.get("expect"))
+              .flatMap(line -> Stream.of(line.value().split(": +", 2)))
+              .toList();
       Scenario timed =
           new Scenario(
               withFaults(plan, injections),
               operations,
               injections,
-              Optional.ofNullable(options.get("expect")).map(Option::value));
+              List.of(),
+              expected.stream().findFirst(),
+              expected.stream().skip(1).findFirst());
       return steps.isEmpty() ? timed : timed.withSteps(steps(timed));
     } catch (LaterVersionException e) {
       throw new ScenarioException(e.getMessage());

@@ -71,7 +71,7 @@ public final class ScenarioText {
         line(text, ScenarioOptions.word(option), value);
       }
     }
-    scenario.expected().ifPresent(kind -> line(text, "expect", kind));
+    scenario.expectedFailure().ifPresent(failure -> line(text, "expect", failure.expectation()));
     scenario.steps().forEach(step -> text.append(StepText.of(step)).append('\n'));
     if (stepsOnly) {
       text.append("# Then all nodes come back, and each reads what was written.\n");

@@ -27,8 +27,9 @@ public interface SearchableTarget extends Target {
   }
 
   /**
-   * Returns whether any majority of each of its {@link #groups} serves clients; by default yes. If
-   * not, the cluster is blamed for not answering only when all nodes run.
+   * Returns whether any majority of each of its {@link #groups} serves clients. If not, the cluster
+   * is blamed for not answering only when all nodes run. Unless a target overrides this, a search
+   * goes by what its probe shows, and a single trial assumes yes.
    */
   default boolean servesWithMajority() {
     return true;

@@ -10,10 +10,14 @@ import java.util.Optional;
  *
  * @param roundsMax it ends after so many rounds, if the time limit does not come first
  * @param faults the faults that it may use
+ * @param probes whether it takes the {@link ProbeSteps} instead of drawing rounds
  */
-public record WalkText(int roundsMax, List<String> faults) {
+public record WalkText(int roundsMax, List<String> faults, boolean probes) {
   /** The word on the command line. */
   public static final String WALK = "walk";
+
+  /** The word for the walk with which a search gets to know its system. */
+  public static final String PROBE = "walk:probe";
 
   /** The faults that take a node out. */
   public static final List<String> WAYS = List.of("kill", "power", "partition", "pause");
@@ -23,6 +27,11 @@ public record WalkText(int roundsMax, List<String> faults) {
       List.of("kill", "power", "partition", "pause", "disk:slow", "delay", "disk:full", "disk:eio");
 
   private static final List<String> USUAL = List.of("kill", "partition");
+
+  /** Creates a walk that draws its rounds. */
+  public WalkText(int roundsMax, List<String> faults) {
+    this(roundsMax, faults, false);
+  }
 
   /**
    * Parses the value of {@code --nemesis}; empty if it does not name a walk.
@@ -52,11 +61,11 @@ public record WalkText(int roundsMax, List<String> faults) {
     if (faults.stream().noneMatch(WAYS::contains)) {
       faults.addAll(0, USUAL);
     }
-    return Optional.of(new WalkText(rounds(walk.get()), faults));
+    return Optional.of(new WalkText(rounds(walk.get()), faults, walk.get().equals(PROBE)));
   }
 
   private static int rounds(String word) {
-    if (word.equals(WALK)) {
+    if (word.equals(WALK) || word.equals(PROBE)) {
       return Integer.MAX_VALUE;
     }
     if (!word.matches(WALK + ":[1-9]\\d{0,8}")) {

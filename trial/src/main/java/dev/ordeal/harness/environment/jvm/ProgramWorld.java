@@ -54,7 +54,9 @@ public record ProgramWorld(
 
   private static final int LARGEST_WINDOW = 1 << 30;
   private static final List<Integer> SMALL_WINDOWS = List.of(8 << 10, 64 << 10);
-  private static final long STEPS_OF_SEARCH = 3_000_000;
+
+  /** The budget of a walk of a search, unless its system needs more. */
+  public static final long STEPS_OF_SEARCH = 3_000_000;
 
   /** Creates a world without back-off. */
   public ProgramWorld(

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
@@ -15,7 +16,6 @@ import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.nemesis.Capability;
-import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.simulator.Simulation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -173,9 +173,13 @@ public final class SimEnvironment implements Environment {
    */
   public static boolean needsOtherJvm(Environment environment, Target target) {
     return environment instanceof SimEnvironment
-        && target.simulated().isEmpty()
-        && target.messageProgram().isEmpty()
+        && runsJavaPrograms(target)
         && !Simulation.isAvailable();
+  }
+
+  /** Returns whether the simulation runs the target's nodes as Java programs. */
+  public static boolean runsJavaPrograms(Target target) {
+    return target.simulated().isEmpty() && target.messageProgram().isEmpty();
   }
 
   @Override

@@ -1,0 +1,202 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.explore.Coverage;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SearchListener;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.harness.shell.Shell;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Prints a search as it happens, since it may go on for hours or be interrupted. Thread-safe. */
+final class ExploreOutput {
+  private static final int GLANCE_EVENTS = 20;
+
+  /** What helps if the reason for a missing verdict has these words. */
+  private record Advice(String words, String text) {}
+
+  private static final List<Advice> ADVICE =
+      List.of(
+          new Advice(
+              "used up its budget",
+              "raise --set steps; if the named thread polls, let it sleep longer"),
+          new Advice(
+              "took no write",
+              "look at the client's errors in the replay's report; if the first election is slow, raise --set failover"),
+          new Advice("final reads", "if only the leader answers, give --set serving=leader"),
+          new Advice("After the last fault", "if the system recovers slowly, raise --set failover"),
+          new Advice("succeeded", "look at the client's errors in the replay's report"));
+
+  private final PrintWriter out;
+  private final boolean silent;
+  private final ExploreLine line;
+  private final Set<SeedPath> told = new HashSet<>();
+
+  ExploreOutput(PrintWriter out, boolean silent) {
+    this.out = out;
+    this.silent = silent;
+    this.line = ExploreLine.on(out);
+  }
+
+  synchronized void say(String words) {
+    if (!silent) {
+      line.clear();
+      out.println(words);
+      out.flush();
+    }
+  }
+
+  void learned(SystemProbe probe, ExplorationSpace space) {
+    probe
+        .profile()
+        .ifPresentOrElse(
+            profile -> profile.inWords(space).forEach(each -> say("  " + each)),
+            () ->
+                say(
+                    "  nothing learned: "
+                        + probe
+                            .outcome()
+                            .run()
+                            .map(run -> run.verdict().reason())
+                            .orElse("the cluster did not become ready")));
+    if (!space.world().isEmpty()) {
+      say(
+          "  world:    "
+              + space.world().entrySet().stream()
+                  .map(Object::toString)
+                  .collect(Collectors.joining(" "))
+              + " (--set overrides each)");
+    }
+  }
+
+  /** Returns the listener that prints and stores each failure when it is seen. */
+  SearchListener listener(ExplorationSpace space, FailureStore failures, TrialSimulator simulator) {
+    return new SearchListener() {
+      @Override
+      public void note(SeedPath path, String words) {
+        say("seed " + path + ": " + words);
+      }
+
+      @Override
+      public Optional<Trace> seen(SeedPath path, RunOutcome failed) throws TrialException {
+        return failures.store(
+            path,
+            failed,
+            simulator,
+            directory ->
+                failure(
+                    failed.failure().orElseThrow(),
+                    "drawn:  ",
+                    space.drawnSettings(failed.plan()),
+                    directory,
+                    failures.command(path)));
+      }
+    };
+  }
+
+  private synchronized void failure(
+      Failure failure, String label, List<String> settings, Path directory, String command) {
+    say(
+        failure.name().equals(failure.kind())
+            ? failure.kind() + ": " + failure.words()
+            : failure.words());
+    if (!settings.isEmpty()) {
+      say(label + String.join(" ", settings));
+    }
+    say("kept in " + directory);
+    say("again:  " + command);
+  }
+
+  /** Shows the progress, and each new reason for a missing verdict. */
+  synchronized void progress(ExplorationProgress progress, FailureStore failures) {
+    for (Coverage.Reason reason : progress.coverage().reasons()) {
+      if (told.add(reason.first())) {
+        say("no verdict: " + failures.command(reason.first()));
+        say("  " + reason.words());
+        ADVICE.stream()
+            .filter(each -> reason.words().contains(each.words))
+            .findFirst()
+            .ifPresent(each -> say("  to do: " + each.text));
+      }
+    }
+    if (!silent) {
+      line.show(progress);
+    }
+  }
+
+  /** Prints a finding as soon as it is shrunk, since the others may take minutes more. */
+  void shrunk(Finding finding, FailureStore.Kept kept, ExplorationSpace space, String command)
+      throws IOException {
+    say("");
+    if (kept.shrunk().isEmpty()) {
+      failure(finding.failure(), "", List.of(), kept.directory(), command);
+      say("not shrunk: only the trial as a whole shows it");
+      return;
+    }
+    Shrinker.Shrunk shrunk = kept.shrunk().get();
+    failure(
+        shrunk.failure(),
+        shrunk.isMinimal() ? "needs the drawn settings: " : "may need the drawn settings: ",
+        space.drawnSettings(shrunk.scenario().plan()),
+        kept.directory(),
+        command);
+    say("shrunk: " + replay(kept));
+    if (shrunk.scenario().length() <= GLANCE_EVENTS) {
+      say(
+          Files.readString(kept.directory().resolve(FailureStore.SCENARIO))
+              .indent(2)
+              .stripTrailing());
+    }
+  }
+
+  static String replay(FailureStore.Kept kept) {
+    return Shell.ordeal("replay", kept.directory().resolve(FailureStore.SCENARIO))
+        + UserClassPath.option();
+  }
+
+  /** Prints what limits the result. */
+  void caveats(ExplorationProgress progress) {
+    progress
+        .newClassesSince()
+        .ifPresent(
+            path ->
+                say(
+                    "seed "
+                        + path
+                        + " took another course with kept classes, so all later trials loaded new ones"));
+    for (Coverage.Reason reason : progress.coverage().reasons()) {
+      say(
+          "%s without a verdict, such as %s: %s"
+              .formatted(
+                  Phrases.count(reason.trials(), "trial"),
+                  reason.first(),
+                  reason.words().split("\\. ", 2)[0]));
+    }
+    List<String> late = progress.coverage().lateRecoveries();
+    if (!late.isEmpty()) {
+      say(
+          "%s ended without help, such as %s"
+              .formatted(Phrases.count(late.size(), "stall"), late.get(0)));
+    }
+    ExploreLine.covered(progress).ifPresent(this::say);
+  }
+}

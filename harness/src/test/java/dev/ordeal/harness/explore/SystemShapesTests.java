@@ -1,0 +1,153 @@
+package dev.ordeal.harness.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.example.standby.StandbyTarget;
+import org.example.till.TillTarget;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Searches of Java programs that are not built on majorities. */
+@Tag("slow")
+class SystemShapesTests {
+  private static final TrialSimulator SIMULATOR = new TrialSimulator();
+
+  @TempDir private Path store;
+
+  @BeforeAll
+  static void requireJdk() {
+    Needs.tool(SimulatorJvm::find);
+  }
+
+  @AfterAll
+  static void endWorker() {
+    SIMULATOR.close();
+  }
+
+  private static ExplorationSpace space(Target target, String workload, String settings) {
+    ExplorationSpace space =
+        ExplorationSpace.of(
+            target, Registry.load().workload(workload), Faults.BUILT_IN, "walk,kill");
+    for (String each : settings.split(" ", -1)) {
+      space = space.set(each.split("=", 2)[0], each.split("=", 2)[1]);
+    }
+    return space;
+  }
+
+  private static ExplorationSpace learned(ExplorationSpace space) throws TrialException {
+    return SystemProbe.run(space, SIMULATOR).profile().orElseThrow().applyTo(space);
+  }
+
+  private static Explorer search(ExplorationSpace space, int trials) {
+    return new Explorer(
+        space, new Explorer.Bounds(1, trials, Duration.ofHours(1), 1, 1), new Corpus(1), SIMULATOR);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      2 | queue    | hot=false                    | {serving=leader, survives=all-but-one}
+      3 | register | hot=true                     | {serving=leader-writes, survives=all-but-one}
+      3 | set      | takeover=false               | {serving=leader, survives=nothing}
+      3 | register | survives=nothing window=8192 | {serving=leader, survives=nothing, window=8192}
+      1 | register | restart=25                   | {failover=52s, patience=260s}
+      """)
+  void each_shape_is_learned_and_then_walked_with_a_verdict(
+      int nodes, String workload, String settings, String world) throws Exception {
+    ExplorationSpace space =
+        learned(space(new StandbyTarget(), workload, settings).withNodes(nodes));
+
+    ExplorationProgress progress = search(space, 3).run(each -> {});
+
+    assertThat(space.world()).hasToString(world);
+    assertThat(SeedPath.ofWalk(1).plan(space).environment().settings())
+        .containsAllEntriesOf(space.world());
+    assertThat(progress.seeds()).isEqualTo(3);
+    assertThat(progress.findings()).isEmpty();
+    assertThat(progress.coverage().reasons()).isEmpty();
+  }
+
+  @Test
+  void a_stall_that_ends_is_reported_and_is_no_finding() throws Exception {
+    ExplorationSpace space =
+        space(new StandbyTarget(), "register", "restart=60 patience=10s window=65536").withNodes(1);
+
+    ExplorationProgress progress = search(space, 1).run(each -> {});
+
+    assertThat(progress.failed()).isZero();
+    assertThat(progress.coverage().lateRecoveries())
+        .first()
+        .asString()
+        .matches("w1: late recovery: n1 served again only after 6\\d s");
+  }
+
+  @Test
+  void a_failure_names_the_drawn_setting_that_it_needs_and_the_user_can_turn_that_off()
+      throws Exception {
+    ExplorationSpace space = space(new StandbyTarget(), "register", "picky=true").withNodes(1);
+    ExplorationProgress progress = search(space, 24).run(each -> {});
+
+    Shrinker.Shrunk shrunk =
+        new FailureStore(space, store, 100)
+            .keep(progress.findings().get(0), () -> false, SIMULATOR)
+            .shrunk()
+            .orElseThrow();
+
+    assertThat(shrunk.failure().kind()).isEqualTo("never-ready");
+    assertThat(shrunk.isMinimal()).isTrue();
+    assertThat(space.drawnSettings(shrunk.scenario().plan())).containsExactly("asserts=true");
+    assertThat(
+            search(space.set("asserts", "false"), (int) progress.seeds()).run(each -> {}).failed())
+        .isZero();
+  }
+
+  @Test
+  void roles_are_walked_and_a_failure_is_on_disk_from_the_moment_it_is_seen() throws Exception {
+    ExplorationSpace space = learned(space(new TillTarget(2), "set", "ops-per-key=10000"));
+    FailureStore failures = new FailureStore(space, store, 1_000);
+    Path file = store.resolve("latest").resolve(FailureStore.SCENARIO);
+    List<Long> sizes = new ArrayList<>();
+    SearchListener storing =
+        new SearchListener() {
+          @Override
+          public Optional<Trace> seen(SeedPath path, RunOutcome failed) throws TrialException {
+            return failures.store(
+                path, failed, SIMULATOR, directory -> sizes.add(file.toFile().length()));
+          }
+        };
+    Finding finding = search(space, 5).telling(storing).run(each -> {}).findings().get(0);
+
+    FailureStore.Kept kept =
+        failures.keep(finding, () -> !sizes.add(file.toFile().length()), SIMULATOR);
+
+    assertThat(finding.failure().isLoss()).isTrue();
+    assertThat(sizes.get(sizes.size() - 1)).isPositive().isLessThan(sizes.get(0));
+    assertThat(kept.scenario().orElseThrow().steps())
+        .map(StepText::of)
+        .containsExactly("kill ledger");
+    assertThat(file).content().contains("expect wrong-history: lost\n");
+  }
+}

@@ -1,0 +1,26 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.scenario.RunOutcome;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Hears of a search's trials as they happen, in the thread that runs each. */
+public interface SearchListener {
+  /** Hears nothing, and stores nothing. */
+  SearchListener NONE = new SearchListener() {};
+
+  /** Hears what is worth telling of a trial, and is not or not yet a failure. */
+  default void note(SeedPath path, String words) {}
+
+  /**
+   * Hears of a new failure, and may store it, which repeats it with new classes.
+   *
+   * @return the trace of the stored run, if there is one
+   */
+  default Optional<Trace> seen(SeedPath path, RunOutcome failed)
+      throws TrialException, IOException {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,92 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The trial with which a search of Java programs gets to know its system. It has the default
+ * settings, and takes the nodes out one by one.
+ */
+public record SystemProbe(SeedPath path, RunOutcome outcome) {
+  /** A loss counts as survived if the other nodes take a write within this time. */
+  static final Duration FAILOVER_MAX = Duration.ofSeconds(60);
+
+  /** Ten times what a walk gets, since the cost of the system is not known yet. */
+  private static final long STEPS = 30_000_000;
+
+  /** Returns whether a search in this space begins with a probe. */
+  public static boolean fits(ExplorationSpace space) {
+    return space.isOfJavaPrograms() && !space.walkFaults().isEmpty();
+  }
+
+  /** Runs it. All searches of a space use the same seed, so that they agree on what they learn. */
+  public static SystemProbe run(ExplorationSpace space, TrialSimulator simulator)
+      throws TrialException {
+    SeedPath path = new SeedPath(1, List.of(), SeedPath.Kind.PROBE);
+    SearchRunner runner = new SearchRunner(space.world()::containsKey, simulator);
+    return new SystemProbe(
+        path,
+        runner.run(new Strategy.Choice(path, path.plan(space)), any -> false, SearchListener.NONE));
+  }
+
+  static TrialPlan plan(ExplorationSpace space, long seed) {
+    boolean isPromised = promisesMajority(space.target());
+    List<String> ways =
+        Stream.of("kill", "partition", "pause", "power")
+            .filter(space.walkFaults()::contains)
+            .limit(isPromised ? 1 : 2)
+            .toList();
+    // The probe must be the same trial before and after the search has learned from it.
+    Map<String, Object> world = new TreeMap<>(space.world());
+    world.put(WorldSettings.STEPS, STEPS);
+    world.remove(Liveness.SERVING.name());
+    world.put(Liveness.FAILOVER.name(), Durations.text(FAILOVER_MAX));
+    world.put(Liveness.SURVIVES.name(), isPromised ? "as-promised" : "all-but-one");
+    int nodes = space.size(3);
+    return new WalkParameters(
+            nodes, ways, 1, space.target(1, nodes), new SimEnvironment().with(world), seed)
+        .plan(space, WalkText.PROBE);
+  }
+
+  /** The default of the interface is an assumption; only the target's own method is a promise. */
+  static boolean promisesMajority(Target target) {
+    try {
+      return target instanceof SearchableTarget own
+          && own.servesWithMajority()
+          && !target
+              .getClass()
+              .getMethod("servesWithMajority")
+              .getDeclaringClass()
+              .equals(SearchableTarget.class);
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError("every SearchableTarget has servesWithMajority", e);
+    }
+  }
+
+  /** Returns what it has shown; empty if the cluster never got as far as a fault. */
+  public Optional<SystemProfile> profile() {
+    return outcome
+        .run()
+        .filter(run -> !run.course().steps().isEmpty())
+        .map(run -> SystemProfile.of(outcome.plan(), run));
+  }
+
+  /** Returns its own trial if that has failed, for the search to run first. */
+  public List<SeedPath> failed() {
+    return outcome.failure().isPresent() ? List.of(path) : List.of();
+  }
+}

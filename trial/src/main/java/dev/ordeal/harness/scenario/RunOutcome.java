@@ -1,0 +1,84 @@
+package dev.ordeal.harness.scenario;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.runner.TrialSimulator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a simulated trial ended.
+ *
+ * @param plan the plan with which to repeat it
+ * @param run empty if it has no history, as when the cluster never became ready
+ */
+public record RunOutcome(
+    TrialPlan plan, Optional<SimulatedTrial> run, Optional<Failure> failure) {
+  /** Runs one trial under a plan. */
+  public interface Runner {
+    SimulatedTrial run(TrialPlan plan) throws TrialException;
+
+    /** Returns the runner of a scenario's lines. */
+    static Runner of(Scenario scenario, TrialSimulator simulator) {
+      return plan -> ScenarioTrial.run(scenario.with(plan), simulator);
+    }
+  }
+
+  public static RunOutcome of(TrialPlan plan, SimulatedTrial run) {
+    return new RunOutcome(plan, Optional.of(run), Failure.of(run));
+  }
+
+  /**
+   * Runs a trial.
+   *
+   * @throws TrialException if the harness failed
+   */
+  public static RunOutcome of(TrialPlan plan, Runner runner) throws TrialException {
+    try {
+      return of(plan, runner.run(plan));
+    } catch (TrialException e) {
+      return new RunOutcome(
+          plan, Optional.empty(), Optional.of(Failure.of(e).orElseThrow(() -> e)));
+    }
+  }
+
+  /**
+   * Runs a trial without waiting for a late recovery, so a stall is only a suspicion. The outcome's
+   * plan does wait, unless that would change the way to another failure.
+   */
+  public static RunOutcome unconfirmed(TrialPlan plan, Runner runner) throws TrialException {
+    RunOutcome seen = of(plan.with(Liveness.confirmingStalls(plan.environment(), false)), runner);
+    boolean stalled =
+        seen.run.stream()
+            .flatMap(each -> each.violations().stream())
+            .anyMatch(each -> Standstill.isStall(each.violation().invariant()));
+    return stalled && !seen.isStall()
+        ? seen
+        : new RunOutcome(
+            plan.with(Liveness.confirmingStalls(plan.environment(), true)), seen.run, seen.failure);
+  }
+
+  public boolean isStall() {
+    return failure.filter(Failure::isStall).isPresent();
+  }
+
+  public boolean shows(Failure wanted) {
+    return failure.filter(wanted::isShownBy).isPresent();
+  }
+
+  /** Returns what the trial did, line by line. */
+  public Scenario scenario() {
+    Scenario lines =
+        run.map(
+                done ->
+                    NemesisText.walks(plan)
+                        ? Scenario.ofWalk(plan, done.course(), Optional.empty())
+                        : Scenario.of(plan, done.history(), Optional.empty()))
+            .orElseGet(() -> new Scenario(plan, List.of(), List.of(), Optional.empty()));
+    return failure.map(lines::expecting).orElse(lines);
+  }
+}

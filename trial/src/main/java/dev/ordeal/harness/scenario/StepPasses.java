@@ -1,0 +1,264 @@
+package dev.ordeal.harness.scenario;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Proposes simpler walks. Steps wait for the cluster, so most can be removed without a change to
+ * the others. What does shift is who wins an election, so a candidate is also tried in variants:
+ * with another seed, and with the names of the nodes permuted.
+ */
+final class StepPasses {
+  /** A scenario up to this length can be understood at a glance. */
+  private static final int GLANCE_LENGTH = 12;
+
+  private static final int VARIANTS_MAX = 16;
+
+  /** If this many variants pass, the skipped range probably has a step that the failure needs. */
+  private static final int WORTH_MAX = 4;
+
+  /** Starting a cluster and the final reads cost about as much as this many steps. */
+  private static final int FIXED_STEPS = 6;
+
+  private final Shrinker shrinker;
+  private final CandidateRunner runner;
+
+  /** How many steps of the best scenario precede the last write of the key that goes wrong. */
+  private OptionalInt beforeWrite = OptionalInt.empty();
+
+  /** Whether a run has shown the failure before its last step, and not only in the final reads. */
+  private boolean wasSeenMidway;
+
+  private int variants = 1;
+
+  StepPasses(Shrinker shrinker, CandidateRunner runner) {
+    this.shrinker = shrinker;
+    this.runner = runner;
+  }
+
+  private Scenario best() {
+    return shrinker.best().scenario();
+  }
+
+  void run() {
+    dropAfterFailure();
+    while (!runner.isExhausted()) {
+      Scenario before = best();
+      // If the failing write is known, drop the beginning first: that makes the other runs short.
+      boolean startsLater = wasSeenMidway && startLater();
+      endSooner();
+      if (!startsLater) {
+        startLater();
+      }
+      fails(FewerSteps.tidy(best().steps()));
+      dropKinds();
+      // With fewer nodes, all further candidates cost less.
+      dropNodes();
+      skipRanges();
+      dropNodes();
+      dropSingles();
+      dropPairs();
+      shrinker.simplifySettings(this::fails);
+      if (best().equals(before)) {
+        if (best().length() <= GLANCE_LENGTH || variants == VARIANTS_MAX) {
+          break;
+        }
+        variants *= 2;
+      }
+    }
+    simplifySteps();
+  }
+
+  /**
+   * Finds a short failing prefix by binary search. A prefix runs exactly as before, and the final
+   * reads after it find damage that the full walk noticed much later. The last few steps are left
+   * for later, when a candidate costs less.
+   */
+  private void endSooner() {
+    for (int passes = 0; passes + 1 + best().length() / GLANCE_LENGTH < best().length(); ) {
+      int middle = (passes + best().length()) / 2;
+      passes = fails(best().steps().subList(0, middle)) ? passes : middle;
+    }
+  }
+
+  /**
+   * Skips ever shorter ranges of steps. The steps after a range run with the same faults in force.
+   */
+  private void skipRanges() {
+    for (int size = best().length() / 3;
+        size > 1;
+        size = Math.min(size * 2 / 3, best().length() / 3)) {
+      for (int to = best().length(); to > 1; to = Math.min(to - size, best().length())) {
+        skips(Math.max(0, to - size), to);
+      }
+    }
+  }
+
+  /** The shorter a candidate is, the more it gains and the less it costs, so it gets more tries. */
+  private boolean skips(int from, int to) {
+    List<WalkStep> fewer = FewerSteps.skipping(best().steps(), from, to);
+    int worth = 4 * (best().length() - fewer.size()) / (fewer.size() + FIXED_STEPS);
+    return fewer.size() < best().length()
+        && fails(best().withSteps(fewer), variants * Math.max(1, Math.min(worth, WORTH_MAX)));
+  }
+
+  private void dropSingles() {
+    for (int i = best().length() - 1; i >= 0; i = Math.min(i, best().length()) - 1) {
+      List<WalkStep> fewer = new ArrayList<>(best().steps());
+      fewer.remove(i);
+      fails(fewer);
+    }
+  }
+
+  /**
+   * Drops the first steps, but for the faults that are still in force after them. What goes wrong
+   * with a key mostly begins shortly before it is written.
+   */
+  private boolean startLater() {
+    int latest = beforeWrite.orElse(best().length() - FIXED_STEPS);
+    for (int earlier = 0; earlier < latest - 2; earlier += 3 + earlier / 2) {
+      if (skips(0, latest - earlier)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Drops all steps of a kind at once. */
+  private void dropKinds() {
+    List<List<Class<? extends WalkStep>>> kinds =
+        List.of(
+            List.of(WalkStep.Slow.class, WalkStep.Fast.class),
+            List.of(WalkStep.Read.class),
+            List.of(WalkStep.Send.class),
+            List.of(WalkStep.Wait.class, WalkStep.PauseClients.class));
+    for (List<Class<? extends WalkStep>> kind : kinds) {
+      fails(best().steps().stream().filter(step -> !kind.contains(step.getClass())).toList());
+    }
+  }
+
+  /** Drops a fault together with its end. */
+  private void dropPairs() {
+    for (int i = best().length() - 1; i >= 0; i--) {
+      for (String node : i < best().length() ? best().steps().get(i).nodes() : List.<String>of()) {
+        if (i < best().length() && fails(FewerSteps.withoutVictim(best().steps(), i, node))) {
+          break;
+        }
+      }
+    }
+  }
+
+  /** Drops two nodes, so that a majority is as large a share as before. */
+  private void dropNodes() {
+    List<String> nodes = best().plan().nodeNames();
+    if (nodes.size() < 5 || best().plan().target().nodeNames(nodes.size() - 2).equals(nodes)) {
+      return;
+    }
+    for (int one = nodes.size() - 1; one > 0; one--) {
+      for (int other = one - 1; other >= 0; other--) {
+        List<String> left = new ArrayList<>(nodes);
+        left.removeAll(List.of(nodes.get(one), nodes.get(other)));
+        TrialPlan plan = best().plan().change().nodes(left.size()).clients(2 * left.size()).plan();
+        if (fails(
+            best().with(plan).withSteps(FewerSteps.on(best().steps(), left, plan.nodeNames())))) {
+          return;
+        }
+      }
+    }
+  }
+
+  /** Prefers a kill to a power failure, and a fault at any time to one at an event. */
+  private void simplifySteps() {
+    variants = 1;
+    for (int i = 0; i < best().length(); i++) {
+      for (WalkStep simpler : FewerSteps.simpler(best().steps().get(i))) {
+        List<WalkStep> steps = new ArrayList<>(best().steps());
+        steps.set(i, simpler);
+        if (fails(steps)) {
+          break;
+        }
+      }
+    }
+  }
+
+  private boolean fails(List<WalkStep> steps) {
+    return fails(best().withSteps(steps));
+  }
+
+  private boolean fails(Scenario candidate) {
+    return fails(candidate, variants);
+  }
+
+  private boolean fails(Scenario candidate, int tries) {
+    if (candidate.equals(best()) || candidate.steps().isEmpty()) {
+      return false;
+    }
+    boolean fails = shrinker.keepIfFailing(tries, i -> i == 0 ? candidate : variant(candidate, i));
+    if (fails) {
+      dropAfterFailure();
+    }
+    return fails;
+  }
+
+  /** Rotates the nodes of each role, and reverses their order in every other round of rotations. */
+  private static Scenario variant(Scenario scenario, int number) {
+    List<String> nodes = scenario.plan().nodeNames();
+    List<List<String>> roles =
+        scenario.plan().target() instanceof RoleTarget system
+            ? system.roles().stream().map(Role::nodeNames).toList()
+            : List.of(nodes);
+    List<String> others = new ArrayList<>();
+    for (List<String> role : roles) {
+      List<String> permuted = new ArrayList<>(role);
+      Collections.rotate(permuted, number);
+      if (number / role.size() % 2 == 1) {
+        Collections.reverse(permuted);
+      }
+      others.addAll(permuted);
+    }
+    return scenario
+        .with(scenario.plan().change().seed(number).plan())
+        .withSteps(FewerSteps.on(scenario.steps(), nodes, others));
+  }
+
+  private void dropAfterFailure() {
+    SimulatedTrial run = shrinker.best().outcome().run().orElseThrow();
+    long failedAt = shrinker.best().atNanos();
+    beforeWrite =
+        lastWrite(run, failedAt).stream()
+            .mapToInt(write -> begunBy(run, write.time()) - 1)
+            .findFirst();
+    int needed = begunBy(run, failedAt);
+    if (needed < best().length()) {
+      wasSeenMidway = true;
+      fails(best().steps().subList(0, needed));
+    }
+  }
+
+  private static int begunBy(SimulatedTrial run, long nanos) {
+    return (int) run.course().steps().stream().filter(step -> step.atNanos() <= nanos).count();
+  }
+
+  private static Optional<Event> lastWrite(SimulatedTrial run, long failedAt) {
+    if (!(run.verdict() instanceof Verdict.Invalid invalid) || invalid.counterexample() == null) {
+      return Optional.empty();
+    }
+    String key = invalid.counterexample().key();
+    return run.history().events().stream()
+        .filter(event -> event.type() == EventType.OK && event.time() < failedAt)
+        .filter(event -> key != null && key.equals(event.operation().key()))
+        .filter(event -> !event.operation().f().equals("read"))
+        .reduce((earlier, later) -> later);
+  }
+}

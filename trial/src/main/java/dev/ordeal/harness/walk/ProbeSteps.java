@@ -1,0 +1,59 @@
+package dev.ordeal.harness.walk;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The steps that show which losses a system survives: each node is out in turn while the others
+ * write.
+ */
+public final class ProbeSteps {
+  /** A backup that serves no client cannot show that it has caught up. */
+  private static final WalkStep CATCH_UP = new WalkStep.Wait(5_000_000_000L);
+
+  private ProbeSteps() {}
+
+  /**
+   * Returns the steps.
+   *
+   * @param isUnknown whether the system may be of any shape; then each group also shrinks to one
+   *     node
+   */
+  public static List<WalkStep> of(
+      List<String> nodes, List<List<String>> groups, WalkText text, boolean isUnknown) {
+    List<WalkStep.Way> ways =
+        Stream.of(WalkStep.Way.values())
+            .filter(way -> !way.isOfDisk() && text.faults().contains(way.fault))
+            .toList();
+    List<WalkStep> steps = new ArrayList<>();
+    for (WalkStep.Way way : ways) {
+      for (String node : nodes) {
+        steps.addAll(loss(way, List.of(node), nodes));
+        if (isUnknown) {
+          steps.add(CATCH_UP);
+        }
+      }
+    }
+    for (List<String> group : groups) {
+      if (isUnknown && group.size() > 2) {
+        steps.addAll(loss(ways.get(0), group.subList(1, group.size()), nodes));
+      }
+    }
+    return steps;
+  }
+
+  private static List<WalkStep> loss(WalkStep.Way way, List<String> lost, List<String> nodes) {
+    List<WalkStep> steps = new ArrayList<>();
+    List<String> left = new ArrayList<>(nodes);
+    for (String node : lost) {
+      left.remove(node);
+      steps.add(new WalkStep.Out(way, List.of(node)));
+      if (!left.isEmpty()) {
+        steps.add(new WalkStep.Write(List.copyOf(left)));
+      }
+    }
+    steps.addAll(List.of(new WalkStep.Back(lost), new WalkStep.Write(lost)));
+    return steps;
+  }
+}
