@@ -167,13 +167,24 @@ class ArchitectureTests {
                         .anyMatch(type -> c.isEquivalentTo(type))
                     || c.isEquivalentTo(ThreadLocalRandom.class));
     DescribedPredicate<JavaClass> simulated =
-        resideInAnyPackage("dev.ordeal.workload..", "dev.ordeal.nemesis..")
+        resideInAnyPackage(
+                "dev.ordeal.workload..", "dev.ordeal.nemesis..", "dev.ordeal.harness.walk..")
             .or(resideInAnyPackage(SIMULATOR))
             .or(
                 DescribedPredicate.describe(
                     "the runner",
                     c ->
-                        List.of("TrialRunner", "ClientThreads", "NemesisProcess", "Recorder")
+                        List.of(
+                                "TrialRunner",
+                                "ClientThreads",
+                                "NemesisProcess",
+                                "Recorder",
+                                "Walker",
+                                "WalkFaults",
+                                "WalkClients",
+                                "WalkRouting",
+                                "Patience",
+                                "ScheduledFaults")
                             .contains(c.getSimpleName())));
     noClasses().that(simulated).should().dependOnClassesThat(worldly).check(CLASSES);
     noClasses().that(simulated).should().callMethod(System.class, "nanoTime").check(CLASSES);

@@ -62,7 +62,7 @@ final class ExploreTable {
         scripted.failure().kind(),
         progress.seeds(),
         progress.nanos() / 1e9,
-        scenario.length());
+        scenario.lines());
   }
 
   static String row(
@@ -82,7 +82,7 @@ final class ExploreTable {
         finding.afterSeeds(),
         finding.afterNanos() / 1e9,
         finding.path(),
-        scenario.map(each -> each.length() + " lines").orElse("-"));
+        scenario.map(each -> each.lines() + " lines").orElse("-"));
   }
 
   private static String faults(Scenario scenario) {

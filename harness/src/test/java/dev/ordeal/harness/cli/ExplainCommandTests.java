@@ -49,8 +49,7 @@ class ExplainCommandTests {
 
     assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.VALID);
     assertThat(result.out())
-        .containsSubsequence(
-            "without 'at 0s begin 1 partition", ": passes", "suspect 1: ", "report.md");
+        .containsSubsequence("without 'at 0s: partition", ": passes", "suspect 1: ", "report.md");
   }
 
   @Test

@@ -41,10 +41,9 @@ class EarlierTimesTests {
         .isEqualTo(
             """
             until 4s
-            at 0s begin 2 kill n2
-            at 1s n3 read k0
-            at 2s end 2
-            at 3s begin 3 kill n3
+            at 0s: kill n2 for 2s
+            at 1s: n3 read k0
+            at 3s: kill n3
             """);
   }
 
@@ -57,10 +56,8 @@ class EarlierTimesTests {
         .isEqualTo(
             """
             until 8s
-            at 1s begin 1 kill n1
-            at 2s end 1
-            at 3s begin 2 kill n2
-            at 8s end 2
+            at 1s: kill n1 for 1s
+            at 3s: kill n2 for 5s
             """);
   }
 }

@@ -71,11 +71,11 @@ class ScenarioTests {
                 + "at 1s begin 3 partition n1 deaf to n2 n3; n2 deaf to n1\n");
 
     assertThat(ScenarioText.of(SmallerCluster.withoutVictim(all, 1, "n2"), List.of()))
-        .contains("begin 1 kill n1 n3\n")
-        .contains("begin 2 pause n2\n");
+        .contains("at 0s: kill n1 n3\n")
+        .contains("at 0s: pause n2\n");
     assertThat(SmallerCluster.withoutVictim(all, 2, "n2").injections()).isEqualTo(all.injections());
     assertThat(ScenarioText.of(SmallerCluster.withoutVictim(all, 3, "n2"), List.of()))
-        .contains("begin 3 partition n1 deaf to n3\n");
+        .contains("at 1s: partition n1 deaf to n3\n");
   }
 
   @Test
@@ -204,7 +204,7 @@ class ScenarioTests {
         "at 1s n1 write k0 x ! line 6: expected a JSON value, found 'x'",
         "at 1s ! line 6: expected an event after 'at 1s'",
         "node 3 ! line 6: unknown word 'node'; did you mean nodes? (available: target,"
-            + " workload, world, nodes, heal, until, clients, client-timeout, seed, expect, at, write, read, send, kill, power, cut, pause, fill-disk, fail-fsync, pause-clients, back, slow-disk, delay, fast, wait, await-election, before, after)",
+            + " workload, world, nodes, heal, until, clients, client-timeout, seed, expect, at, write, read, send, kill, power, cut, pause, fill-disk, fail-fsync, reset, pause-clients, back, slow-disk, delay, fast, wait, await-election, before, after)",
         "heal n1:gone ! line 6: heal: unknown kind of fate 'gone': there are dead, paused, cut,"
             + " mute, deaf",
         "heal n1:cut,n2:cut ! line 6: --heal n1:cut,n2:cut: the group on n1 n2 n3 would be left"

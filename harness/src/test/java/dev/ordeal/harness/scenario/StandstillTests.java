@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults at events of Java programs, and the ways in which such programs stop for good. */
@@ -214,5 +215,25 @@ class StandstillTests {
   void queues_are_drained_at_the_node_that_serves() throws Exception {
     SimulatedTrial run = standby("", "workload queue keys=1", "kill n1", "write n2\n".repeat(60));
     assertThat(run.verdict().reason()).startsWith("No element lost").endsWith("all dequeued.");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "reset n1 | reset",
+        "wipe n2 for 1s | wipe",
+        "kill n1 for 1s | kill",
+        "clock {\"kind\":\"jump\",\"nodes\":[\"n1\"],\"nanos\":2000000000,\"ratePerMillion\":0} | clock"
+      })
+  void any_fault_can_land_at_an_event(String fault, String family) throws Exception {
+    SimulatedTrial run = run("before n1 send: " + fault, "write n1");
+
+    assertThat(run.verdict().status()).as(run.verdict().reason()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.history().events())
+        .map(event -> event.operation().f())
+        .contains("start-" + family, "stop-" + family);
+    assertThat(run("kill n3", "before n1 rename: " + fault).verdict().reason())
+        .contains("never landed");
   }
 }

@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -210,8 +212,8 @@ class WalkTests {
         .contains("'after n1 fsync \"*\" #1: kill n1' needs a Java program in the simulation");
     assertThat(TrialLifecycle.refusal(fewClients, TrialScript.of(fewClients)))
         .contains("a walk needs a client at each node: use --clients 3");
-    assertThatThrownBy(() -> walk(1).nemesis("walk,clock"))
-        .hasMessageStartingWith("a walk cannot use 'clock'; it can use kill, ");
+    assertThatThrownBy(() -> walk(1).nemesis("walk,leave"))
+        .hasMessageStartingWith("a walk cannot use 'leave'; it can use kill, ");
     assertThatThrownBy(() -> walk(1).nemesis("walk:0")).hasMessageContaining("'walk:12'");
   }
 
@@ -237,5 +239,53 @@ class WalkTests {
     assertThat(kind.matches(new ProgramEvent("n2", true, action, alike))).isTrue();
     assertThat(kind.matches(new ProgramEvent("n1", true, action, other))).isFalse();
     assertThat(kind.matches(new ProgramEvent("n1", false, action, subject))).isFalse();
+  }
+
+  @Test
+  void a_walk_injects_any_other_fault_that_it_is_given() throws Exception {
+    Set<String> injected = new TreeSet<>();
+    for (long seed = 1; seed <= Rounds.of(4, 100); seed++) {
+      TrialPlan plan = walk(seed).nemesis("walk:12,kill,clock,loss,duplicate").plan();
+      SimulatedTrial run = SimulatedTrial.of(plan);
+      Scenario again = read(ScenarioText.of(RunOutcome.of(plan, run).scenario(), List.of()));
+
+      assertThat(run.verdict().status())
+          .as("seed %d: %s", seed, run.verdict().reason())
+          .isEqualTo(Verdict.Status.VALID);
+      assertThat(SimulatedTrial.of(again.plan(), again.script()).trace()).isEqualTo(run.trace());
+      run.history().events().forEach(event -> injected.add(event.operation().f()));
+    }
+    assertThat(injected).contains("start-clock", "start-loss", "start-duplicate");
+  }
+
+  @Test
+  void faults_with_a_time_and_a_length_stand_beside_steps() throws Exception {
+    String lines =
+        "at 20s: partition n1 deaf to n2 for 3s\nat 30s: cut n3 for 1s\npause n2 for 2s\nwrite n1\n";
+    Scenario scenario = read("target paxos\nnodes 3\n" + lines);
+
+    SimulatedTrial run = SimulatedTrial.of(scenario.plan(), scenario.script());
+
+    assertThat(ScenarioText.of(scenario, List.of())).contains(lines);
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.history().events())
+        .filteredOn(event -> event.isNemesis() && event.type() == EventType.INVOKE)
+        .map(event -> event.operation().f() + " " + event.time() / 1_000_000_000L)
+        .containsExactly(
+            "start-pause 0",
+            "stop-pause 2",
+            "start-partition 20",
+            "stop-partition 23",
+            "start-partition 30",
+            "stop-partition 31");
+  }
+
+  @Test
+  void a_fault_that_lands_while_a_step_waits_is_no_stall() throws Exception {
+    Scenario scenario =
+        read("target paxos\nnodes 3\nat 3s: kill n2 n3\ndelay n1 n2 n3 5s\nwrite n1");
+
+    assertThat(SimulatedTrial.of(scenario.plan(), scenario.script()).verdict().status())
+        .isEqualTo(Verdict.Status.VALID);
   }
 }

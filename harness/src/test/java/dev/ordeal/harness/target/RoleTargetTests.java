@@ -155,4 +155,20 @@ class RoleTargetTests {
     assertThat(Trial.refusal(trial("walk").clients(1).plan()))
         .contains("a walk needs a client at each node: use --clients 2");
   }
+
+  @Test
+  void a_client_finds_the_nodes_of_another_role() {
+    HostPort ledger = new HostPort("ledger", 7000);
+    Map<String, Map<String, HostPort>> all =
+        Map.of(
+            "ledger",
+            Map.of("port-7000", ledger),
+            "till",
+            Map.of("port-7001", new HostPort("till", 7001)));
+
+    ClientView view = new Roles(new TillTarget(1)).ofRole(new ClientView("till", "set", all));
+
+    assertThat(view.nodes()).containsExactly("till");
+    assertThat(view.address("ledger", "client")).isEqualTo(ledger);
+  }
 }

@@ -27,6 +27,16 @@ public interface SimulatedPrograms {
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 
+  /** Returns whether a node has a connection to another host. */
+  default boolean hasConnections(String node) {
+    return false;
+  }
+
+  /** Resets all connections of a node, and returns how many there were. */
+  default int resetConnections(String node) {
+    return 0;
+  }
+
   /** Allows this many times the steps that the world has set. */
   default void extendBudget(int factor) {}
 

@@ -43,13 +43,12 @@ record Variant(String change, Scenario scenario) {
     for (int i = 0; i < whole.operations().size(); i++) {
       shorter.add(whole.with(without(whole.operations(), i), whole.injections()));
     }
-    for (TimedSchedule.Entry line : whole.injections()) {
-      List<TimedSchedule.Entry> left = new ArrayList<>(whole.injections());
-      left.removeIf(
-          each ->
-              each.equals(line)
-                  || (line instanceof TimedSchedule.Begin && each.number() == line.number()));
-      shorter.add(whole.with(whole.operations(), left));
+    for (int fault :
+        whole.injections().stream().map(TimedSchedule.Entry::number).distinct().toList()) {
+      shorter.add(
+          whole.with(
+              whole.operations(),
+              whole.injections().stream().filter(each -> each.number() != fault).toList()));
     }
     List<String> lines = timedLines(whole);
     List<Variant> all = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The space of trials that an exploration draws from.
@@ -280,12 +281,20 @@ public record ExplorationSpace(
                         || isImplied(each))
             .filter(each -> size(3) > 1 || !List.of("partition", "delay").contains(each))
             .toList();
-    return usable.stream().anyMatch(WalkText.WAYS::contains) ? usable : List.of();
+    Stream<String> named =
+        timedFaults().stream().filter(each -> !isGeneral() && WalkText.isInjected(each));
+    return usable.stream().anyMatch(WalkText.WAYS::contains)
+        ? Stream.concat(usable.stream(), named).toList()
+        : List.of();
+  }
+
+  private boolean isGeneral() {
+    return nemesis.strip().matches(ALL + "|" + WalkText.WALK + "(:\\w+)?");
   }
 
   /** Walks of Java programs also inject disk errors, which random schedules leave out. */
   private boolean isImplied(String fault) {
-    return List.of(ALL, WalkText.WALK).contains(nemesis.strip())
+    return isGeneral()
         && isOfJavaPrograms()
         && fault.startsWith("disk:")
         && promises(target, known, fault)

@@ -62,7 +62,9 @@ record WalkParameters(
         .on(world)
         .nodes(nodes)
         .workload(space.workload(Map.of("keys", 1, "ops-per-key", perKey)))
-        .nemesis(NemesisText.parse(walk + "," + String.join(",", faults), space.known()))
+        .nemesis(
+            NemesisText.parse(
+                walk + "," + String.join(",", faults), space.known(), RoleTarget.aims(target)))
         .timeLimit(Duration.ofHours(1))
         .clients(2 * RoleTarget.servingClients(target, target.nodeNames(nodes)).size())
         .clientTimeout(

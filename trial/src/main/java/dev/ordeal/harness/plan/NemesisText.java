@@ -1,13 +1,13 @@
 package dev.ordeal.harness.plan;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedFault;
 import dev.ordeal.workload.settings.Durations;
-import dev.ordeal.workload.settings.Nearest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,12 +79,7 @@ public final class NemesisText {
    * @throws IllegalArgumentException if not, with one line that names the nearest
    */
   public static void checkFamily(String name, Faults faults) {
-    List<String> names = new ArrayList<>();
-    faults.known().forEach(fault -> names.add(fault.family()));
-    names.addAll(List.of("all", "none"));
-    if (!names.contains(name)) {
-      throw new IllegalArgumentException(Nearest.unknown("fault", name, names));
-    }
+    InjectionText.checkFamily(name, faults);
   }
 
   /**

@@ -15,12 +15,14 @@ public final class TestStage {
   private final Recorder recorder;
   private final Readiness readiness;
   private final WalkFaults faults;
+  private final ScheduledFaults scheduled;
 
   TestStage(JvmDeployment deployment, Recorder recorder, Readiness readiness, WalkFaults faults) {
     this.deployment = deployment;
     this.recorder = recorder;
     this.readiness = readiness;
     this.faults = faults;
+    this.scheduled = new ScheduledFaults(deployment.loop(), recorder, deployment, faults);
   }
 
   /** Returns the simulation. */
@@ -31,6 +33,11 @@ public final class TestStage {
   /** Returns what injects and records faults. */
   public WalkFaults faults() {
     return faults;
+  }
+
+  /** Returns what injects the faults of the search. */
+  public ScheduledFaults scheduled() {
+    return scheduled;
   }
 
   /** Returns the time since the trial began. */

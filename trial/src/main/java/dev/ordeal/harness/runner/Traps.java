@@ -46,6 +46,8 @@ final class Traps implements Predicate<ProgramEvent> {
   private final Map<ProgramEvent.Kind, long[]> counts = new EnumMap<>(ProgramEvent.Kind.class);
   private Consumer<Trap> spring = trap -> {};
 
+  private Predicate<ProgramEvent> scheduled = event -> false;
+
   Traps(List<String> nodes) {
     this.nodes = nodes;
   }
@@ -53,6 +55,11 @@ final class Traps implements Predicate<ProgramEvent> {
   /** Sets what gives the loop the task of a trap that springs. */
   void onSpring(Consumer<Trap> listener) {
     spring = listener;
+  }
+
+  /** Passes each event on to faults that have another form than a trap. */
+  void alsoTell(Predicate<ProgramEvent> listener) {
+    scheduled = listener;
   }
 
   Trap set(WalkStep.AtEvent step) {
@@ -91,10 +98,10 @@ final class Traps implements Predicate<ProgramEvent> {
     }
     counts(event.kind())[nodes.indexOf(event.host())]++;
     EventKind.of(event).ifPresent(kinds::add);
+    boolean any = scheduled.test(event);
     if (set.isEmpty()) {
-      return false;
+      return any;
     }
-    boolean any = false;
     for (Trap trap : List.copyOf(set)) {
       WalkStep.AtEvent step = trap.step;
       if (step.node().equals(event.host())

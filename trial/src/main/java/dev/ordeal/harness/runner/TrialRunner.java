@@ -13,7 +13,6 @@ import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
-import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.RefusedLogin;
@@ -24,7 +23,6 @@ import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
-import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Scheduler;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -279,7 +277,8 @@ final class TrialRunner {
     deployment.version().thenAccept(this::version);
     nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
     if (target instanceof SelfDriven test && deployment instanceof JvmDeployment programs) {
-      TestStage stage = new TestStage(programs, recorder, readiness, faults());
+      TestStage stage =
+          new TestStage(programs, recorder, readiness, new WalkFaults(nemesis, deployment));
       driven = test.drive(stage, () -> scheduler.execute(() -> finish(null)));
       return;
     }
@@ -313,14 +312,6 @@ final class TrialRunner {
     scheduler.schedule(scheduler.now() + limits.timeLimitNanos(), this::heal);
   }
 
-  private WalkFaults faults() {
-    Cluster cluster =
-        deployment.trace().isPresent() && deployment.cluster() instanceof MachineCluster<?> machines
-            ? machines.prompt()
-            : deployment.cluster();
-    return new WalkFaults(nemesis, cluster);
-  }
-
   private void walk(Walk walk) {
     Walker.Parts parts =
         new Walker.Parts(
@@ -328,7 +319,7 @@ final class TrialRunner {
             recorder,
             target,
             deployment,
-            faults(),
+            new WalkFaults(nemesis, deployment),
             new WalkClients(clients, script.workload()),
             traps,
             limits.liveness(),

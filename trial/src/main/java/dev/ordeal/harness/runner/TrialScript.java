@@ -7,6 +7,7 @@ import dev.ordeal.harness.walk.RandomWalk;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.Schedule;
 import dev.ordeal.workload.Generators;
@@ -64,10 +65,14 @@ public record TrialScript(
       long until = plan.timeLimit().toNanos();
       List<List<String>> groups = plan.target().groups(nodes);
       boolean isUnknown = !Liveness.of(plan.environment()).isOwedByMajority(plan.target());
+      List<Fault> injected =
+          plan.nemesis().faults().stream()
+              .filter(each -> WalkText.isInjected(each.family()))
+              .toList();
       Walk walk =
           text.get().probes()
               ? new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true)
-              : new RandomWalk(nodes, groups, text.get(), until, seed);
+              : new RandomWalk(nodes, groups, text.get(), until, seed, injected);
       // A walk has few operations, and each of them is there to prove something.
       return new TrialScript(
           drawn.withEvidence(Map.of()), Schedule.NONE, heal(plan), Optional.of(walk));

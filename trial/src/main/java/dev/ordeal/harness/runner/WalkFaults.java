@@ -1,5 +1,8 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.Capability;
@@ -33,7 +36,9 @@ public final class WalkFaults {
 
   private static final String FAILED_DISK_OF = "failed disk of ";
 
-  private record InForce(int number, FaultInjection injection) {}
+  private static final String INJECTED = "injected ";
+
+  private record InForce(int number, FaultInjection injection, Cluster on) {}
 
   private record Link(String from, String to) {}
 
@@ -62,7 +67,11 @@ public final class WalkFaults {
   }
 
   private final NemesisProcess nemesis;
+  private final Deployment deployment;
+
+  /** In a simulation, the faults of this view take no time. */
   private final Cluster cluster;
+
   private final Set<String> cut = new TreeSet<>();
   private final Set<Link> held = new LinkedHashSet<>();
 
@@ -71,9 +80,13 @@ public final class WalkFaults {
 
   private int numbers;
 
-  WalkFaults(NemesisProcess nemesis, Cluster cluster) {
+  WalkFaults(NemesisProcess nemesis, Deployment deployment) {
+    this.deployment = deployment;
     this.nemesis = nemesis;
-    this.cluster = cluster;
+    this.cluster =
+        deployment.trace().isPresent() && deployment.cluster() instanceof MachineCluster<?> machines
+            ? machines.prompt()
+            : deployment.cluster();
   }
 
   /** Returns the nodes that are not taken out. */
@@ -101,6 +114,49 @@ public final class WalkFaults {
 
   boolean runs(String node) {
     return !inForce.containsKey(node);
+  }
+
+  /** Injects the fault of a step. */
+  public void inject(WalkStep fault, Runnable then) {
+    if (fault instanceof WalkStep.Out out) {
+      out(out, then);
+    } else if (fault instanceof WalkStep.Slow slow) {
+      slow(slow, then);
+    } else if (fault instanceof WalkStep.Inject any) {
+      heal(
+          any,
+          () -> {
+            Join all = new Join(then);
+            begin(place(any), any.injection(), deployment.cluster(), all);
+            all.run();
+          });
+    } else {
+      int count =
+          fault.nodes().stream().mapToInt(((SimulatedPrograms) deployment)::resetConnections).sum();
+      if (count > 0) {
+        note("reset", fault.nodes(), count + " connections were reset");
+      }
+      then.run();
+    }
+  }
+
+  /** Ends the fault of a step. */
+  void heal(WalkStep fault, Runnable then) {
+    if (fault instanceof WalkStep.Out) {
+      back(fault.nodes(), then);
+      return;
+    }
+    Join all = new Join(then);
+    if (fault instanceof WalkStep.Inject any) {
+      end(place(any), all);
+    } else {
+      endSlow(all);
+    }
+    all.run();
+  }
+
+  private static String place(WalkStep.Inject fault) {
+    return INJECTED + fault.injection().family();
   }
 
   /** Takes nodes out. */
@@ -257,12 +313,19 @@ public final class WalkFaults {
     all.run();
   }
 
-  /** Ends all that is slow. */
+  /** Ends all faults that take no node out. */
   public void fast(Runnable then) {
     Join all = new Join(then);
+    endSlow(all);
+    List.copyOf(inForce.keySet()).stream()
+        .filter(place -> place.startsWith(INJECTED))
+        .forEach(place -> end(place, all));
+    all.run();
+  }
+
+  private void endSlow(Join all) {
     end(DELAY, all);
     cluster.nodes().forEach(node -> end(DISK_OF + node, all));
-    all.run();
   }
 
   private static FaultInjection injection(String family, String what, Map<String, Object> details) {
@@ -271,14 +334,18 @@ public final class WalkFaults {
 
   /** Begins a fault. One that is in force in its place ends without a moment between them. */
   private void begin(String place, FaultInjection injection, Join all) {
-    InForce old = inForce.put(place, new InForce(++numbers, injection));
+    begin(place, injection, cluster, all);
+  }
+
+  private void begin(String place, FaultInjection injection, Cluster on, Join all) {
+    InForce old = inForce.put(place, new InForce(++numbers, injection, on));
     CompletableFuture<Evidence> effect = new CompletableFuture<>();
     if (old != null) {
       nemesis.end(old.number(), () -> effect, all.one());
     }
     nemesis.begin(numbers, injection, () -> effect, all.one());
     injection
-        .inject(cluster)
+        .inject(on)
         .whenComplete(
             (seen, failure) -> {
               if (failure == null) {
@@ -292,7 +359,7 @@ public final class WalkFaults {
   private void end(String place, Join all) {
     InForce fault = inForce.remove(place);
     if (fault != null) {
-      nemesis.end(fault.number(), () -> fault.injection().heal(cluster), all.one());
+      nemesis.end(fault.number(), () -> fault.injection().heal(fault.on()), all.one());
     }
   }
 

@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
@@ -69,6 +70,7 @@ final class Walker implements Walk.Position {
   private final Walk.Steps steps;
   private final Patience patience;
   private final WalkRouting routing;
+  private final ScheduledFaults scheduled;
   private final Consumer<Violation> stopped;
   private final List<String> nodes;
   private final List<List<String>> groups;
@@ -99,6 +101,8 @@ final class Walker implements Walk.Position {
     this.nodes = trial.deployment().cluster().nodes();
     this.groups = trial.target().groups(nodes);
     this.stopped = stopped;
+    this.scheduled =
+        new ScheduledFaults(trial.scheduler(), trial.recorder(), trial.deployment(), faults);
     this.routing = new WalkRouting(trial);
     this.patience =
         new Patience(
@@ -124,7 +128,7 @@ final class Walker implements Walk.Position {
             && SimEnvironment.runsJavaPrograms(plan.target());
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
-          .filter(step -> step instanceof WalkStep.AtEvent || step instanceof WalkStep.PauseClients)
+          .filter(WalkStep::needsJavaPrograms)
           .findFirst()
           .map(step -> "'%s' needs a Java program in the simulation".formatted(StepText.of(step)));
     }
@@ -139,6 +143,9 @@ final class Walker implements Walk.Position {
   void begin(long limitNanos, Runnable whenDone) {
     done = whenDone;
     trial.traps().onSpring(trap -> trial.scheduler().execute(() -> spring(trap)));
+    trial.traps().alsoTell(scheduled::hear);
+    scheduled.onLanding(this::stopAsking);
+    scheduled.open();
     if (!walk.drivesClients()) {
       untilNanos = limitNanos;
       next();
@@ -167,6 +174,7 @@ final class Walker implements Walk.Position {
     turn++;
     patience.cancel();
     removeTraps();
+    scheduled.close(List.of(), () -> {});
   }
 
   /** Returns what goes on with the next step, unless a trap has done so meanwhile. */
@@ -193,7 +201,7 @@ final class Walker implements Walk.Position {
     } else if (nowNanos() < untilNanos) {
       trial.scheduler().schedule(trial.recorder().schedulerTime(untilNanos), goOn());
     } else {
-      end();
+      scheduled.whenEnded(this::end);
     }
   }
 
@@ -212,12 +220,17 @@ final class Walker implements Walk.Position {
     Optional<Traps.Trap> trap =
         step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
     taken.add(new Taken(step, nowNanos(), trap));
-    if (step instanceof WalkStep.Out out) {
-      faults.out(out, then);
+    if (step instanceof WalkStep.Scheduled line) {
+      scheduled.add(line, 0);
+      if (line.trigger().isPresent() && line.trigger().get() instanceof Trigger.AtTime time) {
+        untilNanos = Math.max(untilNanos, time.nanos() + 1);
+      }
+      after(0, then);
+    } else if (trap.isEmpty() && (step.fault().isPresent() || step instanceof WalkStep.Reset)) {
+      faults.inject(step, then);
     } else if (step instanceof WalkStep.Back) {
       faults.back(step.nodes(), then);
-    } else if (step instanceof WalkStep.Slow slow) {
-      faults.slow(slow, then);
+
     } else if (step instanceof WalkStep.Fast) {
       faults.fast(then);
     } else if (step instanceof WalkStep.Wait wait) {
@@ -270,6 +283,14 @@ final class Walker implements Walk.Position {
       removeTraps();
     }
     faults.out(trap.step().then(), goOn());
+  }
+
+  /** After a further fault, the cluster may no longer owe the answer that a step waits for. */
+  private void stopAsking() {
+    if (ending || taken.get(taken.size() - 1).step().isOfClients()) {
+      patience.cancel();
+      goOn().run();
+    }
   }
 
   private void read(String node, List<Request> reads, Runnable then) {
@@ -463,6 +484,13 @@ final class Walker implements Walk.Position {
           .filter(trap -> !trap.hasSprung())
           .forEach(trap -> doubts.add(trap.neverSprung()));
     }
+    doubts.addAll(
+        scheduled.missed(
+            taken.stream()
+                .map(Taken::step)
+                .filter(WalkStep.Scheduled.class::isInstance)
+                .map(WalkStep.Scheduled.class::cast)
+                .toList()));
     List<Taken> happened = taken.stream().filter(Taken::happened).toList();
     return new Course(
         List.of(),

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 
-/** Changes the times of a scenario's events, and renumbers its faults. */
+/** Changes the times of a scenario's events. */
 final class EarlierTimes {
   private EarlierTimes() {}
 
@@ -65,25 +65,14 @@ final class EarlierTimes {
     }
     List<TimedSchedule.Entry> injections = new ArrayList<>();
     for (TimedSchedule.Entry each : scenario.injections()) {
-      injections.add(at(each, time.applyAsLong(each.atNanos()), each.number()));
+      injections.add(at(each, time.applyAsLong(each.atNanos())));
     }
     return scenario.with(operations, injections);
   }
 
-  /** Returns the scenario with its faults numbered from 1. */
-  static Scenario renumbered(Scenario scenario) {
-    List<Integer> numbers =
-        scenario.injections().stream().map(TimedSchedule.Entry::number).distinct().toList();
-    List<TimedSchedule.Entry> injections = new ArrayList<>();
-    for (TimedSchedule.Entry each : scenario.injections()) {
-      injections.add(at(each, each.atNanos(), numbers.indexOf(each.number()) + 1));
-    }
-    return scenario.with(scenario.operations(), injections);
-  }
-
-  private static TimedSchedule.Entry at(TimedSchedule.Entry each, long at, int number) {
+  private static TimedSchedule.Entry at(TimedSchedule.Entry each, long at) {
     return each instanceof TimedSchedule.Begin begin
-        ? new TimedSchedule.Begin(at, number, begin.injection())
-        : new TimedSchedule.End(at, number);
+        ? new TimedSchedule.Begin(at, each.number(), begin.injection())
+        : new TimedSchedule.End(at, each.number());
   }
 }

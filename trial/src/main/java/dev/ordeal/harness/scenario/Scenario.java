@@ -4,17 +4,19 @@ import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +71,10 @@ public record Scenario(
 
   /** Returns the scenario that repeats a simulated walk event by event. */
   public static Scenario ofWalk(TrialPlan plan, Course course, Optional<String> expected) {
-    List<WalkStep> steps =
-        course.steps().stream().map(each -> StepText.read(each.line(), plan.nodeNames())).toList();
+    StepReader reader =
+        new StepReader(
+            Optional.of(plan.nodeNames()), withBuiltIn(plan.nemesis().faults().stream()));
+    List<WalkStep> steps = course.steps().stream().map(each -> reader.read(each.line())).toList();
     return new Scenario(plan, List.of(), List.of(), expected)
         .withSteps(steps.isEmpty() ? List.of(new WalkStep.Wait(0)) : steps);
   }
@@ -95,10 +99,20 @@ public record Scenario(
   Scenario withSteps(List<WalkStep> newSteps) {
     List<String> faults =
         newSteps.stream().flatMap(step -> step.fault().stream()).distinct().toList();
+    Faults known =
+        withBuiltIn(
+            newSteps.stream()
+                .flatMap(
+                    step ->
+                        step.action() instanceof WalkStep.Inject any
+                            ? Stream.of(any.family())
+                            : Stream.empty()));
+    Stream<String> named =
+        faults.stream().filter(each -> WalkText.FAULTS.contains(each) || WalkText.isInjected(each));
     NemesisPlan walk =
         NemesisPlan.random(
-            String.join(",", Stream.concat(Stream.of(WalkText.WALK), faults.stream()).toList()),
-            faults.stream().flatMap(each -> Faults.BUILT_IN.parse(each).stream()).toList());
+            String.join(",", Stream.concat(Stream.of(WalkText.WALK), named).toList()),
+            faults.stream().flatMap(each -> known.parse(each).stream()).toList());
     return new Scenario(
         plan.change().nemesis(walk).plan(), operations, injections, newSteps, expected, cause);
   }
@@ -126,6 +140,10 @@ public record Scenario(
         operations,
         injections(history, limit, new Faults(plan.nemesis().faults())),
         expected);
+  }
+
+  private static Faults withBuiltIn(Stream<Fault> more) {
+    return new Faults(Stream.concat(Faults.BUILT_IN.known().stream(), more).toList());
   }
 
   /** Returns the time of the last heal, when the operations of the final phase begin. */
@@ -183,8 +201,26 @@ public record Scenario(
   /** Returns the script for the runner. */
   public TrialScript script() {
     return steps.isEmpty()
-        ? TrialScript.scripted(plan, operations, TimedSchedule.of(injections))
+        ? TrialScript.scripted(plan, operations, schedule())
         : TrialScript.walked(plan, operations, steps);
+  }
+
+  /** Orders what happens at one time as the text does, where each fault has its end on its line. */
+  TimedSchedule schedule() {
+    List<Integer> order =
+        TimedSchedule.of(injections).entries().stream()
+            .map(TimedSchedule.Entry::number)
+            .distinct()
+            .toList();
+    return TimedSchedule.of(
+        injections.stream()
+            .sorted(Comparator.comparingInt(each -> order.indexOf(each.number())))
+            .toList());
+  }
+
+  /** Returns the number of its lines, on which a fault and its end stand together. */
+  public int lines() {
+    return length() - (int) injections.stream().filter(TimedSchedule.End.class::isInstance).count();
   }
 
   /** Returns how many operations and faults begin after the time limit. */

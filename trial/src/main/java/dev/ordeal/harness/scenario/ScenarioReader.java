@@ -9,6 +9,8 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.InjectionText;
+import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.harness.walk.WalkStep;
@@ -16,7 +18,6 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
-import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;
@@ -25,9 +26,9 @@ import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -57,7 +58,14 @@ public final class ScenarioReader {
 
   private record Option(int line, String value) {}
 
-  private record EventLine(int line, long at, String text) {}
+  /**
+   * A line with a time. Without a colon it has the older form, with {@code begin} and {@code end}.
+   */
+  private record EventLine(int line, long at, String text, boolean hasColon) {
+    long endNanos() {
+      return at + (hasColon ? StepReader.Lasting.of(text).nanos().orElse(0) : 0);
+    }
+  }
 
   private ScenarioReader(Registry registry, Function<String, Target> targets) {
     this.targets = targets;
@@ -100,6 +108,7 @@ public final class ScenarioReader {
       }
       number = 0;
       TrialPlan plan = plan(environment);
+      placeTimedFaults(plan);
       List<TimedOperation> operations = new ArrayList<>();
       List<TimedSchedule.Entry> injections = new ArrayList<>();
       for (EventLine each : events) {
@@ -131,15 +140,54 @@ public final class ScenarioReader {
     }
   }
 
+  private StepReader reader(TrialPlan plan) {
+    return new StepReader(Optional.of(plan.nodeNames()), registry.faults());
+  }
+
+  /**
+   * Gives the faults with a time to the nemesis' schedule, or to the walk if any line needs one.
+   */
+  private void placeTimedFaults(TrialPlan plan) {
+    List<EventLine> faults =
+        events.stream()
+            .filter(
+                each ->
+                    each.hasColon
+                        && !each.text.matches("n\\d+[ #].*")
+                        && !plan.nodeNames().contains(each.text.split("[ #]", 2)[0]))
+            .toList();
+    events.removeAll(faults);
+    if (!steps.isEmpty()
+        || !faults.stream().allMatch(each -> reader(plan).isInjection(each.text))) {
+      steps.addAll(
+          0,
+          faults.stream()
+              .map(each -> new Option(each.line, "at " + TimeText.of(each.at) + ": " + each.text))
+              .toList());
+      return;
+    }
+    int fault = (int) events.stream().filter(each -> each.text.startsWith("begin ")).count();
+    for (EventLine each : faults) {
+      StepReader.Lasting lasting = StepReader.Lasting.of(each.text);
+      fault++;
+      events.add(
+          new EventLine(each.line, each.at, "begin " + fault + " " + lasting.action(), false));
+      if (lasting.nanos().isPresent()) {
+        events.add(new EventLine(each.line, each.endNanos(), "end " + fault, false));
+      }
+    }
+  }
+
   private List<WalkStep> steps(Scenario timed) {
     List<WalkStep> read = new ArrayList<>();
     for (Option line : steps) {
       number = line.line();
-      WalkStep step = StepText.read(line.value(), timed.plan().nodeNames());
+      WalkStep step = reader(timed.plan()).read(line.value());
       if (!timed.injections().isEmpty() || (step.isOfClients() && !timed.operations().isEmpty())) {
         throw new IllegalArgumentException(
-            "this step cannot stand beside %s with 'at': write them as steps too"
-                .formatted(timed.injections().isEmpty() ? "operations" : "faults"));
+            timed.injections().isEmpty()
+                ? "this step cannot stand beside operations with 'at': write them as steps too"
+                : "this step cannot stand beside faults with 'begin': write them as 'at 1s: kill n1 for 2s'");
       }
       read.add(step);
     }
@@ -152,7 +200,10 @@ public final class ScenarioReader {
       return;
     }
     String[] words = line.split(" +", 2);
-    if (StepText.WORDS.contains(words[0])) {
+    boolean isFault =
+        !ScenarioOptions.words().contains(words[0])
+            && new StepReader(Optional.empty(), registry.faults()).isInjection(line);
+    if (isFault || StepText.WORDS.contains(words[0])) {
       steps.add(new Option(number, line));
       return;
     }
@@ -167,7 +218,16 @@ public final class ScenarioReader {
       if (rest.length < 2) {
         throw new IllegalArgumentException("expected an event after 'at " + rest[0] + "'");
       }
-      events.add(new EventLine(number, TimeText.nanos(rest[0]), rest[1]));
+      EventLine event =
+          new EventLine(
+              number,
+              TimeText.nanos(rest[0].replaceFirst(":$", "")),
+              rest[1],
+              rest[0].endsWith(":"));
+      if (event.endNanos() < 0) {
+        throw new IllegalArgumentException("the fault ends too late: give it a shorter length");
+      }
+      events.add(event);
     } else if (options.put(words[0], new Option(number, words[1])) != null) {
       throw new IllegalArgumentException("'" + words[0] + "' is given twice");
     }
@@ -211,7 +271,7 @@ public final class ScenarioReader {
       case "clients" -> optional(NODES, "5");
       case "seed" -> "1";
       case "until" ->
-          TimeText.of(events.stream().mapToLong(EventLine::at).max().orElse(0) + SPARE_NANOS);
+          TimeText.of(events.stream().mapToLong(EventLine::endNanos).max().orElse(0) + SPARE_NANOS);
       default -> null;
     };
   }
@@ -278,31 +338,7 @@ public final class ScenarioReader {
     if (before.stream().anyMatch(each -> isBegin(each) && each.number() == fault)) {
       throw new IllegalArgumentException("fault " + fault + " begins twice");
     }
-    FaultInjection what = InjectionText.read(text, registry.faults());
-    Set<String> unknown = names(what.details().get("nodes"));
-    unknown.addAll(names(what.details().get("deaf")));
-    plan.nodeNames().forEach(unknown::remove);
-    if (!unknown.isEmpty()) {
-      throw new IllegalArgumentException(
-          "unknown node '%s' (available: %s)"
-              .formatted(unknown.iterator().next(), String.join(" ", plan.nodeNames())));
-    }
-    return new TimedSchedule.Begin(at, fault, what);
-  }
-
-  /** Returns all node names in a value: a list of nodes, or a map from receivers to senders. */
-  private static Set<String> names(Object value) {
-    Set<String> names = new LinkedHashSet<>();
-    if (value instanceof List<?> list) {
-      list.forEach(each -> names.add(each.toString()));
-    } else if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (receiver, senders) -> {
-            names.add(receiver.toString());
-            names.addAll(names(senders));
-          });
-    }
-    return names;
+    return new TimedSchedule.Begin(at, fault, reader(plan).injection(text));
   }
 
   private static boolean isBegin(TimedSchedule.Entry entry) {
@@ -431,18 +467,11 @@ public final class ScenarioReader {
     }
   }
 
-  /** Returns the fault as on the command line: only the kind that occurs, if its family has any. */
-  private static String fault(FaultInjection injection) {
-    return injection.details().get("kind") instanceof String kind
-        ? injection.family() + ":" + kind
-        : injection.family();
-  }
-
   private TrialPlan withFaults(TrialPlan plan, List<TimedSchedule.Entry> injections) {
     String families =
         injections.stream()
             .filter(TimedSchedule.Begin.class::isInstance)
-            .map(each -> fault(((TimedSchedule.Begin) each).injection()))
+            .map(each -> InjectionText.fault(((TimedSchedule.Begin) each).injection()))
             .distinct()
             .collect(Collectors.joining(","));
     NemesisPlan nemesis =

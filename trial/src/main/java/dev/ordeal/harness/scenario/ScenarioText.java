@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.TrialOption;
+import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.history.Operation;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -25,9 +27,8 @@ import java.util.TreeMap;
  * seed 4711
  * until 4s
  * expect I01
- * at 0.5s n1 write k0 1
- * at 0.6s begin 1 kill n1
- * at 2s end 1
+ * at 0.5s: n1 write k0 1
+ * at 0.6s: kill n1 for 1.4s
  * </pre>
  *
  * <p>A client is named after its node; further clients of the node are {@code n1#1}, {@code n1#2}.
@@ -81,7 +82,7 @@ public final class ScenarioText {
             each ->
                 text.append("at ")
                     .append(TimeText.of(each.at()))
-                    .append(' ')
+                    .append(": ")
                     .append(each.text())
                     .append('\n'));
     return text.toString();
@@ -108,11 +109,18 @@ public final class ScenarioText {
           new Line(each.atNanos(), place, client(scenario.plan(), each) + words(each.operation())));
     }
     for (TimedSchedule.Entry each : scenario.injections()) {
-      String words =
-          each instanceof TimedSchedule.Begin begin
-              ? "begin " + begin.number() + " " + InjectionText.of(begin.injection())
-              : "end " + each.number();
-      lines.add(new Line(each.atNanos(), each.atNanos(), words));
+      if (each instanceof TimedSchedule.Begin begin) {
+        OptionalLong length =
+            scenario.injections().stream()
+                .filter(end -> end instanceof TimedSchedule.End && end.number() == begin.number())
+                .mapToLong(end -> end.atNanos() - begin.atNanos())
+                .findFirst();
+        lines.add(
+            new Line(
+                each.atNanos(),
+                each.atNanos(),
+                InjectionText.of(begin.injection()) + StepText.length(length)));
+      }
     }
     lines.sort(Comparator.comparingLong(Line::place));
     return lines;

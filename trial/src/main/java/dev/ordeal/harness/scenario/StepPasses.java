@@ -140,6 +140,7 @@ final class StepPasses {
     List<List<Class<? extends WalkStep>>> kinds =
         List.of(
             List.of(WalkStep.Slow.class, WalkStep.Fast.class),
+            List.of(WalkStep.Inject.class),
             List.of(WalkStep.Read.class),
             List.of(WalkStep.Send.class),
             List.of(WalkStep.Wait.class, WalkStep.PauseClients.class));
@@ -162,7 +163,9 @@ final class StepPasses {
   /** Drops two nodes, so that a majority is as large a share as before. */
   private void dropNodes() {
     List<String> nodes = best().plan().nodeNames();
-    if (nodes.size() < 5 || best().plan().target().nodeNames(nodes.size() - 2).equals(nodes)) {
+    if (nodes.size() < 5
+        || best().steps().stream().anyMatch(WalkStep.Pinned.class::isInstance)
+        || best().plan().target().nodeNames(nodes.size() - 2).equals(nodes)) {
       return;
     }
     for (int one = nodes.size() - 1; one > 0; one--) {

@@ -329,6 +329,5 @@ final class TimedPasses {
       }
     }
     keepIfFailing(SimpleNames.apply(best()), SEEDS_FOR_SOME);
-    keepIfFailing(EarlierTimes.renumbered(best()), 1);
   }
 }

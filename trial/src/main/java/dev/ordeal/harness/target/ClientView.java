@@ -13,18 +13,29 @@ import java.util.stream.Collectors;
  * @param workload the name of the workload whose operations the client executes
  * @param addresses for each node, in order, the address of each port of role {@code CLIENT} by the
  *     port's name
+ * @param otherRoles the same for the nodes of a system's other roles, which {@link #address(String,
+ *     String)} finds too
  */
 public record ClientView(
-    String node, String workload, Map<String, Map<String, HostPort>> addresses) {
+    String node,
+    String workload,
+    Map<String, Map<String, HostPort>> addresses,
+    Map<String, Map<String, HostPort>> otherRoles) {
 
   /** Copies the maps and rejects a node without addresses. */
   public ClientView {
     Map<String, Map<String, HostPort>> copy = new LinkedHashMap<>();
     addresses.forEach((name, ports) -> copy.put(name, Map.copyOf(ports)));
     addresses = Collections.unmodifiableMap(copy);
+    otherRoles = Map.copyOf(otherRoles);
     if (!addresses.containsKey(node)) {
       throw new IllegalArgumentException("no node " + node + " in " + addresses.keySet());
     }
+  }
+
+  /** Creates the view of a system without roles. */
+  public ClientView(String node, String workload, Map<String, Map<String, HostPort>> addresses) {
+    this(node, workload, addresses, Map.of());
   }
 
   /** Returns the names of all nodes, in order. */
@@ -51,7 +62,8 @@ public record ClientView(
    * @throws IllegalArgumentException if there is no such node, or no such port for clients
    */
   public HostPort address(String member, String port) {
-    HostPort address = addresses.getOrDefault(member, Map.of()).get(port);
+    HostPort address =
+        addresses.getOrDefault(member, otherRoles.getOrDefault(member, Map.of())).get(port);
     if (address == null) {
       throw new IllegalArgumentException(
           "clients cannot reach port '%s' of %s".formatted(port, member));

@@ -89,14 +89,15 @@ record Roles(List<Role> all) {
   ClientView ofRole(ClientView view) {
     Role role = of(view.node());
     Map<String, Map<String, HostPort>> addresses = new LinkedHashMap<>();
-    for (String node : role.nodeNames()) {
+    Map<String, Map<String, HostPort>> others = new LinkedHashMap<>();
+    for (String node : nodes().stream().filter(view.nodes()::contains).toList()) {
       Map<String, HostPort> ports = new LinkedHashMap<>();
-      for (Port own : RoleTarget.clientPorts(role.target(), node)) {
+      for (Port own : RoleTarget.clientPorts(of(node).target(), node)) {
         ports.put(own.name(), view.address(node, shared(own).name()));
       }
-      addresses.put(node, ports);
+      (role.nodeNames().contains(node) ? addresses : others).put(node, ports);
     }
-    return new ClientView(view.node(), view.workload(), addresses);
+    return new ClientView(view.node(), view.workload(), addresses, others);
   }
 
   /** Shows a role's target a folder that has links to the logs of its nodes only. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.nemesis.Fault;
 import java.util.List;
 
 /**
@@ -9,10 +10,22 @@ import java.util.List;
  *
  * @param groups the sets of nodes that each need a majority
  * @param untilNanos no round begins after this time
+ * @param injected the faults for which a walk has no steps of its own
  */
 public record RandomWalk(
-    List<String> nodes, List<List<String>> groups, WalkText text, long untilNanos, long seed)
+    List<String> nodes,
+    List<List<String>> groups,
+    WalkText text,
+    long untilNanos,
+    long seed,
+    List<Fault> injected)
     implements Walk {
+  /** Creates a walk with only its own faults. */
+  public RandomWalk(
+      List<String> nodes, List<List<String>> groups, WalkText text, long untilNanos, long seed) {
+    this(nodes, groups, text, untilNanos, seed, List.of());
+  }
+
   @Override
   public Steps begin(Position position) {
     return new Rounds(this, position);

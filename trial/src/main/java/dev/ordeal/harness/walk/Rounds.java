@@ -95,7 +95,10 @@ final class Rounds implements Walk.Steps {
     if (step instanceof WalkStep.AtEvent trap && trap.then().way() == Way.FULL) {
       filling.addAll(trap.nodes());
     }
-    isSlow = step instanceof WalkStep.Slow || (isSlow && !(step instanceof WalkStep.Fast));
+    isSlow =
+        step instanceof WalkStep.Slow
+            || step instanceof WalkStep.Inject
+            || (isSlow && !(step instanceof WalkStep.Fast));
     return Optional.ofNullable(step);
   }
 
@@ -107,6 +110,9 @@ final class Rounds implements Walk.Steps {
     filling.clear();
     if (isSlow && !position.sprung()) {
       round.add(new WalkStep.Fast());
+    }
+    if (!walk.injected().isEmpty() && !position.in().isEmpty() && draw.oneIn(3)) {
+      round.addAll(draw.inject(walk.injected(), position.in()));
     }
     Optional<CatchUp> interrupted = catchUp.filter(last -> position.sprung());
     catchUp = Optional.empty();

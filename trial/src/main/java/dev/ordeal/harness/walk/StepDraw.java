@@ -2,10 +2,13 @@ package dev.ordeal.harness.walk;
 
 import dev.ordeal.harness.walk.WalkStep.Part;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.FaultContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -83,6 +86,14 @@ final class StepDraw {
    */
   List<WalkStep> afterFilling(List<String> nodes) {
     return List.of(aWhile(3), new WalkStep.Out(restartIfAny(), nodes));
+  }
+
+  /** Injects one of these faults. Unless systems must tolerate it, it ends before the next one. */
+  List<WalkStep> inject(List<Fault> faults, List<String> nodes) {
+    Fault fault = any(faults);
+    WalkStep step =
+        new WalkStep.Inject(fault, fault.choose(new FaultContext(nodes, Map.of()), random.split()));
+    return fault.isTolerable() ? List.of(step) : List.of(step, aWhile(8), new WalkStep.Fast());
   }
 
   /** Slows some disks and links of these nodes. */

@@ -1,7 +1,10 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.FaultInjection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** One step of a walk. It begins when the step before it has ended. */
 public sealed interface WalkStep {
@@ -14,6 +17,20 @@ public sealed interface WalkStep {
   /** Returns the fault that it needs, as on the command line. */
   default Optional<String> fault() {
     return Optional.empty();
+  }
+
+  /** Returns what it does, without its trigger and its length. */
+  default WalkStep action() {
+    return this;
+  }
+
+  /** Returns whether only simulated Java programs can take it. */
+  default boolean needsJavaPrograms() {
+    return this instanceof AtEvent
+        || this instanceof PauseClients
+        || action() instanceof Reset
+        || (this instanceof Scheduled line
+            && line.trigger().filter(Trigger.AtEvent.class::isInstance).isPresent());
   }
 
   /** Returns whether clients take it. */
@@ -54,13 +71,14 @@ public sealed interface WalkStep {
 
   /** A part of a node that can be slow. */
   enum Part {
-    DISK("slow-disk", "disk:slow"),
-    LINKS("delay", "delay");
-
+    DISK("slow-disk", "disk:slow", 500_000_000L),
+    LINKS("delay", "delay", 1_500_000_000L);
     final String word;
     final String fault;
+    final long usualNanos;
 
-    Part(String word, String fault) {
+    Part(String word, String fault, long usualNanos) {
+      this.usualNanos = usualNanos;
       this.word = word;
       this.fault = fault;
     }
@@ -127,7 +145,7 @@ public sealed interface WalkStep {
     }
   }
 
-  /** Ends all that is slow. */
+  /** Ends all that is slow, and all faults of {@link Inject}. */
   record Fast() implements WalkStep {
     @Override
     public List<String> nodes() {
@@ -191,6 +209,11 @@ public sealed interface WalkStep {
     }
 
     @Override
+    public WalkStep action() {
+      return then;
+    }
+
+    @Override
     public AtEvent with(List<String> others) {
       return new AtEvent(node, kind, count, then.with(others));
     }
@@ -198,6 +221,49 @@ public sealed interface WalkStep {
     @Override
     public Optional<String> fault() {
       return then.fault();
+    }
+  }
+
+  /** Resets all connections of these simulated Java programs. */
+  record Reset(List<String> nodes) implements WalkStep {
+    @Override
+    public Reset with(List<String> others) {
+      return new Reset(others);
+    }
+  }
+
+  /** A step whose nodes cannot be exchanged for others. */
+  sealed interface Pinned extends WalkStep {
+    @Override
+    default List<String> nodes() {
+      return List.of();
+    }
+
+    @Override
+    default WalkStep with(List<String> others) {
+      return this;
+    }
+  }
+
+  /** Injects any other fault of the nemesis. Its victims do not count as out. */
+  record Inject(Fault family, FaultInjection injection) implements Pinned {
+    @Override
+    public Optional<String> fault() {
+      return Optional.of(InjectionText.fault(injection));
+    }
+  }
+
+  /**
+   * Schedules a fault, and the walk goes on.
+   *
+   * @param trigger empty to land at once
+   * @param nanos how long it lasts; empty if a later step ends it
+   */
+  record Scheduled(Optional<Trigger> trigger, WalkStep action, OptionalLong nanos)
+      implements Pinned {
+    @Override
+    public Optional<String> fault() {
+      return action.fault();
     }
   }
 }

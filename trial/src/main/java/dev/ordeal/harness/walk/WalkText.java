@@ -22,9 +22,24 @@ public record WalkText(int roundsMax, List<String> faults, boolean probes) {
   /** The faults that take a node out. */
   public static final List<String> WAYS = List.of("kill", "power", "partition", "pause");
 
-  /** All faults that a walk can use. */
+  /** The faults for which a walk has steps of its own. */
   public static final List<String> FAULTS =
       List.of("kill", "power", "partition", "pause", "disk:slow", "delay", "disk:full", "disk:eio");
+
+  /** A walk chooses the victims of these families itself, or would lose track of their nodes. */
+  private static final List<String> NOT_INJECTED =
+      List.of(
+          "kill",
+          "power",
+          "partition",
+          "pause",
+          "delay",
+          "disk",
+          "restarts",
+          "leave",
+          "program",
+          "all",
+          "none");
 
   private static final List<String> USUAL = List.of("kill", "partition");
 
@@ -53,15 +68,21 @@ public record WalkText(int roundsMax, List<String> faults, boolean probes) {
       return Optional.empty();
     }
     for (String fault : faults) {
-      if (!FAULTS.contains(fault)) {
+      if (!FAULTS.contains(fault) && !isInjected(fault)) {
         throw new IllegalArgumentException(
-            "a walk cannot use '%s'; it can use %s".formatted(fault, String.join(", ", FAULTS)));
+            "a walk cannot use '%s'; it can use %s, and faults such as clock and loss"
+                .formatted(fault, String.join(", ", FAULTS)));
       }
     }
     if (faults.stream().noneMatch(WAYS::contains)) {
       faults.addAll(0, USUAL);
     }
     return Optional.of(new WalkText(rounds(walk.get()), faults, walk.get().equals(PROBE)));
+  }
+
+  /** Returns whether a walk can inject a fault as the nemesis chooses it. */
+  public static boolean isInjected(String fault) {
+    return !NOT_INJECTED.contains(fault.split("[:@]", -1)[0]);
   }
 
   private static int rounds(String word) {

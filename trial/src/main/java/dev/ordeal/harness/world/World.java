@@ -50,7 +50,8 @@ public interface World {
   /**
    * Lets the search hit these nodes with only the named faults.
    *
-   * @param faults some of kill, power, pause, cut, reset, delay and slow-disk, with commas between
+   * @param faults some of kill, power, pause, cut, reset, delay, slow-disk, clock, loss, wipe and
+   *     your own faults, with commas between
    */
   void faults(String faults, Service... victims);
 

@@ -47,6 +47,10 @@ final class ClientHost {
     this.workload = workload;
   }
 
+  Host host() {
+    return host;
+  }
+
   private ClientView view(String node) {
     Map<String, Map<String, HostPort>> addresses = new LinkedHashMap<>();
     nodes.forEach(

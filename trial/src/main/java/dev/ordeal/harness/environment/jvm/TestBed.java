@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** What a test can do to its simulation besides faults. Call it between steps. */
 public final class TestBed {
@@ -72,8 +71,7 @@ public final class TestBed {
 
   /** Resets all connections of a node, and returns how many there were. */
   public int resetConnections(String node) {
-    HostNetwork network = deployment.host(node).network();
-    return others(node).mapToInt(network::resetConnections).sum();
+    return deployment.resetConnections(node);
   }
 
   /** Turns the back-off of a node's TCP off for good. */
@@ -85,15 +83,7 @@ public final class TestBed {
 
   /** Returns whether a node has a connection to another host. */
   public boolean hasConnections(String node) {
-    return others(node).anyMatch(deployment.host(node).network()::isConnectedTo);
-  }
-
-  private Stream<HostNetwork> others(String node) {
-    Stream<Host> nodes =
-        deployment.cluster().nodes().stream()
-            .filter(each -> !each.equals(node))
-            .map(deployment::host);
-    return Stream.concat(Stream.of(own), nodes).map(Host::network);
+    return deployment.hasConnections(node);
   }
 
   /** Sets a node's time of day ahead, or back; its monotonic clock stays. */

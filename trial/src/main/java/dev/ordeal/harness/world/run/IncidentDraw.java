@@ -1,9 +1,12 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -22,8 +25,8 @@ final class IncidentDraw {
   private final SplittableRandom random;
   private final int run;
   private final Suspects suspects;
-  private final List<Moment> calm;
-  private final List<Moment> all;
+  private final List<Trigger> calm;
+  private final List<Trigger> all;
 
   /**
    * Prepares to draw.
@@ -32,17 +35,17 @@ final class IncidentDraw {
    * @param calm the last moment of each kind in a run without faults
    * @param troubled the last moment of each kind that occurs only after a fault
    */
-  IncidentDraw(long seed, int run, Sends sends, List<Moment> calm, List<Moment> troubled) {
+  IncidentDraw(long seed, int run, Sends sends, List<Trigger> calm, List<Trigger> troubled) {
     this.run = run;
-    this.suspects = new Suspects(sends, only(Moment.AtEvent.class, calm));
+    this.suspects = new Suspects(sends, only(Trigger.AtEvent.class, calm));
     this.random = new SplittableRandom(seed).split();
     this.calm = calm;
     this.all = Stream.concat(calm.stream(), troubled.stream()).toList();
   }
 
   /** Draws faults for the nodes of these services. */
-  List<Incident> of(List<Harm> harms, List<List<String>> services) {
-    List<Incident> incidents = new ArrayList<>();
+  List<Scheduled> of(List<TestFault> harms, List<List<String>> services) {
+    List<Scheduled> incidents = new ArrayList<>();
     List<Suspects.Suspect> listed = run % 2 == 1 ? suspects.of(harms, services) : List.of();
     if (!listed.isEmpty()) {
       incidents.add(of(listed.get((run / 2) % listed.size())));
@@ -51,39 +54,43 @@ final class IncidentDraw {
     int count = run / 2 < listed.size() ? 1 : 1 + random.nextInt(INCIDENTS_MAX);
     while (incidents.size() < count) {
       List<String> service = any(services);
-      Moment moment = moment(incidents.isEmpty() || random.nextBoolean() ? calm : all, service);
-      Harm harm = harm(harms, moment);
-      incidents.add(new Incident(moment, harm, victims(moment, service), length(harm)));
+      Trigger moment = moment(incidents.isEmpty() || random.nextBoolean() ? calm : all, service);
+      TestFault harm = harm(harms, moment);
+      incidents.add(harm.at(moment, victims(moment, service), length(harm), random));
     }
     return incidents;
   }
 
-  private Incident of(Suspects.Suspect suspect) {
-    Moment.AtEvent moment = anyUpTo(any(suspect.sends()));
+  private Scheduled of(Suspects.Suspect suspect) {
+    Trigger.AtEvent moment = anyUpTo(any(suspect.sends()));
     List<String> service = suspect.service();
-    Harm harm = suspect.harm();
-    return new Incident(
+    TestFault harm = suspect.harm();
+    return harm.at(
         moment,
-        harm,
         service.contains(moment.node()) ? List.of(moment.node()) : service,
-        harm == Harm.PAUSE ? Collections.max(LENGTHS_MILLIS) * MILLI : length(harm));
+        harm.equals(TestFault.PAUSE)
+            ? OptionalLong.of(Collections.max(LENGTHS_MILLIS) * MILLI)
+            : length(harm),
+        random);
   }
 
-  private long length(Harm harm) {
-    return harm == Harm.RESET ? 0 : any(LENGTHS_MILLIS) * MILLI;
+  private OptionalLong length(TestFault harm) {
+    return harm.equals(TestFault.RESET)
+        ? OptionalLong.empty()
+        : OptionalLong.of(any(LENGTHS_MILLIS) * MILLI);
   }
 
-  private Moment.AtEvent anyUpTo(Moment.AtEvent last) {
-    return new Moment.AtEvent(last.node(), last.kind(), 1 + random.nextInt(last.count()));
+  private Trigger.AtEvent anyUpTo(Trigger.AtEvent last) {
+    return new Trigger.AtEvent(last.node(), last.kind(), 1 + random.nextInt(last.count()));
   }
 
   /**
    * Half of all faults land at a send, because writes to other systems and their answers are sends.
    */
-  private Moment moment(List<Moment> last, List<String> service) {
-    List<Moment.AtEvent> events = only(Moment.AtEvent.class, last);
-    List<Moment.AtEvent> sends = events.stream().filter(IncidentDraw::isSend).toList();
-    List<Moment.AtEvent> choice =
+  private Trigger moment(List<Trigger> last, List<String> service) {
+    List<Trigger.AtEvent> events = only(Trigger.AtEvent.class, last);
+    List<Trigger.AtEvent> sends = events.stream().filter(IncidentDraw::isSend).toList();
+    List<Trigger.AtEvent> choice =
         switch (random.nextInt(6)) {
           case 0, 1 -> at(service, sends);
           case 2 -> sends;
@@ -91,39 +98,40 @@ final class IncidentDraw {
           default -> List.of();
         };
     if (choice.isEmpty()) {
-      long length = only(Moment.AtTime.class, calm).stream().mapToLong(Moment.AtTime::nanos).sum();
-      return new Moment.AtTime(random.nextLong(length / MILLI + 1) * MILLI);
+      long length =
+          only(Trigger.AtTime.class, calm).stream().mapToLong(Trigger.AtTime::nanos).sum();
+      return new Trigger.AtTime(random.nextLong(length / MILLI + 1) * MILLI);
     }
     return anyUpTo(any(choice));
   }
 
   /** Prefers a kill or a reset at a send, since these lose the answer or the next write. */
-  private Harm harm(List<Harm> harms, Moment moment) {
-    List<Harm> losing =
-        harms.stream().filter(each -> each == Harm.RESET || each == Harm.KILL).toList();
-    boolean atSend = moment instanceof Moment.AtEvent event && isSend(event);
+  private TestFault harm(List<TestFault> harms, Trigger moment) {
+    List<TestFault> losing =
+        harms.stream().filter(List.of(TestFault.RESET, TestFault.KILL)::contains).toList();
+    boolean atSend = moment instanceof Trigger.AtEvent event && isSend(event);
     return any(atSend && !losing.isEmpty() && random.nextBoolean() ? losing : harms);
   }
 
-  private static boolean isSend(Moment.AtEvent event) {
+  private static boolean isSend(Trigger.AtEvent event) {
     return event.kind().action() == ProgramEvent.Kind.SEND;
   }
 
-  private List<String> victims(Moment moment, List<String> service) {
+  private List<String> victims(Trigger moment, List<String> service) {
     if (random.nextInt(4) == 0) {
       return service;
     }
     return List.of(
-        moment instanceof Moment.AtEvent event && service.contains(event.node())
+        moment instanceof Trigger.AtEvent event && service.contains(event.node())
             ? event.node()
             : any(service));
   }
 
-  private static List<Moment.AtEvent> at(List<String> nodes, List<Moment.AtEvent> events) {
+  private static List<Trigger.AtEvent> at(List<String> nodes, List<Trigger.AtEvent> events) {
     return events.stream().filter(event -> nodes.contains(event.node())).toList();
   }
 
-  private static <T> List<T> only(Class<T> type, List<Moment> moments) {
+  private static <T> List<T> only(Class<T> type, List<Trigger> moments) {
     return moments.stream().filter(type::isInstance).map(type::cast).toList();
   }
 

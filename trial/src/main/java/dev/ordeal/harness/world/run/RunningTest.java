@@ -6,6 +6,7 @@ import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.walk.TimeText;
+import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.event.ProgramEvent;
@@ -32,7 +33,7 @@ final class RunningTest {
   private final TestStage stage;
   private final Runnable done;
   private final TestBed bed;
-  private final Incidents incidents;
+  private final FaultPhases incidents;
   private final IncidentDraw draw;
   private final NodeLogs logs = new NodeLogs();
   private final Map<String, Role> roles = new LinkedHashMap<>();
@@ -47,14 +48,14 @@ final class RunningTest {
     this.stage = stage;
     this.done = done;
     this.bed = stage.deployment().testBed();
-    this.incidents = new Incidents(stage, trial.faults().stream().map(Incident::read).toList());
+    this.incidents = new FaultPhases(stage, trial.faults().stream().map(TestFault::read).toList());
     this.draw =
         new IncidentDraw(
             trial.seed(), trial.run(), sends, moments(trial.calm()), moments(trial.troubled()));
   }
 
-  private static List<Moment> moments(List<String> words) {
-    return words.stream().map(Moment::read).toList();
+  private static List<Trigger> moments(List<String> words) {
+    return words.stream().map(TestFault.READER::trigger).toList();
   }
 
   Supplier<Course> begin() {
@@ -96,10 +97,6 @@ final class RunningTest {
 
   NodeLogs logs() {
     return logs;
-  }
-
-  Incidents incidents() {
-    return incidents;
   }
 
   private boolean hear(ProgramEvent event) {
@@ -149,7 +146,7 @@ final class RunningTest {
     fail(TestFailure.ofNode(what, first));
   }
 
-  void allowFaults(List<Harm> harms, List<List<String>> services) {
+  void allowFaults(List<TestFault> harms, List<List<String>> services) {
     incidents.open(trial.calm().isEmpty() ? List.of() : draw.of(harms, services));
   }
 

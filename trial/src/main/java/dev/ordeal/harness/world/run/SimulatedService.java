@@ -108,11 +108,7 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
 
   @Override
   public void resetConnections() {
-    world.await(
-        then -> {
-          world.test().incidents().reset(names);
-          then.run();
-        });
+    world.await(then -> faults().inject(new WalkStep.Reset(names), then));
   }
 
   @Override

@@ -51,8 +51,8 @@ record SimulatedWorld(RunningTest test) implements World {
     if (victims.length == 0) {
       throw new IllegalArgumentException("name the services that faults may hit: faults(shop, db)");
     }
-    List<Harm> harms =
-        Stream.of(faults.split(",", -1)).map(String::strip).map(Harm::named).toList();
+    List<TestFault> harms =
+        Stream.of(faults.split(",", -1)).map(String::strip).map(TestFault::named).toList();
     List<List<String>> services = Stream.of(victims).map(SimulatedWorld::names).toList();
     await(
         then -> {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.world.run;
 
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +18,7 @@ final class Suspects {
    * @param service the nodes that it may hit
    * @param sends the last such send of each node that has one
    */
-  record Suspect(Harm harm, List<String> service, List<Moment.AtEvent> sends) {}
+  record Suspect(TestFault harm, List<String> service, List<Trigger.AtEvent> sends) {}
 
   private enum Place {
     /** The victim turns from one service to another. */
@@ -28,23 +29,23 @@ final class Suspects {
     ANSWER
   }
 
-  private record Case(Harm harm, Place place) {}
+  private record Case(TestFault harm, Place place) {}
 
   /** A crash between two systems' writes, a pause longer than a lease, and a lost answer. */
   private static final List<Case> CASES =
       List.of(
-          new Case(Harm.KILL, Place.TURN),
-          new Case(Harm.PAUSE, Place.TURN),
-          new Case(Harm.RESET, Place.ANSWER),
-          new Case(Harm.KILL, Place.OWN_SEND),
-          new Case(Harm.RESET, Place.OWN_SEND),
-          new Case(Harm.PAUSE, Place.OWN_SEND));
+          new Case(TestFault.KILL, Place.TURN),
+          new Case(TestFault.PAUSE, Place.TURN),
+          new Case(TestFault.RESET, Place.ANSWER),
+          new Case(TestFault.KILL, Place.OWN_SEND),
+          new Case(TestFault.RESET, Place.OWN_SEND),
+          new Case(TestFault.PAUSE, Place.OWN_SEND));
 
   private final Sends routes;
-  private final List<Moment.AtEvent> sends;
+  private final List<Trigger.AtEvent> sends;
 
   /** Takes the last event of each kind in a run without faults. */
-  Suspects(Sends routes, List<Moment.AtEvent> events) {
+  Suspects(Sends routes, List<Trigger.AtEvent> events) {
     this.routes = routes;
     this.sends =
         events.stream()
@@ -53,7 +54,7 @@ final class Suspects {
   }
 
   /** Returns those that a test allows, in the order in which to try them. */
-  List<Suspect> of(List<Harm> harms, List<List<String>> services) {
+  List<Suspect> of(List<TestFault> harms, List<List<String>> services) {
     List<Suspect> suspects = new ArrayList<>();
     for (Case each : CASES) {
       if (harms.contains(each.harm())) {
@@ -67,14 +68,14 @@ final class Suspects {
     return suspects;
   }
 
-  private Map<EventKind, List<Moment.AtEvent>> at(Place place, List<String> service) {
+  private Map<EventKind, List<Trigger.AtEvent>> at(Place place, List<String> service) {
     return sends.stream()
         .filter(send -> isAt(place, service, send))
         .collect(
-            Collectors.groupingBy(Moment.AtEvent::kind, LinkedHashMap::new, Collectors.toList()));
+            Collectors.groupingBy(Trigger.AtEvent::kind, LinkedHashMap::new, Collectors.toList()));
   }
 
-  private boolean isAt(Place place, List<String> service, Moment.AtEvent send) {
+  private boolean isAt(Place place, List<String> service, Trigger.AtEvent send) {
     boolean isOwn = service.contains(send.node());
     return switch (place) {
       case TURN -> isOwn && Sends.isTurn(send.kind());

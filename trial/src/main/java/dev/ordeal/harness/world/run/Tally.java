@@ -3,9 +3,9 @@ package dev.ordeal.harness.world.run;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.jvm.SdkAssertions;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.history.Event;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +20,7 @@ final class Tally {
   private final List<String> calm = new ArrayList<>();
   private final List<String> troubled = new ArrayList<>();
   private final Set<String> kinds = new HashSet<>();
-  private final Map<Harm, Integer> faults = new EnumMap<>(Harm.class);
+  private final Map<String, Integer> faults = new TreeMap<>();
   private final SortedMap<String, Boolean> reached = new TreeMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private int seeds;
@@ -34,7 +34,12 @@ final class Tally {
     }
     run.course()
         .steps()
-        .forEach(step -> faults.merge(Incident.read(step.line()).harm(), 1, Integer::sum));
+        .forEach(
+            step ->
+                faults.merge(
+                    StepText.of(TestFault.read(step.line()).action()).split(" ", 2)[0],
+                    1,
+                    Integer::sum));
     for (Event event : TestOutcome.completed(run.history(), TestOutcome.SOMETIMES)) {
       reached.merge(
           event.operation().key(), (Boolean) event.operation().value(), Boolean::logicalOr);
@@ -68,7 +73,7 @@ final class Tally {
     int all = faults.values().stream().mapToInt(Integer::intValue).sum();
     String each =
         faults.entrySet().stream()
-            .map(count -> count.getValue() + " " + count.getKey().word())
+            .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", ", ": ", "."));
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -10,6 +10,7 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.shrink.DeltaDebugging;
+import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
 import java.time.Duration;
 import java.util.HashMap;
@@ -134,7 +135,7 @@ public final class TestSearch {
     List<String> lines =
         faults.strip().equals(NONE)
             ? List.of()
-            : Stream.of(faults.split(";", -1)).map(Incident::read).map(Incident::words).toList();
+            : Stream.of(faults.split(";", -1)).map(TestFault::read).map(StepText::of).toList();
     TestTrial trial = trial(request.firstSeed(), List.of(), List.of()).with(lines, List.of());
     try {
       SimulatedTrial run = run(trial, simulator);

@@ -3,7 +3,12 @@ package dev.ordeal.harness.world.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class IncidentTests {
-  private static final List<Moment> MOMENTS =
+  private static final List<Trigger> MOMENTS =
       Stream.of(
               "at 3s",
               "after shop1 log \"*Caused by*\" #2",
@@ -21,28 +26,33 @@ class IncidentTests {
               "before shop1 send \"main* to db\" #9",
               "before shop1 send \"main* to kafka after db\" #1",
               "after db fsync \"a: b\" #1")
-          .map(Moment::read)
+          .map(TestFault.READER::trigger)
+          .toList();
+
+  private static final List<TestFault> FAULTS =
+      Stream.concat(TestFault.STEPS.stream(), Stream.of("clock", "loss", "wipe"))
+          .map(TestFault::named)
           .toList();
 
   private final Sends sends = new Sends(node -> node.replaceAll("\\d", ""));
 
-  private Incident drawn(long seed, int run) {
-    List<Incident> all =
+  private String drawn(long seed, int run) {
+    List<Scheduled> all =
         new IncidentDraw(seed, run, sends, MOMENTS, List.of())
-            .of(List.of(Harm.values()), List.of(List.of("shop1", "shop2")));
+            .of(FAULTS, List.of(List.of("shop1", "shop2")));
     assertThat(all).hasSize(1);
-    return all.get(0);
+    return StepText.of(all.get(0));
   }
 
   @Test
   void every_second_run_tries_the_next_suspect_whatever_the_seed() {
     for (int seed = 0; seed < 50; seed++) {
-      assertThat(drawn(seed, 1).words())
+      assertThat(drawn(seed, 1))
           .startsWith("before shop1 send \"main* to kafka after db\" #1: kill shop1 for");
-      assertThat(drawn(seed, 3).words()).endsWith("after db\" #1: pause shop1 for 65s");
-      assertThat(drawn(seed, 5).words())
+      assertThat(drawn(seed, 3)).endsWith("after db\" #1: pause shop1 for 65s");
+      assertThat(drawn(seed, 5))
           .matches("before db send \"H\\* to shop\" #\\d+: reset shop1 shop2");
-      assertThat(drawn(seed, 7).words()).matches(".*main\\* to db\" #\\d: kill shop1 for .*");
+      assertThat(drawn(seed, 7)).matches(".*main\\* to db\" #\\d: kill shop1 for .*");
     }
   }
 
@@ -76,11 +86,16 @@ class IncidentTests {
   void every_drawn_fault_hits_its_victims_only_and_is_read_as_it_was_written() {
     List<String> shops = List.of("shop1", "shop2");
     for (int seed = 0; seed < 500; seed++) {
-      for (Incident incident :
-          new IncidentDraw(seed, seed, sends, MOMENTS, List.of())
-              .of(List.of(Harm.values()), List.of(shops))) {
-        assertThat(Incident.read(incident.words())).isEqualTo(incident);
-        assertThat(incident.nodes()).isNotEmpty().isSubsetOf(shops);
+      for (Scheduled incident :
+          new IncidentDraw(seed, seed, sends, MOMENTS, List.of()).of(FAULTS, List.of(shops))) {
+        String line = StepText.of(incident);
+        assertThat(StepText.of(TestFault.read(line))).isEqualTo(line);
+        assertThat(
+                incident.action() instanceof WalkStep.Inject any
+                    ? Victims.of(any.injection())
+                    : incident.action().nodes())
+            .isNotEmpty()
+            .isSubsetOf(shops);
       }
     }
   }
@@ -88,13 +103,13 @@ class IncidentTests {
   @Test
   void a_wrong_line_is_told_what_would_be_right() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Incident.read("at 1s: kill shop"))
+        .isThrownBy(() -> TestFault.read("at 1s: kill shop"))
         .withMessageContaining("kill shop1 for 2s");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Incident.read("at 1s: kil shop for 1s"))
+        .isThrownBy(() -> TestFault.read("at 1s: kil shop for 1s"))
         .withMessageContaining("kill");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Incident.read("soon: reset shop"))
+        .isThrownBy(() -> TestFault.read("soon: reset shop"))
         .withMessageContaining("at 1.5s");
   }
 }

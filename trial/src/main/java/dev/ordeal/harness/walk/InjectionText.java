@@ -1,24 +1,26 @@
-package dev.ordeal.harness.scenario;
+package dev.ordeal.harness.walk;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The text form of a fault in a scenario: {@code kill n1 n2}, {@code partition n1 deaf to n2 n3; n2
  * deaf to n1}, or the family with the details in JSON for all others.
  */
-final class InjectionText {
+public final class InjectionText {
   private static final JsonMapper JSON = JsonMapper.builder(LimitedJson.factory()).build();
   private static final TypeReference<LinkedHashMap<String, Object>> OBJECT =
       new TypeReference<>() {};
@@ -28,7 +30,7 @@ final class InjectionText {
 
   private InjectionText() {}
 
-  static String of(FaultInjection injection) {
+  public static String of(FaultInjection injection) {
     Map<String, Object> details = injection.details();
     String rest;
     if (details.get(DEAF) instanceof Map<?, ?> deaf) {
@@ -57,7 +59,7 @@ final class InjectionText {
    *
    * @throws IllegalArgumentException with the problem in one line
    */
-  static FaultInjection read(String text, Faults faults) {
+  public static FaultInjection read(String text, Faults faults) {
     int space = text.indexOf(' ');
     String family = space < 0 ? text : text.substring(0, space);
     String rest = space < 0 ? "" : text.substring(space + 1).strip();
@@ -84,7 +86,46 @@ final class InjectionText {
     } else {
       details.put(NODES, new ArrayList<>(Arrays.asList(rest.split(" +"))));
     }
-    NemesisText.checkFamily(family, faults);
+    checkFamily(family, faults);
     return faults.repeat(family, rest, details);
+  }
+
+  /** Returns the fault as on the command line: only the kind that occurs, if its family has any. */
+  public static String fault(FaultInjection injection) {
+    return injection.details().get("kind") instanceof String kind
+        ? injection.family() + ":" + kind
+        : injection.family();
+  }
+
+  /** Returns every node that a fault names. */
+  static List<String> nodes(FaultInjection injection) {
+    Set<String> nodes = names(injection.details().get(NODES));
+    nodes.addAll(names(injection.details().get(DEAF)));
+    return List.copyOf(nodes);
+  }
+
+  /** Returns all node names in a value: a list of nodes, or a map from receivers to senders. */
+  private static Set<String> names(Object value) {
+    Set<String> names = new LinkedHashSet<>();
+    if (value instanceof List<?> list) {
+      list.forEach(each -> names.add(each.toString()));
+    } else if (value instanceof Map<?, ?> map) {
+      map.forEach(
+          (receiver, senders) -> {
+            names.add(receiver.toString());
+            names.addAll(names(senders));
+          });
+    }
+    return names;
+  }
+
+  /** Refuses an unknown family, and suggests the closest. */
+  public static void checkFamily(String name, Faults faults) {
+    List<String> names = new ArrayList<>();
+    faults.known().forEach(fault -> names.add(fault.family()));
+    names.addAll(List.of("all", "none"));
+    if (!names.contains(name)) {
+      throw new IllegalArgumentException(Nearest.unknown("fault", name, names));
+    }
   }
 }

@@ -1,0 +1,195 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Injects the faults of a walk or a test at their triggers, and ends them after their length. Time
+ * and events count only while it is open.
+ */
+public final class ScheduledFaults {
+  private static final class Waiting {
+    private final Scheduled line;
+    private final Trigger trigger;
+    private long seen;
+
+    Waiting(Scheduled line, long seen) {
+      this.line = line;
+      this.trigger = line.trigger().orElse(new Trigger.AtTime(0));
+      this.seen = seen;
+    }
+  }
+
+  private final Scheduler scheduler;
+  private final Recorder recorder;
+  private final Deployment deployment;
+  private final WalkFaults faults;
+  private final List<Waiting> waiting = new ArrayList<>();
+  private final List<WalkStep> inForce = new ArrayList<>();
+  private final List<Course.Taken> landed = new ArrayList<>();
+  private Runnable whenLanded = () -> {};
+  private Runnable whenEnded = () -> {};
+  private boolean open;
+  private long openedAt;
+
+  /** How long it was open before {@link #openedAt}. */
+  private long earlierNanos;
+
+  ScheduledFaults(
+      Scheduler scheduler, Recorder recorder, Deployment deployment, WalkFaults faults) {
+    this.scheduler = scheduler;
+    this.recorder = recorder;
+    this.deployment = deployment;
+    this.faults = faults;
+  }
+
+  void onLanding(Runnable listener) {
+    whenLanded = listener;
+  }
+
+  /** Adds a fault, whose node has had {@code seen} events of its trigger already. */
+  public void add(Scheduled line, long seen) {
+    Waiting each = new Waiting(line, seen);
+    waiting.add(each);
+    if (open) {
+      setTimer(each);
+    }
+  }
+
+  public void open() {
+    earlierNanos = elapsed();
+    openedAt = recorder.now();
+    open = true;
+    waiting.forEach(this::setTimer);
+  }
+
+  public boolean isOpen() {
+    return open;
+  }
+
+  private void setTimer(Waiting each) {
+    if (each.trigger instanceof Trigger.AtTime time) {
+      after(
+          Math.max(0, time.nanos() - elapsed()),
+          () -> {
+            if (open && elapsed() >= time.nanos() && waiting.remove(each)) {
+              land(each.line);
+            }
+          });
+    }
+  }
+
+  /**
+   * Drops the waiting faults but for some, and goes on when those in force have run their length.
+   */
+  public void close(List<Scheduled> kept, Runnable then) {
+    waiting.removeIf(each -> !kept.contains(each.line));
+    earlierNanos = elapsed();
+    open = false;
+    whenEnded(then);
+  }
+
+  /** Goes on when all faults with a length have ended. */
+  void whenEnded(Runnable then) {
+    if (inForce.isEmpty()) {
+      then.run();
+    } else {
+      whenEnded = then;
+    }
+  }
+
+  /** Returns how long it has been open. */
+  public long elapsed() {
+    return earlierNanos + (open ? recorder.now() - openedAt : 0);
+  }
+
+  /** Hears an event of a node, and returns whether a fault lands before any thread goes on. */
+  public boolean hear(ProgramEvent event) {
+    if (!open || waiting.isEmpty()) {
+      return false;
+    }
+    boolean any = false;
+    for (Waiting each : List.copyOf(waiting)) {
+      if (each.trigger instanceof Trigger.AtEvent at
+          && at.counts(event)
+          && ++each.seen == at.count()) {
+        waiting.remove(each);
+        // A dropped fault must not end the thread's step, because a replay omits it.
+        if (canLand(each.line.action())) {
+          scheduler.execute(() -> land(each.line));
+          any = true;
+        }
+      }
+    }
+    return any;
+  }
+
+  /** A node gets one fault at a time, so that each fault lasts its stated length. */
+  private boolean canLand(WalkStep fault) {
+    List<String> nodes = victims(fault);
+    return inForce.stream()
+            .noneMatch(
+                other -> replaces(fault, other) || !Collections.disjoint(victims(other), nodes))
+        && faults.in().containsAll(nodes)
+        && (!(fault instanceof WalkStep.Reset)
+            || nodes.stream().anyMatch(((SimulatedPrograms) deployment)::hasConnections));
+  }
+
+  private static boolean replaces(WalkStep fault, WalkStep other) {
+    return (fault instanceof WalkStep.Slow && other instanceof WalkStep.Slow)
+        || (fault instanceof WalkStep.Inject one
+            && other instanceof WalkStep.Inject two
+            && one.injection().family().equals(two.injection().family()));
+  }
+
+  private static List<String> victims(WalkStep fault) {
+    return fault instanceof WalkStep.Inject any ? Victims.of(any.injection()) : fault.nodes();
+  }
+
+  private void land(Scheduled line) {
+    WalkStep fault = line.action();
+    if (canLand(fault)) {
+      landed.add(new Course.Taken(StepText.of(line), recorder.now()));
+      faults.inject(fault, () -> {});
+      if (line.nanos().isPresent()) {
+        inForce.add(fault);
+        after(line.nanos().getAsLong(), () -> end(fault));
+      }
+      whenLanded.run();
+    }
+  }
+
+  private void end(WalkStep fault) {
+    inForce.remove(fault);
+    faults.heal(fault, () -> {});
+    if (inForce.isEmpty()) {
+      Runnable then = whenEnded;
+      whenEnded = () -> {};
+      then.run();
+    }
+  }
+
+  private void after(long nanos, Runnable task) {
+    scheduler.schedule(scheduler.now() + Math.min(nanos, Long.MAX_VALUE / 2), task);
+  }
+
+  public List<Course.Taken> landed() {
+    return List.copyOf(landed);
+  }
+
+  /** Returns a sentence for each of these faults that has not landed. */
+  public List<String> missed(List<Scheduled> lines) {
+    List<String> missed = new ArrayList<>(lines.stream().map(StepText::of).toList());
+    landed.forEach(step -> missed.remove(step.line()));
+    return missed.stream().map(line -> "The fault '" + line + "' never landed.").toList();
+  }
+}

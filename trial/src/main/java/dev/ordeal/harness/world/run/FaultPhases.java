@@ -1,0 +1,73 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.ScheduledFaults;
+import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The phases in which a run of a test allows faults, and the events of its nodes within them. */
+final class FaultPhases {
+  private record Kind(String node, EventKind kind) {}
+
+  private final ScheduledFaults scheduled;
+  private final List<Scheduled> given;
+  private final Map<Kind, Integer> counts = new LinkedHashMap<>();
+  private final List<ProgramEvent> heard = new ArrayList<>();
+  private boolean wasOpen;
+
+  /** Prepares a run in which these faults must land. */
+  FaultPhases(TestStage stage, List<Scheduled> given) {
+    this.scheduled = stage.scheduled();
+    this.given = given;
+    given.forEach(line -> scheduled.add(line, 0));
+  }
+
+  /**
+   * Starts a phase with more faults. Triggers count from the first phase, as they do in a replay.
+   */
+  void open(List<Scheduled> drawn) {
+    for (Scheduled line : drawn) {
+      Trigger trigger = line.trigger().orElseThrow();
+      if (trigger instanceof Trigger.AtEvent event) {
+        scheduled.add(line, heard.stream().filter(event::counts).count());
+      } else if (trigger instanceof Trigger.AtTime time && time.nanos() >= scheduled.elapsed()) {
+        scheduled.add(line, 0);
+      }
+    }
+    wasOpen = true;
+    scheduled.open();
+  }
+
+  /** Ends the phase. Drawn faults that still wait are dropped, since the next may allow others. */
+  void close(Runnable then) {
+    scheduled.close(given, then);
+  }
+
+  /** Hears an event of a node, and returns whether a fault lands before any thread goes on. */
+  boolean hear(ProgramEvent event) {
+    if (scheduled.isOpen()) {
+      heard.add(event);
+      Sends.kind(event)
+          .ifPresent(kind -> counts.merge(new Kind(event.host(), kind), 1, Integer::sum));
+    }
+    return scheduled.hear(event);
+  }
+
+  /** Returns the faults that landed as steps, and the last moment of each kind as its events. */
+  Course course() {
+    List<String> moments = new ArrayList<>();
+    if (wasOpen) {
+      moments.add(new Trigger.AtTime(scheduled.elapsed()).words());
+    }
+    counts.forEach(
+        (kind, n) -> moments.add(new Trigger.AtEvent(kind.node(), kind.kind(), n).words()));
+    return new Course(List.of(), scheduled.missed(given), scheduled.landed(), moments, List.of());
+  }
+}

@@ -1,0 +1,75 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.walk.StepReader;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.FaultContext;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.workload.settings.Nearest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** A kind of fault that a test allows, by its word in a scenario. */
+record TestFault(String word) {
+  static final TestFault KILL = new TestFault("kill");
+  static final TestFault PAUSE = new TestFault("pause");
+  static final TestFault RESET = new TestFault("reset");
+
+  /** The faults that are steps of a walk too. Any other chooses its own details. */
+  static final List<String> STEPS =
+      List.of("kill", "power", "pause", "cut", "reset", "delay", "slow-disk");
+
+  static final StepReader READER = new StepReader(Optional.empty(), Faults.load());
+
+  static TestFault named(String word) {
+    Stream<String> others =
+        READER.faults().known().stream()
+            .filter(each -> JvmDeployment.capabilities().containsAll(each.needs()))
+            .map(Fault::family)
+            .filter(WalkText::isInjected);
+    List<String> words = Stream.concat(STEPS.stream(), others).toList();
+    if (!words.contains(word)) {
+      throw new IllegalArgumentException(Nearest.unknown("fault", word, words));
+    }
+    return new TestFault(word);
+  }
+
+  /** Returns the line of this fault; a reset has no length. */
+  Scheduled at(Trigger trigger, List<String> victims, OptionalLong nanos, RandomGenerator random) {
+    WalkStep action;
+    if (STEPS.contains(word)) {
+      action =
+          READER.read(word + " " + String.join(" ", victims) + StepText.length(nanos)).action();
+    } else {
+      Fault family = READER.faults().family(word);
+      action =
+          new WalkStep.Inject(family, family.choose(new FaultContext(victims, Map.of()), random));
+    }
+    return new Scheduled(Optional.of(trigger), action, nanos);
+  }
+
+  /**
+   * Reads the line of a fault. It carries its own start and length, so shrinking can drop any one
+   * alone.
+   *
+   * @throws IllegalArgumentException with one line that says what would be right
+   */
+  static Scheduled read(String line) {
+    if (READER.read(line) instanceof Scheduled fault
+        && (fault.nanos().isPresent() || fault.action() instanceof WalkStep.Reset)) {
+      return fault;
+    }
+    throw new IllegalArgumentException(
+        "expected a fault such as 'at 1.5s: kill shop1 for 2s' or 'at 1s: reset db', found '%s'"
+            .formatted(line));
+  }
+}
