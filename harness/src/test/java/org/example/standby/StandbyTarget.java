@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A correct primary with passive standbys. The clients' memory stands for their shared storage. */
+/** A primary with passive standbys. The clients' memory stands for their shared storage. */
 public final class StandbyTarget implements Target {
   private static final Setting<Integer> RESTART =
       new Setting<>("restart", ValueType.whole(0, 10_000), 0, "Seconds that a restart takes");
@@ -32,6 +32,9 @@ public final class StandbyTarget implements Target {
       new Setting<>("hot", ValueType.flag(), false, "Whether standbys serve reads");
   private static final Setting<Boolean> PICKY =
       new Setting<>("picky", ValueType.flag(), false, "Whether a node refuses to start with -ea");
+
+  /** Writes of this key are acknowledged and dropped. No workload uses it. */
+  private static final String LOST_KEY = "lost";
 
   private final Settings settings;
   private final Map<String, String> registers = new ConcurrentHashMap<>();
@@ -117,7 +120,9 @@ public final class StandbyTarget implements Target {
       @Override
       protected void write(TextConnection node, String key, String value) throws Exception {
         ask(node, false);
-        registers.put(key, value);
+        if (!key.equals(LOST_KEY)) {
+          registers.put(key, value);
+        }
       }
 
       @Override

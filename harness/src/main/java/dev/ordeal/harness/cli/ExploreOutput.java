@@ -2,7 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -11,10 +11,10 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.shell.Shell;
 import java.io.IOException;
@@ -97,7 +97,7 @@ final class ExploreOutput {
       }
 
       @Override
-      public Optional<Trace> seen(SeedPath path, RunOutcome failed) throws TrialException {
+      public Optional<TrialResult> seen(SeedPath path, RunOutcome failed) throws TrialException {
         return failures.store(
             path,
             failed,

@@ -3,7 +3,7 @@ package dev.ordeal.harness.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -133,7 +133,8 @@ class SystemShapesTests {
     SearchListener storing =
         new SearchListener() {
           @Override
-          public Optional<Trace> seen(SeedPath path, RunOutcome failed) throws TrialException {
+          public Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
+              throws TrialException {
             return failures.store(
                 path, failed, SIMULATOR, directory -> sizes.add(file.toFile().length()));
           }

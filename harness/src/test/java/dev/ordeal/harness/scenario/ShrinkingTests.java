@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.example.standby.StandbyTarget;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -73,20 +74,19 @@ class ShrinkingTests {
   @Test
   void a_lost_write_does_not_shrink_to_a_stale_read() throws Exception {
     Needs.tool(SimulatorJvm::find);
-    StringBuilder text =
-        new StringBuilder(
-            "target paxos simulate=\"program\"\nnodes 1\nat 1s n1 write k 1\nat 2s begin 1 wipe n1\nat 3s end 1\n");
-    for (int second = 8; second < 20; second++) {
-      text.append("at %ds n1 read k\n".formatted(second));
-    }
-    Scenario whole = ScenarioReader.read(text.toString(), Registry.load(), new SimEnvironment());
+    String text =
+        "target standby hot=true\nnodes 3\nat 1s: n1 write lost 1\n"
+            + "at 2s: n1 read lost\nat 3s: n2 read lost\nat 4s: n3 read lost\n".repeat(2);
+    Scenario whole =
+        ScenarioReader.read(
+            text, Registry.including(StandbyTarget.class.getName()), new SimEnvironment());
     try (TrialSimulator simulator = new TrialSimulator()) {
       RunOutcome failed = RunOutcome.of(whole.plan(), RunOutcome.Runner.of(whole, simulator));
 
       Shrinker.Shrunk shrunk =
           Shrinker.shrink(
                   failed,
-                  new Shrinker.Limits(8, () -> false, 1),
+                  new Shrinker.Limits(30, () -> false, 1),
                   simulator.keepingClasses(),
                   simulator,
                   each -> {})
@@ -94,6 +94,7 @@ class ShrinkingTests {
 
       assertThat(failed.failure().orElseThrow().name()).isEqualTo("lost write");
       assertThat(shrunk.failure().name()).isEqualTo("lost write");
+      assertThat(shrunk.scenario().length()).isLessThan(whole.length());
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.time.Duration;
@@ -175,6 +175,7 @@ public final class Explorer {
       }
     } catch (InterruptedException e) {
       stop();
+      runner.abort();
       throw e;
     }
     if (crash != null) {
@@ -216,7 +217,7 @@ public final class Explorer {
       RunOutcome seen = runner.run(trial, failure -> isNew(path, failure), trialListener);
       if (seen.failure().isPresent() && claim(path, seen.failure().get())) {
         try {
-          done(path, runner.repeat(path, seen, trialListener), /* isRepeated= */ true);
+          done(path, runner.repeat(trial, seen, trialListener), /* isRepeated= */ true);
         } finally {
           release(seen.failure().get());
         }

@@ -3,11 +3,11 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.environment.Trace;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.Shrinker;
@@ -114,9 +114,9 @@ public final class FailureStore {
    * Stores a trial that has failed. Its scenario is on disk before the trial runs again.
    *
    * @param written told the run's directory at that moment
-   * @return the trace of the stored run; empty if it has none that repeats
+   * @return empty if the cluster never became ready
    */
-  public Optional<Trace> store(
+  public Optional<TrialResult> store(
       SeedPath path, RunOutcome failed, TrialSimulator simulator, Consumer<Path> written)
       throws TrialException {
     TrialListener keeper =
@@ -134,9 +134,10 @@ public final class FailureStore {
         };
     TrialPlan plan = named(path, failed.plan());
     try {
-      return failed.run().isPresent()
-          ? simulator.storeAgain(plan, keeper, failed.run().get().trace()).trace()
-          : simulator.store(plan, keeper).trace();
+      return Optional.of(
+          failed.run().isPresent()
+              ? simulator.storeAgain(plan, keeper, failed.run().get().trace())
+              : simulator.store(plan, keeper));
     } catch (UncheckedIOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getCause().getMessage(), e);
     } catch (TrialException e) {

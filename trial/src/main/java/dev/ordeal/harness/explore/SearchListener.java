@@ -1,7 +1,7 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.scenario.RunOutcome;
 import java.io.IOException;
 import java.util.Optional;
@@ -17,9 +17,9 @@ public interface SearchListener {
   /**
    * Hears of a new failure, and may store it, which repeats it with new classes.
    *
-   * @return the trace of the stored run, if there is one
+   * @return the stored run, if there is one
    */
-  default Optional<Trace> seen(SeedPath path, RunOutcome failed)
+  default Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
       throws TrialException, IOException {
     return Optional.empty();
   }

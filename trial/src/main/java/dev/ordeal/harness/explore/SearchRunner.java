@@ -3,15 +3,15 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,7 +64,7 @@ final class SearchRunner {
     if (window != null && !isFixed.test(WINDOW)) {
       TrialPlan usual =
           plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
-      if (!RunOutcome.unconfirmed(usual, quick()::run).isStall()) {
+      if (!RunOutcome.unconfirmed(usual, trial.runner().apply(quick())).isStall()) {
         return doubted(
             seen,
             "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window="
@@ -72,7 +72,7 @@ final class SearchRunner {
                 + " that counts as a failure.");
       }
     }
-    RunOutcome waited = RunOutcome.of(plan, quick()::run);
+    RunOutcome waited = RunOutcome.of(plan, trial.runner().apply(quick()));
     waited
         .run()
         .ifPresent(
@@ -82,18 +82,8 @@ final class SearchRunner {
   }
 
   private static RunOutcome doubted(RunOutcome stalled, String why) {
-    SimulatedTrial run = stalled.run().orElseThrow();
     return RunOutcome.of(
-        stalled.plan(),
-        new SimulatedTrial(
-            run.history(),
-            List.of(),
-            run.trace(),
-            run.footprint(),
-            run.begunAtNanos(),
-            run.endedAtNanos(),
-            new Verdict.Unknown(why),
-            run.course()));
+        stalled.plan(), stalled.run().orElseThrow().judged(new Verdict.Unknown(why)));
   }
 
   private TrialSimulator quick() {
@@ -102,7 +92,7 @@ final class SearchRunner {
 
   private RunOutcome runAbortably(Strategy.Choice trial) throws TrialException {
     if (!SimEnvironment.runsJavaPrograms(trial.plan().target())) {
-      return RunOutcome.unconfirmed(trial.plan(), simulator::run);
+      return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(simulator));
     }
     abortable.add(Thread.currentThread());
     try {
@@ -118,7 +108,7 @@ final class SearchRunner {
   private RunOutcome runWithKeptClasses(Strategy.Choice trial) throws TrialException {
     Optional<Trace> kept = Optional.empty();
     try {
-      RunOutcome seen = RunOutcome.unconfirmed(trial.plan(), quick()::run);
+      RunOutcome seen = RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(quick()));
       if (seen.failure().isPresent()
           || newClassesSince.isPresent()
           || trials.incrementAndGet() % COMPARE_EVERY != 0) {
@@ -130,22 +120,32 @@ final class SearchRunner {
         throw e;
       }
     }
-    return compared(trial.path(), kept, RunOutcome.unconfirmed(trial.plan(), simulator::run));
+    return compared(
+        trial.path(), kept, RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(simulator)));
   }
 
   /** Reports a new failure, and returns the outcome of its trial with new classes. */
-  RunOutcome repeat(SeedPath path, RunOutcome seen, SearchListener listener)
+  RunOutcome repeat(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
       throws TrialException, IOException {
-    Optional<Trace> stored = listener.seen(path, seen);
+    Optional<TrialResult> stored = listener.seen(trial.path(), seen);
+    Optional<Trace> trace = stored.flatMap(TrialResult::trace);
     if (!SimEnvironment.runsJavaPrograms(seen.plan().target())
-        || (stored.isPresent() && stored.equals(trace(seen)))) {
+        || (trace.isPresent() && trace.equals(trace(seen)))) {
       return seen;
     }
-    RunOutcome again = compared(path, trace(seen), RunOutcome.of(seen.plan(), simulator::run));
-    if (!again.shows(seen.failure().orElseThrow())) {
-      listener.note(
-          path, "that failure did not repeat with newly loaded classes, and does not count");
+    RunOutcome again =
+        compared(
+            trial.path(), trace(seen), RunOutcome.of(seen.plan(), trial.runner().apply(simulator)));
+    if (again.failure().isPresent()) {
+      return again;
     }
+    // If two runs with new classes differ, the program does not repeat, and its failure was real.
+    if (stored.isPresent() && !trace.equals(trace(again))) {
+      listener.note(trial.path(), "the trial does not repeat from its seed");
+      return seen;
+    }
+    listener.note(
+        trial.path(), "that failure did not repeat with newly loaded classes, and does not count");
     return again;
   }
 

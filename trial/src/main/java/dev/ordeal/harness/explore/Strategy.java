@@ -2,11 +2,23 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.RunOutcome;
+import java.util.function.Function;
 
 /** Chooses the trials of a search. Several threads call it. */
 public interface Strategy {
-  /** A trial, and the name under which it is reported. */
-  record Choice(SeedPath path, TrialPlan plan) {}
+  /**
+   * A trial, and the name under which it is reported.
+   *
+   * @param runner says how a simulator runs it
+   */
+  record Choice(SeedPath path, TrialPlan plan, Function<TrialSimulator, RunOutcome.Runner> runner) {
+    /** Creates a trial that draws everything from its plan's seed. */
+    public Choice(SeedPath path, TrialPlan plan) {
+      this(path, plan, simulator -> simulator::run);
+    }
+  }
 
   Choice next();
 

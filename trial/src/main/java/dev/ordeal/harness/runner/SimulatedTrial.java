@@ -59,6 +59,12 @@ public record SimulatedTrial(
         Course.of(violations));
   }
 
+  /** Returns the same run with another verdict, and without its violations. */
+  public SimulatedTrial judged(Verdict other) {
+    return new SimulatedTrial(
+        history, List.of(), trace, footprint, begunAtNanos, endedAtNanos, other, course);
+  }
+
   /** Returns the verdict on the history alone, without violated invariants. */
   public Verdict.Status clientsSaw() {
     List<Verdict> parts = verdict.findings().parts();

@@ -4,8 +4,8 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.TrialSimulator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -40,7 +41,7 @@ final class CandidateRunner implements AutoCloseable {
   }
 
   private final Shrinker.Limits limits;
-  private final TrialSimulator simulator;
+  private final Function<Scenario, RunOutcome.Runner> runners;
   private final ExecutorService workers;
   private final AtomicInteger runs = new AtomicInteger();
 
@@ -50,9 +51,9 @@ final class CandidateRunner implements AutoCloseable {
   private volatile boolean interrupted;
   private boolean stopsAtTimeLimit;
 
-  CandidateRunner(Shrinker.Limits limits, TrialSimulator simulator) {
+  CandidateRunner(Shrinker.Limits limits, Function<Scenario, RunOutcome.Runner> runners) {
     this.limits = limits;
-    this.simulator = simulator;
+    this.runners = runners;
     this.workers =
         Executors.newFixedThreadPool(
             limits.threads(),
@@ -148,15 +149,15 @@ final class CandidateRunner implements AutoCloseable {
           .filter(first -> first.violation().invariant().equals(failure.kind()))
           .map(first -> new Failing(candidate, same, first.timeNanos()));
     }
-    RunOutcome outcome = RunOutcome.unconfirmed(plan, RunOutcome.Runner.of(candidate, simulator));
+    RunOutcome outcome = RunOutcome.unconfirmed(plan, runners.apply(candidate));
     if (!outcome.shows(failure)) {
       return Optional.empty();
     }
     // A walk keeps only the steps that it took.
     Scenario taken =
-        candidate.steps().isEmpty()
-            ? candidate.with(outcome.plan()).expecting(outcome.failure().orElseThrow())
-            : outcome.scenario();
+        NemesisText.walks(plan) && outcome.run().isPresent()
+            ? outcome.scenario()
+            : candidate.with(outcome.plan()).expecting(outcome.failure().orElseThrow());
     return Optional.of(Failing.of(taken, outcome));
   }
 

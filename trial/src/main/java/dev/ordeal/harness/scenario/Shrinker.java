@@ -5,12 +5,15 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.CandidateRunner.Failing;
+import dev.ordeal.harness.shrink.DeltaDebugging;
+import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
@@ -93,9 +96,29 @@ public final class Shrinker {
     return Optional.empty();
   }
 
+  /**
+   * Removes only whole lines, as from the faults of a test, whose seed decides everything else.
+   *
+   * @return the outcome with the fewest
+   */
+  public static RunOutcome fewestLines(
+      List<WalkStep> lines,
+      RunOutcome failed,
+      Limits limits,
+      Function<Scenario, RunOutcome.Runner> runners) {
+    Function<List<WalkStep>, Scenario> with =
+        some -> new Scenario(failed.plan(), List.of(), List.of(), some, Optional.empty());
+    try (CandidateRunner runner = new CandidateRunner(limits, runners)) {
+      Shrinker shrinker = new Shrinker(Failing.of(with.apply(lines), failed), runner, each -> {});
+      DeltaDebugging.fewest(lines, some -> shrinker.keepIfFailing(1, any -> with.apply(some)));
+      return shrinker.best.outcome();
+    }
+  }
+
   static Shrinker run(
       Failing first, Limits limits, TrialSimulator simulator, Consumer<Shrunk> listener) {
-    try (CandidateRunner runner = new CandidateRunner(limits, simulator)) {
+    try (CandidateRunner runner =
+        new CandidateRunner(limits, each -> RunOutcome.Runner.of(each, simulator))) {
       Shrinker shrinker = new Shrinker(first, runner, listener);
       if (first.outcome().run().isEmpty()) {
         shrinker.simplifySettings(candidate -> shrinker.keepIfFailing(1, any -> candidate));

@@ -5,25 +5,27 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SearchListener;
+import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.TimeText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-/**
- * Runs a test with one seed after the other, until one fails or the budget is used. The first run
- * has no faults; it collects the moments at which later runs inject them.
- */
+/** Searches a simulation test for a failure, and puts the result into words for JUnit. */
 public final class TestSearch {
 
   /** The property that lists the faults of a single run. */
@@ -56,10 +58,11 @@ public final class TestSearch {
   private final Request request;
   private final TrialSimulator simulator;
   private final TrialListener listener;
-  private final Tally tally = new Tally();
 
-  /** The seeds after the first in which an assumption did not hold. */
-  private int skipped;
+  private record Stored(RunOutcome outcome, TrialResult result) {}
+
+  /** The last failure that was seen. */
+  private Optional<Stored> stored = Optional.empty();
 
   /**
    * Prepares a search.
@@ -72,57 +75,36 @@ public final class TestSearch {
     this.listener = listener;
   }
 
-  /** Searches. A pass needs at least one fault, if the test has allowed any. */
+  /** Searches until a seed fails or the budget is used. */
   public Outcome run() {
-    long begun = System.nanoTime();
-    TrialSimulator quick = simulator.keepingClasses();
-    for (long seed = request.firstSeed(); tally.seeds() + skipped < request.seeds(); seed++) {
-      if (isOver(begun) && tally.seeds() > 0 && !tally.lacksFaults()) {
-        tally.note(
-            "The budget of %s ended the search before its %s seeds; -Dordeal.budget gives it more time."
-                .formatted(TimeText.of(request.budget().toNanos()), request.seeds()));
-        break;
-      }
-      TestTrial trial = trial(seed, tally.calm(), tally.troubled());
-      try {
-        SimulatedTrial run = run(trial, quick);
-        if (run.verdict().status() != Verdict.Status.VALID) {
-          Optional<Outcome> failure = confirmed(trial, run, quick);
-          if (failure.isPresent()) {
-            return failure.get();
+    TestStrategy strategy = new TestStrategy(request);
+    Explorer.Bounds bounds =
+        new Explorer.Bounds(request.firstSeed(), request.seeds(), Durations.LONGEST, 1, 1);
+    SearchListener storing =
+        new SearchListener() {
+          @Override
+          public Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
+              throws TrialException {
+            stored = Optional.of(new Stored(failed, store(failed)));
+            return stored.map(Stored::result);
           }
-          tally.note(
-              "Seed " + seed + " failed only with kept classes, so later ones had new classes.");
-          quick = simulator;
-          run = run(trial, simulator);
-          if (run.verdict().status() != Verdict.Status.VALID) {
-            return confirmed(trial, run, simulator).orElseThrow();
-          }
-        }
-        tally.add(run);
-        if (tally.seeds() == 1) {
-          begun = System.nanoTime(); // The first run also downloads and loads the classes.
-        }
-      } catch (TestSkipped e) {
-        if (tally.seeds() == 0) {
-          throw e;
-        }
-        skipped++;
-      } catch (TrialException e) {
-        return notSimulated(e, seed, command(request.firstSeed()) + request.test().omitted());
-      }
+        };
+    try {
+      ExplorationProgress progress =
+          new Explorer(strategy, bounds, simulator)
+              .telling(storing)
+              .until(any -> strategy.isEnough())
+              .run(each -> {});
+      return progress.findings().isEmpty()
+          ? strategy.outcome(progress.newClassesSince())
+          : shrunk(progress.findings().get(0), stored.orElseThrow());
+    } catch (TrialException e) {
+      return notSimulated(
+          e, strategy.lastSeed(), command(request.firstSeed()) + request.test().omitted());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome(false, "The search was interrupted at seed " + strategy.lastSeed() + ".");
     }
-    if (skipped > 0) {
-      tally.note("Seeds that a false assumption ended, and that do not count: " + skipped + ".");
-    }
-    return tally.lacksFaults()
-        ? new Outcome(
-            false,
-            "No fault landed in "
-                + tally.seeds()
-                + (skipped == 0 ? " seeds" : " seeds whose assumptions held")
-                + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().")
-        : new Outcome(true, tally.words(request.firstSeed()));
   }
 
   /**
@@ -136,115 +118,82 @@ public final class TestSearch {
         faults.strip().equals(NONE)
             ? List.of()
             : Stream.of(faults.split(";", -1)).map(TestFault::read).map(StepText::of).toList();
-    TestTrial trial = trial(request.firstSeed(), List.of(), List.of()).with(lines, List.of());
+    TestTrial trial = trial(request.firstSeed(), lines);
     try {
-      SimulatedTrial run = run(trial, simulator);
+      SimulatedTrial run = trial.run(request.named(), simulator);
+      Optional<TestSkipped> skipped = TestSkipped.of(run);
+      if (skipped.isPresent()) {
+        throw skipped.get();
+      }
       return run.verdict().status() == Verdict.Status.VALID
           ? new Outcome(
               true,
               "Passed with seed %s and the faults that were given: %s."
                   .formatted(trial.seed(), faults))
-          : failure(store(trial, lines, run), lines, "");
+          : failure(store(trial, run), lines, "");
     } catch (TrialException e) {
       return notSimulated(e, trial.seed(), command(trial));
     }
   }
 
-  private boolean isOver(long begunNanos) {
-    return System.nanoTime() - begunNanos >= request.budget().toNanos();
-  }
-
-  private TestTrial trial(long seed, List<String> calm, List<String> troubled) {
+  /** Returns the run of a seed with these faults and no others. */
+  private TestTrial trial(long seed, List<String> faults) {
     return new TestTrial(
         request.test(),
         seed,
-        tally.seeds() + skipped,
+        0,
         request.timeLimit().toNanos(),
+        faults,
         List.of(),
-        calm,
-        troubled,
+        List.of(),
         List.of());
   }
 
-  private SimulatedTrial run(TestTrial trial, TrialSimulator by) throws TrialException {
-    SimulatedTrial run =
-        by.run(trial.scripted(request.named()), TestTrial.Reader.class, trial::text);
-    TestSkipped.of(run)
-        .ifPresent(
-            assumption -> {
-              throw assumption;
-            });
-    return run;
+  private TrialResult store(RunOutcome failed) throws TrialException {
+    return store(trial(failed.plan().seed(), faults(failed)), failed.run().orElseThrow());
   }
 
-  /** Repeats a failed run that had these faults, with new classes and a report. */
-  private TrialResult store(TestTrial drawn, List<String> faults, SimulatedTrial failed)
-      throws TrialException {
-    TestTrial trial = drawn.with(faults, TestOutcome.texts(failed.history(), TestOutcome.START));
+  /** Repeats a failed run with new classes and a report. */
+  private TrialResult store(TestTrial given, SimulatedTrial failed) throws TrialException {
+    TestTrial trial =
+        given.with(given.faults(), TestOutcome.texts(failed.history(), TestOutcome.START));
     TrialSimulator.Scripted scripted = trial.scripted(request.named().origin(command(trial)));
     return simulator.storeAgain(
         scripted, TestTrial.Reader.class, trial::text, listener, failed.trace());
   }
 
-  /** Shrinks a failure and stores it; empty if it does not repeat with newly loaded classes. */
-  private Optional<Outcome> confirmed(TestTrial trial, SimulatedTrial failed, TrialSimulator by)
-      throws TrialException {
-    List<String> all = faults(failed);
-    SimulatedTrial shrunk = shrunk(trial, failed, by);
-    List<String> fewest = faults(shrunk);
-    TrialResult stored = store(trial, fewest, shrunk);
-    if (stored.verdict().status() == Verdict.Status.VALID) {
-      return by == simulator
-          ? Optional.of(
-              new Outcome(
-                  false,
-                  "%s\nSeed %s failed so, but passed when it ran again: the test is not repeatable.\nReport: %s"
-                      .formatted(failed.verdict().reason(), trial.seed(), stored.run().report())))
-          : Optional.empty();
+  private Outcome shrunk(Finding finding, Stored whole) throws TrialException {
+    long seed = finding.path().seed();
+    if (whole.result().verdict().status() == Verdict.Status.VALID) {
+      return new Outcome(
+          false,
+          "%s\nSeed %s failed so, but passed when it ran again: the test is not repeatable.\nReport: %s"
+              .formatted(finding.failure().words(), seed, whole.result().run().report()));
     }
-    String note = fewest.size() < all.size() ? ", shrunk from " + all.size() : "";
-    return Optional.of(
-        failure(
-            stored,
-            fewest,
-            " (run %s of the search%s)".formatted(tally.seeds() + skipped + 1, note)));
+    List<String> all = faults(whole.outcome());
+    String which = " (run " + finding.afterSeeds() + " of the search";
+    if (!finding.failure().cause().equals(TestTrial.NO_VERDICT)) {
+      RunOutcome fewest =
+          Shrinker.fewestLines(
+              all.stream().<WalkStep>map(TestFault::read).toList(),
+              whole.outcome(),
+              Shrinker.Limits.of(request.budget(), 1),
+              lines ->
+                  plan ->
+                      trial(seed, lines.steps().stream().map(StepText::of).toList())
+                          .run(request.named(), finding.quickest(simulator)));
+      if (faults(fewest).size() < all.size()) {
+        TrialResult result = store(fewest);
+        if (result.verdict().status() == Verdict.Status.INVALID) {
+          return failure(result, faults(fewest), which + ", shrunk from " + all.size() + ")");
+        }
+      }
+    }
+    return failure(whole.result(), all, which + ")");
   }
 
-  private SimulatedTrial shrunk(TestTrial trial, SimulatedTrial failed, TrialSimulator by) {
-    long begun = System.nanoTime();
-    Optional<String> kind = kind(failed);
-    Map<List<String>, SimulatedTrial> failing = new HashMap<>(Map.of(faults(failed), failed));
-    List<String> fewest =
-        DeltaDebugging.fewest(
-            faults(failed),
-            some -> {
-              if (kind.isEmpty() || isOver(begun)) {
-                return false;
-              }
-              try {
-                SimulatedTrial run = run(trial.with(some, List.of()), by);
-                if (kind(run).equals(kind) && faults(run).size() == some.size()) {
-                  failing.put(some, run);
-                }
-                return failing.containsKey(some);
-              } catch (TrialException | TestSkipped anotherFailure) {
-                return false;
-              }
-            });
-    return failing.get(fewest);
-  }
-
-  private static List<String> faults(SimulatedTrial run) {
-    return run.course().steps().stream().map(Course.Taken::line).toList();
-  }
-
-  /**
-   * Returns the kind of failure, by which shrinking compares runs; empty if the run did not fail.
-   */
-  private static Optional<String> kind(SimulatedTrial run) {
-    return TestOutcome.texts(run.history(), TestOutcome.END).stream()
-        .findFirst()
-        .or(() -> run.violations().stream().map(each -> each.violation().rule()).findFirst());
+  private static List<String> faults(RunOutcome outcome) {
+    return outcome.run().orElseThrow().course().steps().stream().map(Course.Taken::line).toList();
   }
 
   private String command(long seed) {

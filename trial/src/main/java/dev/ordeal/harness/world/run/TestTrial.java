@@ -2,7 +2,11 @@ package dev.ordeal.harness.world.run;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.check.Findings;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.jvm.TestBed;
@@ -10,6 +14,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SelfDriven;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -48,6 +53,9 @@ record TestTrial(
     List<String> troubled,
     List<String> nodes)
     implements SelfDriven {
+  /** The cause of the failure of a run that was given up. */
+  static final String NO_VERDICT = "no verdict";
+
   private static final JsonMapper JSON = new JsonMapper();
   private static final String WORKLOAD = "test";
 
@@ -99,6 +107,25 @@ record TestTrial(
             .seed(seed)
             .plan();
     return new TrialSimulator.Scripted(plan, TrialScript.of(plan));
+  }
+
+  /**
+   * Runs it. Any run that neither passes nor is skipped fails the test, and has its cause as its
+   * anomaly.
+   */
+  SimulatedTrial run(Trial named, TrialSimulator simulator) throws TrialException {
+    SimulatedTrial ran = simulator.run(scripted(named), Reader.class, this::text);
+    if (ran.verdict().status() == Verdict.Status.VALID || TestSkipped.of(ran).isPresent()) {
+      return ran;
+    }
+    String cause =
+        TestOutcome.texts(ran.history(), TestOutcome.END).stream()
+            .findFirst()
+            .or(() -> ran.violations().stream().map(each -> each.violation().rule()).findFirst())
+            .orElse(NO_VERDICT);
+    String reason = ran.verdict().reason();
+    return ran.judged(
+        new Verdict.Invalid(reason, Findings.NONE, null, new Anomaly(cause, reason, List.of())));
   }
 
   @Override
