@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.settings.Setting;
@@ -54,7 +55,7 @@ public record Liveness(Settings settings) {
       new Setting<>(
           "patience",
           ValueType.duration(),
-          Duration.ofSeconds(180),
+          Duration.ofMinutes(3),
           "After how long a silent cluster has stalled");
   private static final Setting<Boolean> CONFIRM_STALLS =
       new Setting<>(
@@ -120,13 +121,36 @@ public record Liveness(Settings settings) {
    */
   public boolean isOwedByMajority(Target target) {
     return switch (survives()) {
-      case AS_PROMISED ->
-          target.messageProgram().isEmpty()
-              && (!(target instanceof SearchableTarget searchable)
-                  || searchable.servesWithMajority());
+      case AS_PROMISED -> target.messageProgram().isEmpty() && servesWithMajority(target);
       case MINORITY -> true;
       case ALL_BUT_ONE, NOTHING -> false;
     };
+  }
+
+  /** Roles are seldom built on majorities, so each with several nodes must say so itself. */
+  private static boolean servesWithMajority(Target target) {
+    boolean ofRoles =
+        !(target instanceof RoleTarget system)
+            || system.roles().stream()
+                .filter(role -> role.nodes() > 1)
+                .allMatch(role -> promisesMajority(role.target()));
+    return promisesMajority(target)
+        || (ofRoles && (!(target instanceof SearchableTarget own) || own.servesWithMajority()));
+  }
+
+  /** The default of the interface is an assumption; only the target's own method is a promise. */
+  public static boolean promisesMajority(Target target) {
+    try {
+      return target instanceof SearchableTarget own
+          && own.servesWithMajority()
+          && !target
+              .getClass()
+              .getMethod("servesWithMajority")
+              .getDeclaringClass()
+              .equals(SearchableTarget.class);
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError("every SearchableTarget has servesWithMajority", e);
+    }
   }
 
   /** Returns how many nodes of a group a walk leaves in. */

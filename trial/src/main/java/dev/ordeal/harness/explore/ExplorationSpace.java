@@ -141,9 +141,15 @@ public record ExplorationSpace(
   }
 
   private static boolean promises(Target target, Faults known, String fault) {
-    return !(target instanceof SearchableTarget searchable)
-        || known.parse(fault, RoleTarget.aims(target)).stream()
-            .allMatch(each -> searchable.unpromised(each).isEmpty());
+    return known.parse(fault, RoleTarget.aims(target)).stream()
+        .allMatch(each -> promises(target, each));
+  }
+
+  /** A fault may hit any node, so all roles must promise to survive it. */
+  private static boolean promises(Target target, Fault fault) {
+    return (!(target instanceof SearchableTarget own) || own.unpromised(fault).isEmpty())
+        && (!(target instanceof RoleTarget system)
+            || system.roles().stream().allMatch(role -> promises(role.target(), fault)));
   }
 
   private static List<Variation<?>> variations(Target target) {

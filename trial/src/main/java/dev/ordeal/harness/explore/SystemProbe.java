@@ -4,10 +4,8 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.target.SearchableTarget;
-import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
@@ -44,7 +42,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
   }
 
   static TrialPlan plan(ExplorationSpace space, long seed) {
-    boolean isPromised = promisesMajority(space.target());
+    boolean isPromised = Liveness.promisesMajority(space.target());
     List<String> ways =
         Stream.of("kill", "partition", "pause", "power")
             .filter(space.walkFaults()::contains)
@@ -60,21 +58,6 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     return new WalkParameters(
             nodes, ways, 1, space.target(1, nodes), new SimEnvironment().with(world), seed)
         .plan(space, WalkText.PROBE);
-  }
-
-  /** The default of the interface is an assumption; only the target's own method is a promise. */
-  static boolean promisesMajority(Target target) {
-    try {
-      return target instanceof SearchableTarget own
-          && own.servesWithMajority()
-          && !target
-              .getClass()
-              .getMethod("servesWithMajority")
-              .getDeclaringClass()
-              .equals(SearchableTarget.class);
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError("every SearchableTarget has servesWithMajority", e);
-    }
   }
 
   /** Returns what it has shown; empty if the cluster never got as far as a fault. */

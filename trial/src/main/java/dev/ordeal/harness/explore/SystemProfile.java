@@ -95,7 +95,7 @@ public record SystemProfile(
   }
 
   private Survives survives(ExplorationSpace space) {
-    if (SystemProbe.promisesMajority(space.target()) || losses.isEmpty()) {
+    if (Liveness.promisesMajority(space.target()) || losses.isEmpty()) {
       return Survives.AS_PROMISED;
     }
     if (!fatal().isEmpty()) {

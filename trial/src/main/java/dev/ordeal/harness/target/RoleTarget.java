@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>This type is API.
  */
-public interface RoleTarget extends SearchableTarget {
+public interface RoleTarget extends Target {
 
   /** Returns the roles. Clients talk to the nodes of the last one, through its target's client. */
   List<Role> roles();
@@ -110,32 +110,6 @@ public interface RoleTarget extends SearchableTarget {
   @Override
   default Optional<String> refusal(Fault fault) {
     return roles().stream().flatMap(role -> role.target().refusal(fault).stream()).findFirst();
-  }
-
-  /** Returns none, since each role has its settings already. A system may offer its own. */
-  @Override
-  default List<Variation<?>> variations() {
-    return List.of();
-  }
-
-  /** A fault may hit any node, so all roles must promise to survive it. */
-  @Override
-  default Optional<String> unpromised(Fault fault) {
-    return roles().stream()
-        .map(Role::target)
-        .filter(SearchableTarget.class::isInstance)
-        .map(SearchableTarget.class::cast)
-        .flatMap(each -> each.unpromised(fault).stream())
-        .findFirst();
-  }
-
-  /** Returns whether each role with several nodes says so itself. */
-  @Override
-  default boolean servesWithMajority() {
-    return roles().stream()
-        .filter(role -> role.nodes() > 1)
-        .allMatch(
-            role -> role.target() instanceof SearchableTarget own && own.servesWithMajority());
   }
 
   @Override
