@@ -182,15 +182,24 @@ class StoredFilesTests {
 
   @ParameterizedTest
   @EnumSource
-  void a_scenario_with_every_fault_is_written_as_it_was_read(Release release) throws Exception {
+  void a_scenario_with_every_fault_keeps_all_its_lines_in_the_present_syntax(Release release)
+      throws Exception {
     Path stored = release.file("all-faults.scenario");
 
     Scenario scenario =
         ScenarioReader.read(Files.readString(stored), REGISTRY, new SimEnvironment());
 
     assertThat(scenario.injections()).hasSize(24);
-    assertThat(ScenarioText.of(scenario, List.of()).lines())
-        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(stored));
+    String text = ScenarioText.of(scenario, List.of());
+    assertThat(ScenarioReader.read(text, REGISTRY, new SimEnvironment()).injections())
+        .containsExactlyInAnyOrderElementsOf(scenario.injections());
+    assertThat(text.replaceAll("(?m) for \\S+$", "").lines())
+        .containsExactlyInAnyOrderElementsOf(
+            Files.readString(stored)
+                .replaceAll("at \\S+ end \\d+\n", "")
+                .replaceAll("(?m)^(at \\S+)( begin \\d+)?", "$1:")
+                .lines()
+                .toList());
   }
 
   @ParameterizedTest

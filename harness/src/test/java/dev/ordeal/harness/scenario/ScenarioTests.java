@@ -273,4 +273,15 @@ class ScenarioTests {
             () -> read(HEAD + "at 1s begin 1 kill n1\nat 2s end 1\nat 3s begin 1 kill n1\n"))
         .hasMessage("line 8: fault 1 begins twice");
   }
+
+  @Test
+  void faults_of_one_time_keep_their_order_through_the_text() throws Exception {
+    for (String tie :
+        List.of("at 1s end 1\nat 1s begin 2 pause n2\n", "at 1s begin 2 pause n2\nat 1s end 1\n")) {
+      Scenario given = read(HEAD + "at 0s begin 1 kill n1\n" + tie);
+
+      assertThat(read(ScenarioText.of(given, List.of())).injections())
+          .isEqualTo(given.injections());
+    }
+  }
 }

@@ -201,21 +201,24 @@ public record Scenario(
   /** Returns the script for the runner. */
   public TrialScript script() {
     return steps.isEmpty()
-        ? TrialScript.scripted(plan, operations, schedule())
+        ? TrialScript.scripted(plan, operations, TimedSchedule.of(injections))
         : TrialScript.walked(plan, operations, steps);
   }
 
-  /** Orders what happens at one time as the text does, where each fault has its end on its line. */
-  TimedSchedule schedule() {
+  /** Orders what happens at one time as a text does that has each fault and its end on one line. */
+  Scenario inLineOrder() {
     List<Integer> order =
         TimedSchedule.of(injections).entries().stream()
             .map(TimedSchedule.Entry::number)
             .distinct()
             .toList();
-    return TimedSchedule.of(
-        injections.stream()
-            .sorted(Comparator.comparingInt(each -> order.indexOf(each.number())))
-            .toList());
+    return with(
+        operations,
+        TimedSchedule.of(
+                injections.stream()
+                    .sorted(Comparator.comparingInt(each -> order.indexOf(each.number())))
+                    .toList())
+            .entries());
   }
 
   /** Returns the number of its lines, on which a fault and its end stand together. */

@@ -80,11 +80,8 @@ public final class ScenarioText {
     lines(scenario)
         .forEach(
             each ->
-                text.append("at ")
-                    .append(TimeText.of(each.at()))
-                    .append(": ")
-                    .append(each.text())
-                    .append('\n'));
+                text.append("at ").append(TimeText.of(each.at())).append(each.text()).append('\n'));
+
     return text.toString();
   }
 
@@ -106,10 +103,26 @@ public final class ScenarioText {
     for (TimedOperation each : scenario.operations()) {
       long place = latest.merge(each.thread(), each.atNanos(), Math::max);
       lines.add(
-          new Line(each.atNanos(), place, client(scenario.plan(), each) + words(each.operation())));
+          new Line(
+              each.atNanos(),
+              place,
+              ": " + client(scenario.plan(), each) + words(each.operation())));
     }
+    // An older file may end a fault just after another's line of the same time, which only its own
+    // form can say.
+    boolean fitsLines =
+        scenario
+            .inLineOrder()
+            .injections()
+            .equals(TimedSchedule.of(scenario.injections()).entries());
     for (TimedSchedule.Entry each : scenario.injections()) {
-      if (each instanceof TimedSchedule.Begin begin) {
+      if (!fitsLines) {
+        String words =
+            each instanceof TimedSchedule.Begin begin
+                ? " begin " + begin.number() + " " + InjectionText.of(begin.injection())
+                : " end " + each.number();
+        lines.add(new Line(each.atNanos(), each.atNanos(), words));
+      } else if (each instanceof TimedSchedule.Begin begin) {
         OptionalLong length =
             scenario.injections().stream()
                 .filter(end -> end instanceof TimedSchedule.End && end.number() == begin.number())
@@ -119,7 +132,7 @@ public final class ScenarioText {
             new Line(
                 each.atNanos(),
                 each.atNanos(),
-                InjectionText.of(begin.injection()) + StepText.length(length)));
+                ": " + InjectionText.of(begin.injection()) + StepText.length(length)));
       }
     }
     lines.sort(Comparator.comparingLong(Line::place));

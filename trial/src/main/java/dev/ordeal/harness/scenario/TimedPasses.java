@@ -128,8 +128,13 @@ final class TimedPasses {
     return shrinker.keepIfFailing(
         affordable(candidate, seeds),
         i ->
-            candidate.with(
-                plan.change().seed(i == 0 ? plan.seed() : i).checkTimeout(CHECK_TIMEOUT).plan()));
+            candidate
+                .inLineOrder()
+                .with(
+                    plan.change()
+                        .seed(i == 0 ? plan.seed() : i)
+                        .checkTimeout(CHECK_TIMEOUT)
+                        .plan()));
   }
 
   private int affordable(Scenario candidate, int seeds) {
