@@ -8,11 +8,11 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.FailureStore;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
@@ -152,7 +152,7 @@ final class ExplainCommand implements Callable<Integer> {
 
   private Scenario shrink(RunDirectory run) throws IOException, TrialException {
     TrialPlan plan = TrialJson.read(Files.readString(run.trial()), classPath.registry());
-    RunOutcome failed = RunOutcome.unconfirmed(plan, simulator::run);
+    RunOutcome failed = RunOutcome.of(plan, simulator::run);
     Failure failure =
         failed.failure().orElseThrow(() -> new IOException("its seed does not repeat it"));
     TrialSimulator warm = simulator.keepingClasses();

@@ -176,6 +176,7 @@ class ExploreCommandTests {
           explore --plant M99       | plant: unknown bug 'M99'; did you mean M09? (available: F01, F02,
           explore --plant M09,M99   | plant: unknown bug 'M99'; did you mean M09? (available: F01, F02,
           explore --nemesis flood   | unknown fault 'flood'; available: partition, kill, pause, delay,
+          explore --nodes 1 --nemesis partition | the fault 'partition' needs links between nodes
           explore --seeds 0         | an exploration needs at least one seed
           explore --target etcd     | unknown target 'etcd' (available: paxos, stdio)
           explore --node ./none -w txn-rw-register | the program ./none does not exist

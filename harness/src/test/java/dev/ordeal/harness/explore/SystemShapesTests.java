@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -150,5 +151,17 @@ class SystemShapesTests {
         .map(StepText::of)
         .containsExactly("kill ledger");
     assertThat(file).content().contains("expect wrong-history: lost\n");
+  }
+
+  @Test
+  void a_probe_that_ends_early_claims_no_more_than_it_saw() throws Exception {
+    List<SystemProfile.Loss> first =
+        List.of(new SystemProfile.Loss("kill n1", 1, Duration.ZERO, true));
+
+    assertThat(
+            new SystemProfile(Liveness.Serving.ALL, first, Duration.ZERO, 1)
+                .applyTo(space(new StandbyTarget(), "register", "hot=true"))
+                .world())
+        .hasToString("{survives=one}");
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.history.Event;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.util.Map;
@@ -235,5 +236,12 @@ class StandstillTests {
         .contains("start-" + family, "stop-" + family);
     assertThat(run("kill n3", "before n1 rename: " + fault).verdict().reason())
         .contains("never landed");
+  }
+
+  @Test
+  void each_named_node_is_asked_although_only_the_leader_should_serve() throws Exception {
+    SimulatedTrial run = standby("hot=true", "world serving=\"leader\"", "read n1 n2");
+
+    assertThat(run.history().events()).extracting(Event::node).contains("n2");
   }
 }

@@ -29,6 +29,8 @@ public record Liveness(Settings settings) {
     /** A minority, unless the target says that it needs more nodes. */
     AS_PROMISED,
     MINORITY,
+    /** One node, however many there are. */
+    ONE,
     ALL_BUT_ONE,
     NOTHING
   }
@@ -117,14 +119,19 @@ public record Liveness(Settings settings) {
 
   /**
    * Returns whether any majority of each group must serve. Other systems may wait for the node with
-   * the newest data, so they owe an answer only while all nodes run.
+   * the newest data.
    */
   public boolean isOwedByMajority(Target target) {
     return switch (survives()) {
       case AS_PROMISED -> target.messageProgram().isEmpty() && servesWithMajority(target);
       case MINORITY -> true;
-      case ALL_BUT_ONE, NOTHING -> false;
+      case ONE, ALL_BUT_ONE, NOTHING -> false;
     };
+  }
+
+  /** Returns whether a quorum must serve while this many nodes are out. */
+  public boolean isOwed(Target target, int out) {
+    return out <= (survives() == Survives.ONE ? 1 : 0) || isOwedByMajority(target);
   }
 
   /** Roles are seldom built on majorities, so each with several nodes must say so itself. */

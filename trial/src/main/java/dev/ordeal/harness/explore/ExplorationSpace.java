@@ -217,8 +217,9 @@ public record ExplorationSpace(
             .target(target)
             .on(new SimEnvironment())
             .workload(workload)
-            .nemesis("none")
+            .nemesis(isGeneral() ? "none" : nemesis, known)
             .nodes(count)
+            .clients(count)
             .plan();
     Optional<String> refusal = Trial.refusal(plan);
     if (refusal.isPresent()) {
@@ -265,7 +266,7 @@ public record ExplorationSpace(
 
   /** Returns the faults that timed trials draw from. A single node has no links. */
   List<String> timedFaults() {
-    return size(3) > 1
+    return size(3) > 1 || !isGeneral()
         ? faults
         : faults.stream()
             .filter(

@@ -57,14 +57,17 @@ final class SearchRunner {
     if (!seen.isStall() || !isNew.test(seen.failure().orElseThrow())) {
       return seen;
     }
-    TrialPlan plan = trial.plan();
+    TrialPlan plan = seen.plan();
     listener.note(
         trial.path(), "the cluster stalled; running it again with ten times the patience");
     Object window = plan.environment().settings().get(WINDOW);
     if (window != null && !isFixed.test(WINDOW)) {
       TrialPlan usual =
           plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
-      if (!RunOutcome.unconfirmed(usual, trial.runner().apply(quick())).isStall()) {
+      if (RunOutcome.unconfirmed(usual, trial.runner().apply(quick()))
+          .run()
+          .filter(run -> run.verdict().status() == Verdict.Status.VALID)
+          .isPresent()) {
         return doubted(
             seen,
             "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window="
@@ -133,14 +136,20 @@ final class SearchRunner {
         || (trace.isPresent() && trace.equals(trace(seen)))) {
       return seen;
     }
+    // A failure with new classes is real, even if its program does not repeat it.
+    boolean isReal =
+        newClassesSince.isPresent()
+            || stored.filter(run -> run.verdict().status() == Verdict.Status.INVALID).isPresent();
     RunOutcome again =
         compared(
             trial.path(), trace(seen), RunOutcome.of(seen.plan(), trial.runner().apply(simulator)));
     if (again.failure().isPresent()) {
+      if (!trace(again).equals(trace(seen))) {
+        listener.seen(trial.path(), again);
+      }
       return again;
     }
-    // If two runs with new classes differ, the program does not repeat, and its failure was real.
-    if (stored.isPresent() && !trace.equals(trace(again))) {
+    if (isReal) {
       listener.note(trial.path(), "the trial does not repeat from its seed");
       return seen;
     }

@@ -20,8 +20,11 @@ import java.util.stream.Stream;
  * settings, and takes the nodes out one by one.
  */
 public record SystemProbe(SeedPath path, RunOutcome outcome) {
-  /** A loss counts as survived if the other nodes take a write within this time. */
-  static final Duration FAILOVER_MAX = Duration.ofSeconds(60);
+  /**
+   * A loss counts as survived if the other nodes take a write within this time, unless the user
+   * allows more.
+   */
+  private static final Duration FAILOVER = Duration.ofSeconds(60);
 
   /** Ten times what a walk gets, since the cost of the system is not known yet. */
   private static final long STEPS = 30_000_000;
@@ -52,7 +55,9 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     Map<String, Object> world = new TreeMap<>(space.world());
     world.put(WorldSettings.STEPS, STEPS);
     world.remove(Liveness.SERVING.name());
-    world.put(Liveness.FAILOVER.name(), Durations.text(FAILOVER_MAX));
+    if (Liveness.DEFAULT.with(world).failoverNanos() < FAILOVER.toNanos()) {
+      world.put(Liveness.FAILOVER.name(), Durations.text(FAILOVER));
+    }
     world.put(Liveness.SURVIVES.name(), isPromised ? "as-promised" : "all-but-one");
     int nodes = space.size(3);
     return new WalkParameters(

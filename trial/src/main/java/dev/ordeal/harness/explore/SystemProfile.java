@@ -8,8 +8,10 @@ import dev.ordeal.harness.environment.Liveness.Survives;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.history.EventType;
 import dev.ordeal.workload.settings.Settings;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -44,11 +46,7 @@ public record SystemProfile(
    * @param out how many nodes were out after it
    * @param waited how long the walk then waited for a write
    */
-  public record Loss(String step, int out, Duration waited) {
-    boolean isSurvived() {
-      return waited.compareTo(SystemProbe.FAILOVER_MAX) < 0;
-    }
-  }
+  public record Loss(String step, int out, Duration waited, boolean isSurvived) {}
 
   static SystemProfile of(TrialPlan plan, SimulatedTrial probe) {
     List<String> nodes = plan.nodeNames();
@@ -68,7 +66,13 @@ public record SystemProfile(
         }
       } else if (step instanceof WalkStep.Out
           && !plan.target().groups(nodes).contains(step.nodes())) {
-        losses.add(new Loss(steps.get(i).line(), ++out, waited));
+        long from = steps.get(i).atNanos();
+        boolean isSurvived =
+            probe.history().events().stream()
+                .filter(event -> event.time() > from && event.time() <= from + waited.toNanos())
+                .anyMatch(
+                    event -> event.type() == EventType.OK && !event.operation().f().equals("read"));
+        losses.add(new Loss(steps.get(i).line(), ++out, waited, isSurvived));
       }
     }
     return new SystemProfile(
@@ -101,7 +105,18 @@ public record SystemProfile(
     if (!fatal().isEmpty()) {
       return Survives.NOTHING;
     }
-    return losses.stream().allMatch(Loss::isSurvived) ? Survives.ALL_BUT_ONE : Survives.AS_PROMISED;
+    Target target = space.target();
+    int largest =
+        target.groups(target.nodeNames(space.size(3))).stream()
+            .mapToInt(List::size)
+            .max()
+            .orElse(1);
+    if (losses.stream().allMatch(Loss::isSurvived)
+        && losses.stream().anyMatch(loss -> loss.out == largest - 1)) {
+      return Survives.ALL_BUT_ONE;
+    }
+    // That three nodes survive one loss does not show that five survive two.
+    return Liveness.DEFAULT.isOwedByMajority(target) ? Survives.ONE : Survives.AS_PROMISED;
   }
 
   /** Returns the space with what was learned, except where the user has set something else. */
@@ -159,8 +174,10 @@ public record SystemProfile(
               ? "; so it owes an answer only while all nodes run"
               : "; but the target promises that a majority serves");
     }
-    return survives(space) == Survives.ALL_BUT_ONE
-        ? "the loss of all replicas but one"
-        : "the loss of any one replica";
+    boolean isOwed = Liveness.DEFAULT.with(space.world()).isOwed(space.target(), 1);
+    return (survives(space) == Survives.ALL_BUT_ONE
+            ? "the loss of all replicas but one"
+            : "the loss of any one replica")
+        + (isOwed ? "" : "; it owes an answer only while all nodes run");
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * The parameters that an exploration varies from trial to trial.
@@ -152,11 +153,13 @@ record TrialParameters(
   /** Returns the plan of the trial. */
   TrialPlan plan(ExplorationSpace space) {
     String faults = nemesis.faults().isEmpty() ? "none" : String.join(",", nemesis.faults());
+    Map<String, Object> fixed = new TreeMap<>(space.world());
+    fixed.remove(WorldSettings.STEPS); // The budget of a walk, which has far fewer operations.
     return Trial.named("explore")
         .target(
             space.drawn(
                 space.target(cluster.partitions(), cluster.replicas()), new SplittableRandom(seed)))
-        .on(world.with(space.world()))
+        .on(world.with(fixed))
         .nodes(cluster.nodes())
         .workload(space.workload(load.keys(), load.small() ? "small" : "unique"))
         .nemesis(faults, space.known())

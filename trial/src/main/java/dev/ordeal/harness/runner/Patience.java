@@ -1,12 +1,12 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Scheduler;
-import dev.ordeal.harness.environment.Liveness;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,7 +35,7 @@ final class Patience {
   private final List<String> withClients;
   private final Liveness liveness;
   private final Stalls stalls;
-  private final boolean isNeverRefused;
+  private final WalkClients clients;
   private final Consumer<Violation> stopped;
 
   /** The number of the wait that counts; earlier ones were given up. */
@@ -52,7 +52,7 @@ final class Patience {
     this.faults = trial.faults();
     this.liveness = trial.liveness();
     this.stalls = trial.stalls();
-    this.isNeverRefused = trial.clients().isNeverRefused();
+    this.clients = trial.clients();
     this.withClients = trial.withClients();
     this.stopped = stopped;
   }
@@ -64,14 +64,11 @@ final class Patience {
 
   /** Asks these nodes in turn for as long as a failover takes, and tells whether one has served. */
   void attempt(List<String> nodes, Request request, Consumer<Boolean> served) {
-    attempt(nodes, request, liveness.failoverNanos(), served);
-  }
 
-  void attempt(List<String> nodes, Request request, long nanos, Consumer<Boolean> served) {
     if (nodes.isEmpty()) {
       served.accept(false);
     } else {
-      new Wait(nodes, request, /* isPromised= */ false, nanos, served).ask();
+      new Wait(nodes, request, /* isPromised= */ false, liveness.failoverNanos(), served).ask();
     }
   }
 
@@ -108,7 +105,7 @@ final class Patience {
 
   /**
    * Asks every other running node. One that counts as out, such as a leader that has survived a
-   * failed fsync, may still serve; then the others had no reason to take over.
+   * failed fsync, may still take writes; then the others had no reason to take over.
    */
   private void askOthers(Demand demand) {
     List<String> others =
@@ -119,7 +116,7 @@ final class Patience {
     List<String> out = others.stream().filter(node -> !in.contains(node)).toList();
     Consumer<Boolean> afterOut =
         served -> {
-          if (served) {
+          if (served && out.stream().anyMatch(clients::hasJustServed)) {
             demand.then().accept(Optional.empty());
           } else {
             stalled(demand, /* othersServe= */ false);
@@ -132,7 +129,7 @@ final class Patience {
           if (served) {
             stalled(demand, /* othersServe= */ true);
           } else {
-            attempt(out, demand.request(), afterOut);
+            attempt(out, clients.change(), afterOut);
           }
         });
   }
@@ -184,7 +181,9 @@ final class Patience {
       }
       if (outcome == EventType.OK) {
         served.accept(true);
-      } else if (isNeverRefused || outcome != EventType.FAIL || waited() < REFUSALS_NANOS) {
+      } else if (clients.isNeverRefused()
+          || outcome != EventType.FAIL
+          || waited() < REFUSALS_NANOS) {
         failed();
       } else {
         deployment

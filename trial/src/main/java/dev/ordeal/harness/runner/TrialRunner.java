@@ -391,7 +391,7 @@ final class TrialRunner {
     if (deployment instanceof SimulatedPrograms programs) {
       programs.retransmit();
     }
-    boolean promised = script.heal().isOfAll() || limits.liveness().isOwedByMajority(target);
+    boolean promised = limits.liveness().isOwed(target, script.heal().lost().size());
     if (deployment instanceof SimulatedPrograms && promised) {
       new Recovery(scheduler, deployment, readiness, stalls, healed)
           .await(

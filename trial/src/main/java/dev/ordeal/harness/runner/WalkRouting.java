@@ -3,7 +3,6 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.environment.Liveness.Serving;
 import dev.ordeal.harness.runner.WalkClients.Request;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.harness.environment.Liveness;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,12 +28,11 @@ final class WalkRouting {
       return;
     }
     List<String> alone = List.of(node);
-    long nanos = Liveness.DEFAULT.failoverNanos();
+
     Request write = clients.change();
     patience.attempt(
         alone,
         clients.lastReads().stream().findFirst().orElse(write),
-        nanos,
         read -> {
           if (!read) {
             serving = Serving.LEADER;
@@ -44,7 +42,6 @@ final class WalkRouting {
           patience.attempt(
               alone,
               write,
-              nanos,
               written -> {
                 if (!written || !clients.hasServed(node)) {
                   serving = clients.canRead() ? Serving.LEADER_WRITES : Serving.LEADER;

@@ -145,7 +145,7 @@ final class Walker implements Walk.Position {
     trial.traps().onSpring(trap -> trial.scheduler().execute(() -> spring(trap)));
     trial.traps().alsoTell(scheduled::hear);
     scheduled.onLanding(this::stopAsking);
-    scheduled.open();
+
     if (!walk.drivesClients()) {
       untilNanos = limitNanos;
       next();
@@ -192,6 +192,9 @@ final class Walker implements Walk.Position {
   }
 
   private void next() {
+    if (taken.isEmpty()) {
+      scheduled.open();
+    }
     Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
     sprung = false;
     stalled = false;
@@ -223,7 +226,7 @@ final class Walker implements Walk.Position {
     if (step instanceof WalkStep.Scheduled line) {
       scheduled.add(line, 0);
       if (line.trigger().isPresent() && line.trigger().get() instanceof Trigger.AtTime time) {
-        untilNanos = Math.max(untilNanos, time.nanos() + 1);
+        untilNanos = Math.max(untilNanos, later(time.nanos() - scheduled.elapsed() + 1));
       }
       after(0, then);
     } else if (trap.isEmpty() && (step.fault().isPresent() || step instanceof WalkStep.Reset)) {
@@ -294,6 +297,7 @@ final class Walker implements Walk.Position {
   }
 
   private void read(String node, List<Request> reads, Runnable then) {
+    clients.beginStep(trial.traps().isAnySet());
     boolean waits = isServed(List.of(node));
     each(
         waits ? reads : reads.stream().limit(1).toList(),
@@ -350,7 +354,7 @@ final class Walker implements Walk.Position {
     return trial.deployment().trace().isPresent()
         && !hasStalled
         && !faults.isAnyDiskFull()
-        && (trial.liveness().isOwedByMajority(trial.target()) || in().equals(nodes));
+        && trial.liveness().isOwed(trial.target(), nodes.size() - in().size());
   }
 
   private void noteSilence(List<String> silent, String what) {

@@ -16,7 +16,9 @@ record FaultsInForce(List<WalkStep> faults) {
       if (step instanceof WalkStep.Back) {
         left.removeIf(each -> isOut(each) && step.nodes().containsAll(each.nodes()));
       } else if (step instanceof WalkStep.Fast) {
-        left.removeIf(WalkStep.Slow.class::isInstance);
+        left.removeIf(each -> !isOut(each));
+      } else if (step instanceof WalkStep.Inject) {
+        left.add(step);
       } else if (step.fault().isPresent()) {
         WalkStep fault = step instanceof WalkStep.AtEvent trap ? trap.then() : step;
         fault.nodes().forEach(node -> left.add(fault.with(List.of(node))));
@@ -39,7 +41,7 @@ record FaultsInForce(List<WalkStep> faults) {
   }
 
   boolean isSlow() {
-    return faults.stream().anyMatch(WalkStep.Slow.class::isInstance);
+    return faults.stream().anyMatch(each -> !isOut(each));
   }
 
   /** Returns the steps that lead to {@code other}: the same nodes out, and the same parts slow. */

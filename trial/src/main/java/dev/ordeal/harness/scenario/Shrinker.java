@@ -84,7 +84,8 @@ public final class Shrinker {
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted");
     }
     boolean isMinimal = !done.runner.isExhausted();
-    for (int i = done.failing.size() - 1; i >= 0; i--) {
+    // If shrinking has drifted to a late recovery, so have the scenarios just before the last.
+    for (int i = done.failing.size() - 1; i >= 0; i = Math.floorDiv(i - 1, 2)) {
       Scenario scenario = done.failing.get(i);
       RunOutcome outcome = RunOutcome.of(scenario.plan(), RunOutcome.Runner.of(scenario, sure));
       if (outcome.shows(failed.failure().orElseThrow())) {

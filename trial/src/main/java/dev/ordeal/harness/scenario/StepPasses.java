@@ -164,7 +164,7 @@ final class StepPasses {
   private void dropNodes() {
     List<String> nodes = best().plan().nodeNames();
     if (nodes.size() < 5
-        || best().steps().stream().anyMatch(WalkStep.Pinned.class::isInstance)
+        || isPinned(best())
         || best().plan().target().nodeNames(nodes.size() - 2).equals(nodes)) {
       return;
     }
@@ -232,7 +232,7 @@ final class StepPasses {
     }
     return scenario
         .with(scenario.plan().change().seed(number).plan())
-        .withSteps(FewerSteps.on(scenario.steps(), nodes, others));
+        .withSteps(FewerSteps.on(scenario.steps(), nodes, isPinned(scenario) ? nodes : others));
   }
 
   private void dropAfterFailure() {
@@ -263,5 +263,9 @@ final class StepPasses {
         .filter(event -> key != null && key.equals(event.operation().key()))
         .filter(event -> !event.operation().f().equals("read"))
         .reduce((earlier, later) -> later);
+  }
+
+  private static boolean isPinned(Scenario scenario) {
+    return scenario.steps().stream().anyMatch(WalkStep.Pinned.class::isInstance);
   }
 }

@@ -7,7 +7,7 @@ public sealed interface Trigger {
   /** Returns it as in a scenario: {@code at 1.5s}, or {@code after shop send "main*" #3}. */
   String words();
 
-  /** A time since the trial began, or since a test first allowed faults. */
+  /** A time since the first step, or since a test first allowed faults. */
   record AtTime(long nanos) implements Trigger {
     @Override
     public String words() {
