@@ -57,7 +57,11 @@ final class FaultLog {
     }
     int open = last(value, fault, window -> !begun(window));
     if (open >= 0) {
-      windows.set(open, windows.get(open).healBegins(event.time()));
+      FaultWindow window = windows.get(open);
+      if (value.get("effect") instanceof Map<?, ?> later) {
+        window = window.inForce(window.inForceNanos(), FaultEvidence.of(later));
+      }
+      windows.set(open, window.healBegins(event.time()));
     } else {
       notes.add(
           "The nemesis ends a fault that never started: "

@@ -188,13 +188,21 @@ final class StoryWriter {
     }
   }
 
+  /**
+   * A walk records the effect of a new fault also as the end of the fault that it replaces. If that
+   * was unobserved, the new fault may have got later evidence.
+   */
+  private static boolean replaces(FaultWindow next, FaultWindow fault) {
+    return next.installing().equals(fault.healing())
+        || (fault.healing().unobserved()
+            && next.fault().equals(fault.fault())
+            && next.what().equals(fault.what()));
+  }
+
   private void end(FaultWindow fault, Moment moment, List<FaultWindow> begunThen) {
-    // A walk records the effect of a new fault also as the end of the fault that it replaces.
     boolean replaced =
         begunThen.stream()
-            .anyMatch(
-                next ->
-                    next.number() > fault.number() && next.installing().equals(fault.healing()));
+            .anyMatch(next -> next.number() > fault.number() && replaces(next, fault));
     if (replaced) {
       change(moment, Kind.HEAL, List.of(), "", () -> states.forget(fault));
     } else {

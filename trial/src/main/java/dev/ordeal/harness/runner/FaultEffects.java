@@ -25,10 +25,11 @@ final class FaultEffects {
 
   /** Looks at the next event. */
   void accept(Event event) {
+    // An effect that showed only later is recorded when the fault ends.
+    String field = event.operation().f().startsWith("start-") ? "evidence" : "effect";
     if (!event.isNemesis()
-        || !event.operation().f().startsWith("start-")
         || !(event.operation().value() instanceof Map<?, ?> fault)
-        || !(fault.get("evidence") instanceof Map<?, ?> evidence)) {
+        || !(fault.get(field) instanceof Map<?, ?> evidence)) {
       return;
     }
     Object status = evidence.get("status");

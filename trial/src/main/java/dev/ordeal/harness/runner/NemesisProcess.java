@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
@@ -16,6 +17,7 @@ import dev.ordeal.report.secret.Secrets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +50,13 @@ final class NemesisProcess {
   private final Set<String> down = new TreeSet<>();
 
   private final MissedAims missedAims = new MissedAims();
+
+  /** The cluster if it is simulated, and so counts the calls that meet a disk fault. */
+  private final Optional<MachineCluster<?>> simulated;
+
+  /** The numbers of the faults that had shown no effect when their injection ended. */
+  private final Set<Integer> unobserved = new TreeSet<>();
+
   private Schedule schedule;
   private boolean busy;
   private Runnable whenHealed;
@@ -59,6 +68,8 @@ final class NemesisProcess {
     this.scheduler = scheduler;
     this.recorder = recorder;
     this.cluster = cluster;
+    this.simulated =
+        cluster instanceof MachineCluster<?> machines ? Optional.of(machines) : Optional.empty();
     this.schedule = schedule;
   }
 
@@ -211,7 +222,7 @@ final class NemesisProcess {
     losses = null;
     Operation operation = new Operation(CORE, null, value);
     recorder.record(Event.NEMESIS, EventType.INVOKE, operation, null, null);
-    observe(operation, value, core.lose(), () -> cluster = core);
+    observe(operation, value, core.lose(), seen -> cluster = core);
   }
 
   private void end(int number) {
@@ -236,16 +247,31 @@ final class NemesisProcess {
     value.put("fault", injection.family());
     value.put("what", injection.what());
     value.putAll(injection.details());
+    if (unobserved.remove(number)) {
+      simulated
+          .flatMap(machines -> machines.effectSoFar(injection, Victims.of(injection)))
+          .filter(seen -> seen.status() == Evidence.Status.INSTALLED)
+          .ifPresent(seen -> value.put("effect", masked(seen).toJson()));
+    }
     Operation operation = new Operation(verb + injection.family(), null, value);
     recorder.record(Event.NEMESIS, EventType.INVOKE, operation, null, null);
-    observe(operation, value, verbOnCluster.apply(cluster), afterwards);
+    observe(
+        operation,
+        value,
+        verbOnCluster.apply(cluster),
+        seen -> {
+          if (verb.equals("start-") && seen.status() == Evidence.Status.UNOBSERVED) {
+            unobserved.add(number);
+          }
+          afterwards.run();
+        });
   }
 
   private void observe(
       Operation operation,
       Map<String, Object> value,
       CompletionStage<Evidence> effect,
-      Runnable afterwards) {
+      Consumer<Evidence> afterwards) {
     await(
         effect,
         VERB_LIMIT_NANOS,
@@ -258,7 +284,7 @@ final class NemesisProcess {
           all.put("evidence", masked(evidence).toJson());
           Operation observed = operation.withValue(all);
           recorder.record(Event.NEMESIS, EventType.INFO, observed, null, null);
-          afterwards.run();
+          afterwards.accept(evidence);
           busy = false;
           pump();
         });

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.local;
 import static dev.ordeal.harness.environment.local.TinyTrial.status;
 import static dev.ordeal.nemesis.Evidence.Status.INSTALLED;
 import static dev.ordeal.nemesis.Evidence.Status.PARTLY;
+import static dev.ordeal.nemesis.Evidence.Status.UNOBSERVED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -117,6 +118,9 @@ class LocalPowerTests {
       assertThat(status(trial.cluster.restore(DiskFault.Kind.FULL, Set.of("n1"))))
           .isEqualTo(INSTALLED);
       assertThat(trial.say("n1", "get")).as("the kill is in force").contains("refused");
+      assertThat(status(trial.cluster.spoil(DiskFault.Kind.FULL, Set.of("n1"))))
+          .as("no process can meet it")
+          .isEqualTo(UNOBSERVED);
     }
   }
 

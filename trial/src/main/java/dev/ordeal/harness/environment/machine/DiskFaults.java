@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -46,6 +47,15 @@ final class DiskFaults<M extends Machine> {
         yield processes.startHalted(nodes, "fsync works again; ");
       }
       case FLIP, TRUNCATE -> throw new IllegalArgumentException(kind.word());
+    };
+  }
+
+  Optional<Evidence> effectSoFar(DiskFault.Kind kind, List<String> nodes) {
+    return switch (kind) {
+      case SLOW -> Optional.of(observer.evidence(nodes, machine -> slow(machine, 0)));
+      case FULL -> Optional.of(observer.evidence(nodes, DiskFaults::full));
+      case EIO -> Optional.of(observer.evidence(nodes, DiskFaults::failed));
+      case FLIP, TRUNCATE -> Optional.empty();
     };
   }
 

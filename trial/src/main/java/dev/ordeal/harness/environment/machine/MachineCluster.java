@@ -4,15 +4,18 @@ import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.nemesis.Skew;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** A cluster of simulated machines: injects the faults that all kinds of machines have. */
 public abstract class MachineCluster<M extends Machine> implements Cluster {
@@ -42,6 +45,17 @@ public abstract class MachineCluster<M extends Machine> implements Cluster {
   /** Returns the same cluster with faults that take no time; only for virtual time. */
   public final Cluster prompt() {
     return new PromptCluster(this, observer, network);
+  }
+
+  /** Returns which calls have met a disk fault that is in force; empty for any other fault. */
+  public final Optional<Evidence> effectSoFar(FaultInjection fault, List<String> nodes) {
+    return Stream.of(DiskFault.Kind.values())
+        .filter(
+            kind ->
+                fault.family().equals(DiskFault.FAMILY)
+                    && kind.word().equals(fault.details().get("kind")))
+        .findFirst()
+        .flatMap(kind -> disks.effectSoFar(kind, nodes));
   }
 
   /** Returns what observes the machines after a fault. */

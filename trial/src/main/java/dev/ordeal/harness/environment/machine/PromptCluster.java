@@ -114,13 +114,16 @@ record PromptCluster(
 
   @Override
   public CompletionStage<Evidence> slowDisks(Duration fsync, Set<String> nodes) {
-    return setSlow(nodes, fsync.toNanos(), "each fsync takes " + fsync.toMillis() + " ms");
+    return unmet(
+        nodes,
+        disk -> disk.setSlow(fsync.toNanos(), fsync.toNanos()),
+        "each fsync takes " + fsync.toMillis() + " ms");
   }
 
   @Override
   public CompletionStage<Evidence> restore(DiskFault.Kind kind, Set<String> nodes) {
     return switch (kind) {
-      case SLOW -> setSlow(nodes, 0, "as fast as before");
+      case SLOW -> onDisks(nodes, disk -> disk.setSlow(0, 0), "as fast as before");
       case FULL -> onDisks(nodes, disk -> disk.setFull(false), "it has space again");
       case EIO -> onDisks(nodes, disk -> disk.setFailing(false), "fsync works again");
       case FLIP, TRUNCATE -> cluster.restore(kind, nodes);
@@ -130,14 +133,18 @@ record PromptCluster(
   @Override
   public CompletionStage<Evidence> spoil(DiskFault.Kind kind, Set<String> nodes) {
     return switch (kind) {
-      case FULL -> onDisks(nodes, disk -> disk.setFull(true), "no space from now on");
-      case EIO -> onDisks(nodes, disk -> disk.setFailing(true), "the next fsync fails");
+      case FULL -> unmet(nodes, disk -> disk.setFull(true), "no space from now on");
+      case EIO -> unmet(nodes, disk -> disk.setFailing(true), "the next fsync fails");
       case SLOW, FLIP, TRUNCATE -> cluster.spoil(kind, nodes);
     };
   }
 
-  private CompletionStage<Evidence> setSlow(Set<String> nodes, long nanos, String words) {
-    return onDisks(nodes, disk -> disk.setSlow(nanos, nanos), words);
+  /** Only {@link MachineCluster#effectSoFar} can tell whether a call meets the fault. */
+  private CompletionStage<Evidence> unmet(
+      Set<String> nodes, Consumer<MachineDisk> change, String words) {
+    observer.chosen(nodes).forEach(machine -> change.accept(machine.faultyDisk()));
+    return CompletableFuture.completedFuture(
+        Evidence.same(nodes, Status.UNOBSERVED, words + ", but no call has met that yet"));
   }
 
   private CompletionStage<Evidence> onDisks(

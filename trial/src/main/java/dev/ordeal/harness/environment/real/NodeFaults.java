@@ -146,12 +146,15 @@ final class NodeFaults {
       isSlow = true;
       return slowDown();
     }
+    boolean isDown = process.state() == State.ENDED;
+    Status status = isDown ? Status.UNOBSERVED : Status.INSTALLED;
+    String doubt = isDown ? ", but no process is running" : "";
     if (kind == DiskFault.Kind.FULL) {
       disk().setFull(true);
-      return new Effect(Status.INSTALLED, "a new file found no space");
+      return new Effect(status, "a new file found no space" + doubt);
     }
     disk().fail();
-    return new Effect(Status.INSTALLED, "the file system failed and refuses writes");
+    return new Effect(status, "the file system failed and refuses writes" + doubt);
   }
 
   private Effect slowDown() {
