@@ -120,7 +120,7 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
       case ONE -> split(shape, NodeSelector.ONE.select(context, random), context);
       case LEADER -> split(shape, NodeSelector.LEADER.select(context, random), context);
       case HALVES -> halves(context, random);
-      case LEADER_MINORITY -> split(shape, majorityWithoutLeader(context, random), context);
+      case LEADER_MINORITY -> leaderMinority(context, random);
       case LEADER_CLIENTS ->
           withClients(NodeSelector.LEADER.select(context, random).get(0), context);
       case RING ->
@@ -143,6 +143,16 @@ public record PartitionFault(List<Shape> shapes) implements Fault {
     List<String> majority = NodeSelector.MAJORITY.select(context, random);
     int side = Math.min(majority.size(), context.nodes().size() - 1);
     return split(Shape.HALVES, majority.subList(0, side), context);
+  }
+
+  /** Of two equal sides, the one that is cut off comes first. */
+  private static FaultInjection leaderMinority(FaultContext context, RandomGenerator random) {
+    List<String> followers = majorityWithoutLeader(context, random);
+    List<String> first =
+        context.nodes().size() == 2
+            ? context.nodes().stream().filter(node -> !followers.contains(node)).toList()
+            : followers;
+    return split(Shape.LEADER_MINORITY, first, context);
   }
 
   private static List<String> majorityWithoutLeader(FaultContext context, RandomGenerator random) {

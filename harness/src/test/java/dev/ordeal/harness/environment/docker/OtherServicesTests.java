@@ -17,7 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OtherServicesTests {
   @ParameterizedTest
-  @CsvSource({"LEADER,2", "LEADER,3", "LEADER_CLIENTS,2", "LEADER_CLIENTS,3", "LEADER_MINORITY,5"})
+  @CsvSource({
+    "LEADER,2",
+    "LEADER,3",
+    "LEADER_CLIENTS,2",
+    "LEADER_CLIENTS,3",
+    "LEADER_MINORITY,2",
+    "LEADER_MINORITY,5"
+  })
   void services_do_not_stay_with_a_leader_that_is_cut_off(PartitionFault.Shape shape, int size) {
     List<String> nodes = List.of("n1", "n2", "n3", "n4", "n5").subList(0, size);
     for (String leader : nodes) {
