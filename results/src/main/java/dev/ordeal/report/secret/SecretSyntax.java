@@ -38,7 +38,8 @@ final class SecretSyntax {
 
   /** These also name harmless things: a fencing token, a second pass, a way to log in. */
   private static final Pattern LIKELY_NAME =
-      Pattern.compile("(?i)(token|(?<!by|com)pass|auth|(?<![a-z])(pw|sig)|amz-signature)$");
+      Pattern.compile(
+          "(?i)((?<!initial.cluster.)token|(?<!by|com)pass|auth|(?<![a-z])(pw|sig)|amz-signature)$");
 
   /** Such as {@code password.db} and {@code STRIPE_KEY}; logs have too many harmless ones. */
   private static final Pattern SETTING_NAME =
@@ -47,7 +48,7 @@ final class SecretSyntax {
   private static final Pattern HARMLESS_NAME =
       Pattern.compile(
           "^(OLD)?PWD$|(?i:(file|path|dir|ur[il]|endpoint|name|type|class|mode|method|provider|encryption|ttl|timeout"
-              + "|(partition|routing|primary|shard|sort|public|per)[-_.]?key)$)");
+              + "|initial.cluster.token|(partition|routing|primary|shard|sort|public|per)[-_.]?key)$)");
 
   private static final Pattern NO_VALUE =
       Pattern.compile("(?i)|true|false|null|none|yes|no|on|off|\\$\\{\\w+}|\\*+");

@@ -116,4 +116,13 @@ class SecretsTests {
     assertThat(log).content(ISO_8859_1).isEqualTo(text.replace("abc", Secrets.MASK));
     assertThat(data).content(ISO_8859_1).isEqualTo(text);
   }
+
+  @Test
+  void the_name_of_an_etcd_cluster_is_no_secret() {
+    Secrets.learn(List.of("etcd", "--initial-cluster-token", "etcd-cluster"));
+    Secrets.learn("ETCD_INITIAL_CLUSTER_TOKEN", "etcd-cluster");
+
+    assertThat(Secrets.masked("--compose etcd-cluster.yml"))
+        .isEqualTo("--compose etcd-cluster.yml");
+  }
 }
