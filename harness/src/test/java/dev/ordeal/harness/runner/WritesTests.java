@@ -38,17 +38,19 @@ class WritesTests {
             end == EventType.OK ? null : "read-only"));
   }
 
-  private Verdict verdict(String workload) {
+  private static TrialPlan plan(String workload) {
     Registry registry = Registry.load();
-    TrialPlan plan =
-        Trial.named("t")
-            .on(registry.environment("sim"))
-            .target(registry.target("paxos"))
-            .workload(registry.workload(workload))
-            .nemesis("none", registry.faults())
-            .plan();
+    return Trial.named("t")
+        .on(registry.environment("sim"))
+        .target(registry.target("paxos"))
+        .workload(registry.workload(workload))
+        .nemesis("none", registry.faults())
+        .plan();
+  }
+
+  private Verdict verdict(String workload) {
     return TrialVerdicts.of(
-        TrialScript.of(plan),
+        TrialScript.of(plan(workload)),
         new History(events),
         Course.of(List.of()),
         new Budget(Duration.ofMinutes(1)));
@@ -90,5 +92,18 @@ class WritesTests {
     call("read", null, EventType.OK, 1);
 
     assertThat(verdict("register").status()).isEqualTo(Verdict.Status.INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"put, strong-read", "list-append, list", "getAndSet, multi_get", "fetch-add, fetch"})
+  void a_users_function_is_known_by_its_name(String write, String read) {
+    Writes writes = new Writes(TrialScript.of(plan("register")).workload());
+    call(read, null, EventType.OK, null);
+    events.forEach(writes::accept);
+    assertThat(writes.missing()).isPresent();
+
+    call(write, 1, EventType.OK, 1);
+    events.forEach(writes::accept);
+    assertThat(writes.missing()).isEmpty();
   }
 }

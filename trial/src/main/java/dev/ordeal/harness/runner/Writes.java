@@ -17,7 +17,12 @@ final class Writes {
   /** Any other function counts as a write, also in a user's workload. */
   private static final Pattern READS =
       Pattern.compile(
-          "(?i)r|echo|committed|(final.?)?(read|get|poll|peek|dequeue|scan|list|query|select|lookup|fetch).*");
+          "(?i)r|echo|committed|(final.?)?(read|get|poll|peek|dequeue|scan|list|query|select|lookup|fetch).*"
+              + "|.*[-_](read|get|scan|query)|(?-i:.*(Read|Get|Scan|Query))");
+
+  /** These only begin like reads, as {@code getAndSet} and {@code list-append} do. */
+  private static final Pattern ALSO_WRITES =
+      Pattern.compile("And[A-Z]|(?i:[-_]and[-_]|(add|append|push|insert|modify.?write)$)");
 
   private final Workload workload;
   private final Map<String, Integer> errors = new TreeMap<>();
@@ -54,7 +59,7 @@ final class Writes {
   }
 
   private static boolean writes(String function) {
-    return !READS.matcher(function).matches();
+    return !READS.matcher(function).matches() || ALSO_WRITES.matcher(function).find();
   }
 
   /**
