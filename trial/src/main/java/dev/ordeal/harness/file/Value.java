@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -54,18 +54,23 @@ public final class Value {
   /**
    * Returns a copy in which each scalar other than a key has the text that a function gives it. A
    * changed text of digits also counts as a whole number. Errors show the text as it was written.
+   *
+   * @param replacement gets the keys that lead to a scalar, as in {@code /sql/setup}, and the
+   *     scalar
    */
-  public Value withTexts(Function<Value, String> replacement) {
-    return new Value(file, replaced(node, replacement));
+  public Value withTexts(BiFunction<String, Value, String> replacement) {
+    return new Value(file, replaced("", node, replacement));
   }
 
-  private Node replaced(Node old, Function<Value, String> replacement) {
+  private Node replaced(String keys, Node old, BiFunction<String, Value, String> replacement) {
     if (old instanceof MappingNode mapping) {
       List<NodeTuple> entries =
           mapping.getValue().stream()
               .map(
                   each ->
-                      new NodeTuple(each.getKeyNode(), replaced(each.getValueNode(), replacement)))
+                      new NodeTuple(
+                          each.getKeyNode(),
+                          replaced(below(keys, each), each.getValueNode(), replacement)))
               .toList();
       return new MappingNode(
           old.getTag(),
@@ -77,18 +82,22 @@ public final class Value {
     }
     if (old instanceof SequenceNode list) {
       List<Node> elements =
-          list.getValue().stream().map(each -> replaced(each, replacement)).toList();
+          list.getValue().stream().map(each -> replaced(keys, each, replacement)).toList();
       return new SequenceNode(
           old.getTag(), true, elements, list.getFlowStyle(), old.getStartMark(), old.getEndMark());
     }
     Value written = new Value(file, old);
-    String text = replacement.apply(written);
+    String text = replacement.apply(keys, written);
     if (text.equals(written.scalar())) {
       return old;
     }
     Node changed = written.withText(text).node;
     changed.setProperty(WRITTEN, written.scalar());
     return changed;
+  }
+
+  private static String below(String keys, NodeTuple entry) {
+    return keys + "/" + (entry.getKeyNode() instanceof ScalarNode key ? key.getValue() : "");
   }
 
   /** Returns whether {@link #withTexts} has changed this scalar. */

@@ -83,6 +83,7 @@ class TargetFileTests {
           {built-in: '${A:-${B}}'}        | 1:12: expected ${A} or
           {port: '${WORD}', http: 1}      | 1:8: expected a whole number from 1 to 65535, found the value of '${WORD}'
           {port: 1, sql: {driver: a.jar, url: '${host}', user: '${me}'}} | 1:54: there are no placeholders here
+          {sql: {password: '${NONE}'}}    | 1:18: the environment variable NONE is not set
           {built-in: paxo}                | 1:12: unknown target 'paxo'; did you mean paxos?
           {built-in: paxos, prot: 1}      | 1:19: unknown key 'prot'; did you mean port?
           {port: 1, http: {read: {request: 'GET /${ky}'}}} | 1:34: unknown placeholder 'ky'; did you mean key?
@@ -142,7 +143,7 @@ class TargetFileTests {
             .list();
     List<String> expected = List.of(AWKWARD, "0081", "", "${PORT}");
 
-    assertThat(texts).map(Variables::plain).isEqualTo(expected);
+    assertThat(setup("'${WORD}', '${PORT}', '${EMPTY}', '$${PORT}'")).isEqualTo(expected);
     assertThat(texts)
         .map(text -> Template.read(text, List.of("key")).fill(each -> "?"))
         .isEqualTo(expected);
@@ -153,5 +154,26 @@ class TargetFileTests {
     read("{port: 1, program: {command: [a, '${PLAIN}']}}");
 
     assertThat(Secrets.masked("GET /made-up-93")).isEqualTo("GET /" + Secrets.MASK);
+  }
+
+  private static List<String> setup(String statements) {
+    Value file = Yaml.parse("t.yml", SQL.replace("\"s\"", statements)).withTexts(VARIABLES::filled);
+    return SqlApi.read(file.entries().get("sql"), Path.of(".")).setup();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Dear ${NONE}", "x${Q7", "a${PORT!}", "SELECT $${1,2}$$, $${A}$$"})
+  void a_text_without_placeholders_keeps_what_is_no_variable(String text) {
+    assertThat(setup("'${PORT} " + text + "'")).containsExactly("0081 " + text);
+    assertThat(read(SQL.replace("\"p\"", "'" + text + "'")).functions()).contains("read");
+    assertThat(read(HTTP.replace("busy", text)).functions()).contains("read");
+  }
+
+  @Test
+  void the_default_of_a_password_is_a_secret() {
+    read(SQL.replace("\"p\"", "'${NONE:-made-up-94}'"));
+    read("{port: 1, program: {command: [a, '${DB_TOKEN:-made-up-95}']}}");
+
+    assertThat(Secrets.masked("made-up-94 made-up-95")).isEqualTo("[masked] [masked]");
   }
 }

@@ -74,7 +74,8 @@ public final class TargetFile {
           "this is a Compose file: give it with --compose; ordeal init writes a target file for it");
     }
     Path folder = Path.of(path).toAbsolutePath().getParent();
-    Fields file = root.withTexts(variables::filled).document(StoredFormat.TARGET, KEYS);
+    Value filled = root.withTexts(variables::filled);
+    Fields file = filled.document(StoredFormat.TARGET, KEYS);
     if (CLIENTS.stream().filter(key -> file.optional(key).isPresent()).count() != 1) {
       throw file.wrong("give exactly one client: " + String.join(", ", CLIENTS));
     }

@@ -16,8 +16,45 @@ record Variables(Map<String, String> environment) {
       Pattern.compile("\\$\\$\\{|\\$\\{([a-z\\d_]*+[A-Z]\\w*+)([^}]*+)(}?)");
   private static final String DEFAULT = ":-";
 
-  /** Returns a scalar with the values in it, escaped so that none is taken for a placeholder. */
-  String filled(Value text) {
+  /** The keys of free texts that have no placeholders. */
+  private static final Pattern LITERAL =
+      Pattern.compile(
+          "/sql/(user|password|setup)|/http(/\\w+)?/(ok|absent|mismatch|fail)/(contains|json/.*)");
+
+  /** A well-formed variable, perhaps escaped. */
+  private static final Pattern EXACT =
+      Pattern.compile("\\$?\\$\\{([a-z\\d_]*+[A-Z]\\w*+)(|:-[^}]*+)(})");
+
+  /** Returns the scalar below these keys with the values in it. */
+  String filled(String keys, Value text) {
+    String filled = LITERAL.matcher(keys).matches() ? literal(text) : template(text);
+    Secrets.learn(keys.substring(keys.lastIndexOf('/') + 1), filled);
+    return filled;
+  }
+
+  /** Files from before variables have no escapes here, so what may be meant as it stands stays. */
+  private String literal(Value text) {
+    String written = text.scalar();
+    Matcher whole = VARIABLE.matcher(written);
+    if (whole.matches() && whole.group(1) != null) {
+      return value(text, whole);
+    }
+    return EXACT
+        .matcher(written)
+        .replaceAll(
+            found -> {
+              if (found.group().startsWith("$$")) {
+                boolean isSqlQuote = written.startsWith("$$", found.end());
+                return isSqlQuote ? "$0" : Matcher.quoteReplacement(found.group().substring(1));
+              }
+              return environment.containsKey(found.group(1)) || !found.group(2).isEmpty()
+                  ? Matcher.quoteReplacement(value(text, found))
+                  : "$0";
+            });
+  }
+
+  /** Escapes the values, so that none is taken for a placeholder. */
+  private String template(Value text) {
     return VARIABLE
         .matcher(text.scalar())
         .replaceAll(
@@ -38,7 +75,9 @@ record Variables(Map<String, String> environment) {
           "expected ${%s} or ${%1$s:-default} (a plain ${ is written $${)".formatted(name));
     }
     if (!rest.isEmpty() && environment.getOrDefault(name, "").isEmpty()) {
-      return rest.substring(DEFAULT.length());
+      String fallback = rest.substring(DEFAULT.length());
+      Secrets.learn(name, fallback);
+      return fallback;
     }
     String value = environment.get(name);
     if (value == null) {
@@ -52,10 +91,10 @@ record Variables(Map<String, String> environment) {
 
   /** Returns a filled text that is no template. Only a variable may leave it empty. */
   static String plain(Value text) {
-    if (text.scalar().matches("\\$\\{\\w+(:-.*)?}")) {
+    if (!text.isReplaced() && text.scalar().matches("\\$\\{\\w+(:-.*)?}")) {
       throw text.wrong(
           "there are no placeholders here, and the name of a variable needs a capital letter");
     }
-    return (text.isReplaced() ? text.scalar() : text.text()).replace("$${", "${");
+    return text.isReplaced() ? text.scalar() : text.text();
   }
 }
