@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.report.secret.Secrets;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
@@ -46,7 +47,8 @@ class IsolationTests {
           services: {a: {container_name: c}, b: {network_mode: 'container:c'}} | /services/b | {"network_mode":"service:a"}
           services: {a: {container_name: c}, b: {volumes_from: ['container:c:ro']}} | /services/b/volumes_from | ["a:ro"]
           services: {a: {container_name: c}, b: {external_links: ['c:d']}} | /services/b/links | ["a:d"]
-          services: {a: {build: {}, image: i}, b: {image: 'i:latest'}} | /services/b/image | "p-image-0"
+          services: {a: {build: {}, image: i}, b: {image: 'i:latest'}} | /services/b/image | "p-image-1"
+          services: {a: {image: i}, b: {build: {context: c}, image: i}} | /services/a/build | {"context":"c"}
           services: {a: {build: {tags: [i]}}} | /services/a/build | {}
           services: {a: {ports: ['127.0.0.1:1:2/tcp', {published: 3, target: 4}]}} | /services/a | {"networks":{"default":{}},"expose":["2","4"]}
           services: {a: {ports: ['9:9'], command: '--advertise a:9'}} | /services/a/expose | ["9"]
@@ -107,5 +109,12 @@ class IsolationTests {
         .isEqualTo("{\"name\":\"data\",\"external\":true}");
     assertThatThrownBy(() -> isolated(yaml, "dta"))
         .hasMessageContaining("nothing called 'dta', only data");
+  }
+
+  @Test
+  void a_password_with_a_dollar_sign_is_known_before_a_service_starts() throws Exception {
+    isolated("services: {a: {environment: {DB_PASSWORD: 'made$$up-77'}}}");
+
+    assertThat(Secrets.masked("using made$up-77")).isEqualTo("using " + Secrets.MASK);
   }
 }

@@ -264,4 +264,60 @@ class LiveProjectTests {
     assertThat(folder.resolve("missing")).doesNotExist();
     assertThat(shared.resolve("log")).content().startsWith("started");
   }
+
+  @Tag("nightly")
+  @Test
+  void a_service_gets_the_image_and_the_files_that_a_later_one_makes(@TempDir Path outside)
+      throws Exception {
+    Path other =
+        write(
+            "later.yml",
+            """
+            services:
+              b:
+                build: .
+                image: NAME-later
+                command: perl /files.pl 7001 /archive/log
+                volumes: ["/data", "OUTSIDE:/archive"]
+              a:
+                image: NAME-later
+                command: sh -c 'until [ -e /archive/log ]; do sleep 0.1; done; exec perl /files.pl 7001'
+                volumes: ["/data", "OUTSIDE:/archive:ro"]
+            """
+                .replace("NAME", live.name())
+                .replace("OUTSIDE", outside.toString()));
+
+    TrialResult result =
+        trial(Map.of("compose", other.toString(), "services", "a"), "").nemesis("none").run();
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(outside).isEmptyDirectory();
+  }
+
+  @Tag("nightly")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "fallocate -l 1025M large | large | volumes | it is larger than 1 GiB",
+        "mknod mounted b 0 1 | mounted | volumes | which cannot be copied",
+        "mknod disk b 0 1 | disk | devices | has the disk"
+      })
+  void what_cannot_be_copied_is_refused(String making, String name, String key, String why)
+      throws Exception {
+    Path path = folder.resolve("folder").resolve(name);
+    Path other =
+        write(
+            "refused.yml",
+            "services: {a: {image: 'debian:bookworm-slim', %s: ['%s:/x']}}".formatted(key, path));
+    try {
+      shell(live.name() + "-store", "cd /folder && " + making);
+
+      assertThatThrownBy(trial(Map.of("compose", other.toString()), "")::run)
+          .hasMessageContaining(why)
+          .hasMessageContaining("--share " + path);
+    } finally {
+      Files.deleteIfExists(path);
+    }
+  }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.report.secret.Secrets;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,16 @@ record ComposeConfig(ObjectNode root) {
     ComposeConfig read = new ComposeConfig((ObjectNode) json(config));
     read.root.withObjectProperty("services").retain(active);
     read.services().values().forEach(service -> service.remove("profiles"));
+    read.services().values().forEach(ComposeConfig::learnSecrets);
     return read;
+  }
+
+  /** Compose prints each dollar sign twice, but a container's output has it once. */
+  private static void learnSecrets(ObjectNode service) {
+    for (String key : List.of("environment", "entrypoint", "command")) {
+      Secrets.learn(
+          texts(service.path(key)).stream().map(each -> each.replace("$$", "$")).toList());
+    }
   }
 
   private static JsonNode json(Value value) {

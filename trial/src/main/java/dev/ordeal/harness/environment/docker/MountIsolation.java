@@ -175,7 +175,9 @@ final class MountIsolation {
    *     copied
    */
   void copy(DataCopies copies, Path folder) throws EnvironmentException {
-    binds.sort(Comparator.comparingInt(bind -> bind.path.getNameCount()));
+    binds.sort(
+        Comparator.comparingInt((Bind bind) -> bind.path.getNameCount())
+            .thenComparing(bind -> !bind.writes));
     while (!binds.isEmpty()) {
       Bind outer = binds.get(0);
       List<Bind> inside = binds.stream().filter(each -> each.path.startsWith(outer.path)).toList();

@@ -2,7 +2,6 @@ package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -75,27 +74,30 @@ final class ServiceIsolation {
         });
   }
 
-  /** A build or a pull would move a tag from which the user's containers are made. */
+  /**
+   * A build or a pull would move a tag from which the user's containers are made. Each service of a
+   * built image builds it, because Compose 1 would pull it for those that come before its builder.
+   */
   private void renameImages() {
-    Map<String, String> built = new HashMap<>();
+    Map<String, ObjectNode> builds = new HashMap<>();
     for (ObjectNode service : services.values()) {
       if (service.get("build") instanceof ObjectNode build) {
-        String own = project + "-image-" + built.size();
-        ComposeConfig.texts(service.path("image"))
-            .forEach(image -> built.putIfAbsent(tag(image), own));
-        for (String image : ComposeConfig.texts(build.path("tags"))) {
-          service.putIfAbsent("image", TextNode.valueOf(image));
-          built.putIfAbsent(tag(image), own);
-        }
+        Stream.of(service.path("image"), build.path("tags"))
+            .flatMap(images -> ComposeConfig.texts(images).stream())
+            .forEach(image -> builds.putIfAbsent(tag(image), build));
         build.remove(List.of("tags", "cache_to", "pull"));
       }
     }
+    int count = 0;
     for (ObjectNode service : services.values()) {
       if (!service.path("pull_policy").asText().matches("never|build")) {
         service.remove("pull_policy");
       }
-      Optional.ofNullable(built.get(tag(service.path("image").asText())))
-          .ifPresent(own -> service.put("image", own));
+      ObjectNode build = builds.get(tag(service.path("image").asText()));
+      if (build != null) {
+        service.putIfAbsent("build", build);
+        service.put("image", project + "-image-" + count++);
+      }
     }
   }
 
