@@ -109,21 +109,21 @@ class RepeatedTrialTests {
 
   @Test
   void a_seed_gives_the_same_trial_of_zookeeper() throws Exception {
-    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill");
+    a_seed_gives_the_same_trial_wherever_it_runs("zookeeper", "kill,partition,pause");
   }
 
   @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
-    "jgroups-raft, kill",
-    "sofa-jraft, kill",
-    "hazelcast, kill:one", // It keeps its data in memory.
-    "paxos, kill"
+    "jgroups-raft, 'kill,partition,pause'",
+    "sofa-jraft, 'kill,partition,pause'",
+    // It keeps its data in memory, so a second kill can take its majority for good.
+    "hazelcast, 'partition@1s+2s,pause@4s+1s,kill:one@7s+1s'",
+    "paxos, 'kill,partition,pause'"
   })
-  void a_seed_gives_the_same_trial_wherever_it_runs(String target, String kill) throws Exception {
+  void a_seed_gives_the_same_trial_wherever_it_runs(String target, String faults) throws Exception {
     List<String> seeds =
         new ArrayList<>(LongStream.rangeClosed(1, SEEDS).mapToObj(Long::toString).toList());
-    String faults = kill + ",partition,pause";
     List<String> options = new ArrayList<>(OTHER_OPTIONS);
     options.add("-Djava.io.tmpdir=" + directory);
     List<String> reversed = new ArrayList<>(seeds);
