@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +36,12 @@ class FoundScenariosTests {
         ScenarioReader.read(Files.readString(file), Registry.load(), new SimEnvironment());
 
     try (TrialSimulator simulator = new TrialSimulator()) {
-      Optional<String> kind = Failure.of(ScenarioTrial.run(scenario, simulator)).map(Failure::kind);
+      SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
 
-      assertThat(kind).isPresent();
-      scenario.expected().ifPresent(expected -> assertThat(kind).contains(expected));
+      assertThat(Failure.of(run))
+          .as(run.verdict().reason())
+          .get()
+          .matches(scenario.expectedFailure().orElseThrow()::isShownBy);
     }
   }
 }

@@ -16,10 +16,10 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.workload.settings.Durations;
@@ -201,8 +201,7 @@ final class MeasuredSearch {
       throws TrialException {
     TrialPlan plan = scenario.plan().change().seed(scenario.plan().seed() + offset).plan();
     RunOutcome seen =
-        RunOutcome.unconfirmed(
-            plan, RunOutcome.Runner.of(scenario, finding.quickest(simulator)));
+        RunOutcome.unconfirmed(plan, RunOutcome.Runner.of(scenario, finding.quickest(simulator)));
     if (seen.failure().isEmpty()) {
       return seen.run().orElseThrow().verdict().status() == Verdict.Status.VALID ? VALID : UNKNOWN;
     }

@@ -293,11 +293,9 @@ final class ExploreCommand implements Callable<Integer> {
   /** Adds suspects to a run. An error is only printed, since the failure counts without them. */
   private void explain(Path run, Shrinker.Shrunk shrunk, TrialSimulator simulator) {
     try {
-      // Each run of a stall waits for a late recovery, which would take far longer than the limit.
-      if (shrunk.scenario().length() <= Explainer.LINES_MAX
-          && shrunk.outcome().run().isPresent()
-          && !shrunk.outcome().isStall()) {
-        new Explainer(RunDirectory.open(run), shrunk.scenario(), simulator)
+
+      if (shrunk.scenario().length() <= Explainer.LINES_MAX && shrunk.outcome().run().isPresent()) {
+        new Explainer(RunDirectory.open(run), shrunk.scenario().failingAtStall(), simulator)
             .explainShrunk(EXPLAIN_LIMIT);
       }
     } catch (TrialException | IOException e) {

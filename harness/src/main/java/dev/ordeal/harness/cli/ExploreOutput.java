@@ -42,6 +42,7 @@ final class ExploreOutput {
           new Advice(
               "took no write",
               "look at the client's errors in the replay's report; if the first election is slow, raise --set failover"),
+          new Advice("late recovery", "run that command, which waits long enough"),
           new Advice("final reads", "if only the leader answers, give --set serving=leader"),
           new Advice("After the last fault", "if the system recovers slowly, raise --set failover"),
           new Advice("succeeded", "look at the client's errors in the replay's report"));
@@ -160,6 +161,14 @@ final class ExploreOutput {
         kept.directory(),
         command);
     say("shrunk: " + replay(kept));
+    if (!shrunk
+        .outcome()
+        .plan()
+        .environment()
+        .settings()
+        .equals(shrunk.scenario().plan().environment().settings())) {
+      say("there was no time to wait out the stall of this shorter scenario; its replay does");
+    }
     if (shrunk.scenario().length() <= GLANCE_EVENTS) {
       say(
           Files.readString(kept.directory().resolve(FailureStore.SCENARIO))

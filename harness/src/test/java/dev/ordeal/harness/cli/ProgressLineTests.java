@@ -47,7 +47,7 @@ class ProgressLineTests {
 
     assertThat(out.toString())
         .endsWith(
-            "   2 s/0 s  running   200 op/s  ok 360 fail 10 info 2"
+            "   2 s  running   200 op/s  ok 360 fail 10 info 2"
                 + "  kill leader: n1 + partition ring: n1 - n2  leaders n1:2 n2:1\033[?7h\r");
   }
 

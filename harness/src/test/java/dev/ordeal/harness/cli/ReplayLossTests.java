@@ -17,7 +17,7 @@ class ReplayLossTests {
     Result result = replay("plant=\"M09\"", "write n1\nkill n1 n2 n3");
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.INVALID);
-    assertThat(result.out()).contains("was still missing at n1 n2 n3 after all faults had ended.");
+    assertThat(result.out()).contains("invalid: Lost write: ").doesNotContain(" s/1 s");
   }
 
   @Test

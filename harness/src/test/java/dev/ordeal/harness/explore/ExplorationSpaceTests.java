@@ -10,7 +10,6 @@ import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.workload.RegisterWorkload;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,8 +44,8 @@ class ExplorationSpaceTests {
     SplittableRandom random = new SplittableRandom(1);
 
     assertThat(Stream.generate(() -> TrialParameters.draw(random, space).plan(space)).limit(20))
-        .extracting(plan -> plan.environment().settings())
-        .contains(Map.of(), Map.of("interleaving", "priorities"));
+        .extracting(plan -> plan.environment().settings().getOrDefault("interleaving", "random"))
+        .contains("random", "priorities");
   }
 
   @Test

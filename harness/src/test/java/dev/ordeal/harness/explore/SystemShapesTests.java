@@ -164,4 +164,32 @@ class SystemShapesTests {
                 .world())
         .hasToString("{survives=one}");
   }
+
+  @Test
+  void only_one_run_of_a_stall_waits_it_out() throws Exception {
+    ExplorationSpace space =
+        space(new StandbyTarget(), "register", "restart=9000 patience=10s window=65536")
+            .withNodes(1);
+    List<String> notes = new ArrayList<>();
+    SearchListener noting =
+        new SearchListener() {
+          @Override
+          public void note(SeedPath path, String words) {
+            notes.add(words);
+          }
+        };
+    Finding finding = search(space, 1).telling(noting).run(each -> {}).findings().get(0);
+
+    FailureStore.Kept kept =
+        new FailureStore(space, store, 100).keep(finding, () -> false, SIMULATOR);
+
+    assertThat(notes).last().asString().endsWith("for 100 s");
+    assertThat(kept.directory().resolve("verdict.json"))
+        .content()
+        .contains("\"invalid\"", "for 10 s");
+    assertThat(kept.directory().resolve(FailureStore.SCENARIO))
+        .content()
+        .contains("for 100 s")
+        .doesNotContain("onStall=\"");
+  }
 }

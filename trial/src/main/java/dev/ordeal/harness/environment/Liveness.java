@@ -35,6 +35,16 @@ public record Liveness(Settings settings) {
     NOTHING
   }
 
+  /** What a trial does when its cluster has stalled. */
+  public enum OnStall {
+    /** Waits for a late recovery, and fails if none comes. */
+    WAIT,
+    /** Goes on, and has no verdict. */
+    DOUBT,
+    /** Fails at once, because another run of this trial has waited. */
+    FAIL
+  }
+
   /** A stalled cluster gets this many times the patience before it counts as stopped. */
   public static final int CONFIRMING_FACTOR = 10;
 
@@ -59,16 +69,13 @@ public record Liveness(Settings settings) {
           ValueType.duration(),
           Duration.ofMinutes(3),
           "After how long a silent cluster has stalled");
-  private static final Setting<Boolean> CONFIRM_STALLS =
+  private static final Setting<OnStall> ON_STALL =
       new Setting<>(
-          "confirmStalls",
-          ValueType.flag(),
-          true,
-          "Whether a stalled cluster gets ten times as long");
+          "onStall", ValueType.oneOf(OnStall.class), OnStall.WAIT, "What a stall leads to");
 
   /** What a trial assumes unless its world says otherwise. */
   public static final Liveness DEFAULT =
-      new Liveness(Settings.of(SERVING, SURVIVES, FAILOVER, PATIENCE, CONFIRM_STALLS));
+      new Liveness(Settings.of(SERVING, SURVIVES, FAILOVER, PATIENCE, ON_STALL));
 
   /** The names of the settings. */
   public static final List<String> SETTINGS =
@@ -79,13 +86,13 @@ public record Liveness(Settings settings) {
     return DEFAULT.with(environment.settings());
   }
 
-  /** Returns a simulation that waits for a late recovery, or one whose stalls prove nothing. */
-  public static Environment confirmingStalls(Environment simulation, boolean confirms) {
-    return simulation.with(Map.of(CONFIRM_STALLS.name(), confirms));
+  /** Returns a simulation that treats a stall in this way. */
+  public static Environment onStall(Environment simulation, OnStall what) {
+    return simulation.with(Map.of(ON_STALL.name(), ON_STALL.type().json().apply(what)));
   }
 
-  public boolean confirmsStalls() {
-    return settings.get(CONFIRM_STALLS);
+  public OnStall onStall() {
+    return settings.get(ON_STALL);
   }
 
   /** Returns a copy with those settings changed that are among {@link #SETTINGS}. */
@@ -113,7 +120,7 @@ public record Liveness(Settings settings) {
 
   /** Returns how long a cluster must be silent to count as stopped. */
   public long stoppedAfterNanos() {
-    int factor = confirmsStalls() ? CONFIRMING_FACTOR : 1;
+    int factor = onStall() == OnStall.WAIT ? CONFIRMING_FACTOR : 1;
     return Math.min(patienceNanos(), Long.MAX_VALUE / factor) * factor;
   }
 

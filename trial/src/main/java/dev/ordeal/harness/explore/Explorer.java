@@ -170,6 +170,8 @@ public final class Explorer {
           listener.accept(progress());
           if (cutsOff()) {
             runner.abort();
+          } else if (hasEnough()) {
+            runner.abortWaiting();
           }
         }
       }
@@ -231,13 +233,16 @@ public final class Explorer {
     }
   }
 
+  private synchronized boolean hasEnough() {
+    return findings.size() >= bounds.stopAfter() || isEnough.test(progress());
+  }
+
   private synchronized boolean more() {
     boolean more =
         harnessFailure == null
             && crash == null
             && started < bounds.seeds()
-            && findings.size() < bounds.stopAfter()
-            && !isEnough.test(progress())
+            && !hasEnough()
             && System.nanoTime() - startNanos < bounds.time().toNanos();
     started += more ? 1 : 0;
     return more;

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -105,9 +107,9 @@ public final class FailureStore {
   }
 
   private String command(SeedPath path, TrialPlan plan) {
-    return space.replayCommand()
-        + (Liveness.of(plan.environment()).confirmsStalls() ? " " : " --set confirmStalls=false ")
-        + path;
+    OnStall onStall = Liveness.of(plan.environment()).onStall();
+    String setting = " --set onStall=" + onStall.name().toLowerCase(Locale.ROOT);
+    return space.replayCommand() + (onStall == OnStall.WAIT ? "" : setting) + " " + path;
   }
 
   /**
@@ -220,13 +222,12 @@ public final class FailureStore {
     TrialSimulator quick = finding.quickest(simulator);
     if (!stored.containsKey(path) || !stored.get(path).outcome().shows(finding.failure())) {
       RunOutcome again = RunOutcome.unconfirmed(path.plan(space), quick::run);
-      store(
-          path,
-          again.shows(finding.failure()) && !again.isStall()
-              ? again
-              : RunOutcome.of(path.plan(space), quick::run),
-          simulator,
-          directory -> {});
+      if (!again.shows(finding.failure())) {
+        again = RunOutcome.of(path.plan(space), quick::run);
+      } else if (again.isStall()) {
+        again = again.onStall(OnStall.FAIL);
+      }
+      store(path, again, simulator, directory -> {});
     }
     Stored whole = stored.get(path);
     int threads = path.walks() ? 1 : Runtime.getRuntime().availableProcessors();

@@ -4,6 +4,7 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -12,6 +13,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +35,7 @@ final class SearchRunner {
   private final Predicate<String> isFixed;
   private final AtomicLong trials = new AtomicLong();
   private final Set<Thread> abortable = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> confirming = ConcurrentHashMap.newKeySet();
   private volatile Optional<SeedPath> newClassesSince = Optional.empty();
 
   SearchRunner(Predicate<String> isFixed, TrialSimulator simulator) {
@@ -48,6 +51,28 @@ final class SearchRunner {
   /** Aborts the trials of Java programs that have shown no failure yet; each can take a minute. */
   synchronized void abort() {
     abortable.forEach(Thread::interrupt);
+    abortWaiting();
+  }
+
+  /** Aborts the trials that wait for a late recovery, which takes minutes if the nodes are busy. */
+  synchronized void abortWaiting() {
+    confirming.forEach(Thread::interrupt);
+  }
+
+  private interface Work {
+    RunOutcome run() throws TrialException;
+  }
+
+  private RunOutcome among(Set<Thread> threads, Work work) throws TrialException {
+    threads.add(Thread.currentThread());
+    try {
+      return work.run();
+    } finally {
+      synchronized (this) {
+        threads.remove(Thread.currentThread());
+        Thread.interrupted(); // An abort that came too late must not hit what follows a failure.
+      }
+    }
   }
 
   /** Runs a trial; if its failure is a new stall, it waits for a late recovery. */
@@ -57,6 +82,22 @@ final class SearchRunner {
     if (!seen.isStall() || !isNew.test(seen.failure().orElseThrow())) {
       return seen;
     }
+    try {
+      return among(confirming, () -> confirmed(trial, seen, listener));
+    } catch (TrialException e) {
+      if (e.kind() != TrialException.Kind.INTERRUPTED) {
+        throw e;
+      }
+      return doubted(
+          seen,
+          "The cluster stalled, and the search ended before a late recovery was ruled out. "
+              + seen.run().orElseThrow().violations().get(0).violation().observed()
+              + ".");
+    }
+  }
+
+  private RunOutcome confirmed(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
+      throws TrialException {
     TrialPlan plan = seen.plan();
     listener.note(
         trial.path(), "the cluster stalled; running it again with ten times the patience");
@@ -76,11 +117,13 @@ final class SearchRunner {
       }
     }
     RunOutcome waited = RunOutcome.of(plan, trial.runner().apply(quick()));
-    waited
-        .run()
-        .ifPresent(
-            run ->
-                run.course().lateRecoveries().forEach(words -> listener.note(trial.path(), words)));
+    List<String> late = waited.run().map(run -> run.course().lateRecoveries()).orElse(List.of());
+    late.forEach(words -> listener.note(trial.path(), words));
+    if (late.isEmpty() && waited.shows(seen.failure().orElseThrow())) {
+      listener.note(
+          trial.path(), waited.run().orElseThrow().violations().get(0).violation().observed());
+      return seen.onStall(OnStall.FAIL);
+    }
     return waited;
   }
 
@@ -97,15 +140,7 @@ final class SearchRunner {
     if (!SimEnvironment.runsJavaPrograms(trial.plan().target())) {
       return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(simulator));
     }
-    abortable.add(Thread.currentThread());
-    try {
-      return runWithKeptClasses(trial);
-    } finally {
-      synchronized (this) {
-        abortable.remove(Thread.currentThread());
-        Thread.interrupted(); // An abort that came too late must not hit what follows a failure.
-      }
-    }
+    return among(abortable, () -> runWithKeptClasses(trial));
   }
 
   private RunOutcome runWithKeptClasses(Strategy.Choice trial) throws TrialException {

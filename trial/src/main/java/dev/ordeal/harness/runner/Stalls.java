@@ -59,12 +59,13 @@ final class Stalls {
     List<ObservedViolation> violations = new ArrayList<>();
     List<String> doubts = new ArrayList<>(course.doubts());
     for (ObservedViolation each : course.violations()) {
-      if (liveness.confirmsStalls() || !Standstill.isStall(each.violation().invariant())) {
+      if (liveness.onStall() != Liveness.OnStall.DOUBT
+          || !Standstill.isStall(each.violation().invariant())) {
         violations.add(each);
       } else {
         doubts.add(
             0,
-            "The cluster stalled, and with confirmStalls=false the trial did not wait: "
+            "The cluster stalled, and with onStall=doubt the trial did not wait: "
                 + each.violation().observed()
                 + ".");
       }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
@@ -16,8 +17,7 @@ import java.util.Optional;
  * @param plan the plan with which to repeat it
  * @param run empty if it has no history, as when the cluster never became ready
  */
-public record RunOutcome(
-    TrialPlan plan, Optional<SimulatedTrial> run, Optional<Failure> failure) {
+public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<Failure> failure) {
   /** Runs one trial under a plan. */
   public interface Runner {
     SimulatedTrial run(TrialPlan plan) throws TrialException;
@@ -51,15 +51,17 @@ public record RunOutcome(
    * plan does wait, unless that would change the way to another failure.
    */
   public static RunOutcome unconfirmed(TrialPlan plan, Runner runner) throws TrialException {
-    RunOutcome seen = of(plan.with(Liveness.confirmingStalls(plan.environment(), false)), runner);
+    RunOutcome seen = of(plan.with(Liveness.onStall(plan.environment(), OnStall.DOUBT)), runner);
     boolean stalled =
         seen.run.stream()
             .flatMap(each -> each.violations().stream())
             .anyMatch(each -> Standstill.isStall(each.violation().invariant()));
-    return stalled && !seen.isStall()
-        ? seen
-        : new RunOutcome(
-            plan.with(Liveness.confirmingStalls(plan.environment(), true)), seen.run, seen.failure);
+    return stalled && !seen.isStall() ? seen : seen.onStall(OnStall.WAIT);
+  }
+
+  /** Returns the same outcome, with a plan that treats a stall in this way. */
+  public RunOutcome onStall(OnStall what) {
+    return new RunOutcome(plan.with(Liveness.onStall(plan.environment(), what)), run, failure);
   }
 
   public boolean isStall() {

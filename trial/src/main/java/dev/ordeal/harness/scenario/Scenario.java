@@ -2,7 +2,9 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.WalkStep;
@@ -82,6 +84,15 @@ public record Scenario(
   /** Returns the failure that it expects. */
   public Optional<Failure> expectedFailure() {
     return expected.map(kind -> new Failure(kind, "", cause.orElse("")));
+  }
+
+  /**
+   * Returns the same lines; if they expect a stall, they fail without waiting for a late recovery.
+   */
+  public Scenario failingAtStall() {
+    return expected.filter(Standstill::isStall).isPresent()
+        ? with(plan.with(Liveness.onStall(plan.environment(), Liveness.OnStall.FAIL)))
+        : this;
   }
 
   /** Returns the same lines, which expect this failure. */

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /**
  * Makes a failing scenario simpler for as long as it reproduces its failure. {@link TimedPasses}
  * and {@link StepPasses} propose the candidates. These run with kept classes and without waiting
- * for a late recovery, so the result runs once more in full.
+ * for a late recovery, so the result runs once more.
  */
 public final class Shrinker {
   /**
@@ -83,11 +83,16 @@ public final class Shrinker {
     if (done.runner.wasInterrupted()) {
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted");
     }
-    boolean isMinimal = !done.runner.isExhausted();
+    boolean hasTime = !done.runner.isExhausted();
+    boolean isMinimal = hasTime;
     // If shrinking has drifted to a late recovery, so have the scenarios just before the last.
     for (int i = done.failing.size() - 1; i >= 0; i = Math.floorDiv(i - 1, 2)) {
       Scenario scenario = done.failing.get(i);
-      RunOutcome outcome = RunOutcome.of(scenario.plan(), RunOutcome.Runner.of(scenario, sure));
+      // A cluster that stalls in a busy loop takes minutes to wait out, so only if there is time.
+      RunOutcome outcome =
+          RunOutcome.of(
+              (hasTime ? scenario : scenario.failingAtStall()).plan(),
+              RunOutcome.Runner.of(scenario, sure));
       if (outcome.shows(failed.failure().orElseThrow())) {
         return Optional.of(
             new Shrunk(scenario.expecting(outcome.failure().orElseThrow()), outcome, isMinimal));

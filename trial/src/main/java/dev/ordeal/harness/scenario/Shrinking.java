@@ -23,8 +23,7 @@ public final class Shrinking {
     Shrinker.Limits limits =
         new Shrinker.Limits(runsMax, enough, Runtime.getRuntime().availableProcessors());
     try {
-      RunOutcome outcome =
-          RunOutcome.of(failing.plan(), RunOutcome.Runner.of(failing, simulator));
+      RunOutcome outcome = RunOutcome.of(failing.plan(), RunOutcome.Runner.of(failing, simulator));
       return outcome.shows(expected)
           ? Shrinker.run(
                   CandidateRunner.Failing.of(failing, outcome), limits, simulator, each -> {})

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
+import java.util.stream.Stream;
 
 /**
  * Collects the kinds of messages that nodes have logged. They show which parts of a program were
@@ -27,8 +28,8 @@ final class LogCoverage {
       return;
     }
     // Programs may log in any encoding.
-    for (String line : Files.readString(log, StandardCharsets.ISO_8859_1).split("\n", -1)) {
-      kinds.set(Math.floorMod(kind(line).hashCode(), KINDS_MAX));
+    try (Stream<String> lines = Files.lines(log, StandardCharsets.ISO_8859_1)) {
+      lines.forEach(line -> kinds.set(Math.floorMod(kind(line).hashCode(), KINDS_MAX)));
     }
   }
 

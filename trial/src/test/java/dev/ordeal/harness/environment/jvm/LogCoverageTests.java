@@ -24,7 +24,6 @@ class LogCoverageTests {
     coverage.add(Files.writeString(directory.resolve("2"), "4 down\n5 up\n"));
     coverage.add(directory.resolve("missing"));
 
-    // The third is the empty end.
-    assertThat(coverage.kinds().cardinality()).isEqualTo(3);
+    assertThat(coverage.kinds().cardinality()).isEqualTo(2);
   }
 }
