@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
+import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.target.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,22 @@ class FailureTests {
   private static Failure wrong(String anomaly) {
     return Failure.of(
             List.of(), new Verdict.Invalid("", Findings.NONE, null, Anomaly.of(anomaly, "")))
+        .orElseThrow();
+  }
+
+  @Test
+  void asserts_without_a_message_differ_by_their_method() {
+    assertThat(failedAssert("n1", "Log.append:9").isLike(failedAssert("n2", "Log.append:12")))
+        .isTrue();
+    assertThat(failedAssert("n1", "Log.append:9").isLike(failedAssert("n1", "Log.commit:9")))
+        .isFalse();
+  }
+
+  private static Failure failedAssert(String node, String frame) {
+    Violation failed =
+        new Violation(
+            "assert", "", "An assert of %s failed in %s < Main.run:3".formatted(node, frame));
+    return Failure.of(List.of(new ObservedViolation(failed, 0, 0)), new Verdict.Valid(""))
         .orElseThrow();
   }
 }

@@ -19,8 +19,12 @@ final class ClusterStrategy implements Strategy {
   }
 
   @Override
-  public Choice next() {
-    SeedPath path = space.walksAt(chosen.incrementAndGet()) ? corpus.nextWalk() : corpus.next();
+  public SeedPath next() {
+    return space.walksAt(chosen.incrementAndGet()) ? corpus.nextWalk() : corpus.next();
+  }
+
+  @Override
+  public Choice trial(SeedPath path) {
     return new Choice(path, path.plan(space));
   }
 

@@ -203,9 +203,8 @@ public final class Explorer {
     SeedPath path = null;
     try {
       while (more()) {
-        Strategy.Choice trial = strategy.next();
-        path = trial.path();
-        explore(trial);
+        path = strategy.next();
+        explore(strategy.trial(path));
       }
     } catch (RuntimeException | Error e) {
       // If the thread just ended, the exploration would report "nothing found".

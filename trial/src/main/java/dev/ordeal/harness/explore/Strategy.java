@@ -20,7 +20,10 @@ public interface Strategy {
     }
   }
 
-  Choice next();
+  SeedPath next();
+
+  /** Returns the trial of the path that {@link #next} gave this thread last. */
+  Choice trial(SeedPath path);
 
   /** Hears how a trial went. */
   void learn(SeedPath path, SimulatedTrial run);

@@ -153,7 +153,12 @@ public record Failure(String kind, String words, String cause) {
       if (ofProgram && clients.status() == Verdict.Status.INVALID) {
         return of(List.of(), clients);
       }
-      String cause = QUOTING.contains(first.invariant()) ? withoutNumbers(first.observed()) : "";
+      // An assert often has no message, so its method must not go with its line number.
+      String observed =
+          first.invariant().equals("assert")
+              ? first.observed().replaceFirst(":\\d+", "")
+              : first.observed();
+      String cause = QUOTING.contains(first.invariant()) ? withoutNumbers(observed) : "";
       return Optional.of(new Failure(first.invariant(), verdict.reason(), cause));
     }
     if (verdict instanceof Verdict.Invalid invalid) {

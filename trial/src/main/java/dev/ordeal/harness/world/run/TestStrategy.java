@@ -28,20 +28,25 @@ final class TestStrategy implements Strategy {
   }
 
   @Override
-  public synchronized Choice next() {
+  public synchronized SeedPath next() {
+    runs++;
+    return SeedPath.of(lastSeed());
+  }
+
+  @Override
+  public synchronized Choice trial(SeedPath path) {
     TestTrial trial =
         new TestTrial(
             request.test(),
-            request.firstSeed() + runs,
-            runs,
+            path.seed(),
+            runs - 1,
             request.timeLimit().toNanos(),
             List.of(),
             tally.calm(),
             tally.troubled(),
             List.of());
-    runs++;
     return new Choice(
-        SeedPath.of(trial.seed()),
+        path,
         trial.scripted(request.named()).plan(),
         simulator -> plan -> trial.run(request.named(), simulator));
   }
