@@ -207,6 +207,11 @@ public final class Simulation implements AutoCloseable {
     loop.budget().limit(steps);
   }
 
+  /** Slows threads that poll, as a loaded machine would, so that idle time takes fewer steps. */
+  public void takeShortcuts() {
+    loop.takeShortcuts();
+  }
+
   /** Returns whether the simulation has stopped since its budget of steps is used up. */
   public boolean isOverBudget() {
     return loop.budget().isSpent();

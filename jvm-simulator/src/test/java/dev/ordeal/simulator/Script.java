@@ -64,6 +64,10 @@ final class Script {
       System.out.println("trace " + simulation.trace().hash());
       return;
     }
+    if (words.get(0).equals("shortcuts")) {
+      simulation.takeShortcuts();
+      return;
+    }
     if (words.get(0).equals("outside")) {
       simulation.outside(() -> new Thread(() -> {}));
       return;

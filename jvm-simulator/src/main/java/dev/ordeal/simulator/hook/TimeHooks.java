@@ -27,7 +27,8 @@ public final class TimeHooks {
       return System.nanoTime();
     }
     loop.pass(LOOK_NANOS);
-    return nanoTimeOfJdk();
+    loop.lookAtClock();
+    return clock(loop).nanoTime(loop.now());
   }
 
   /** The JDK's look at the monotonic clock. */
@@ -43,6 +44,7 @@ public final class TimeHooks {
     ThreadLoop loop = Running.loop();
     if (loop != null) {
       loop.pass(LOOK_NANOS);
+      loop.lookAtClock();
     }
     return currentTimeMillisOfJdk();
   }

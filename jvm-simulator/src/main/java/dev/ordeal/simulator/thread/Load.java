@@ -47,8 +47,9 @@ final class Load {
    * Counts a step that has just ended.
    *
    * @param onlyComputed whether it made no system call, and ended since its turn was over
+   * @param leastRest in nanoseconds
    */
-  void worked(long stepTicks, boolean onlyComputed, long now) {
+  void worked(long stepTicks, boolean onlyComputed, long leastRest, long now) {
     ticks = Math.min(ticks + stepTicks, MOST_TICKS);
     long nanos = stepTicks * Preemption.NANOS_PER_TICK;
     long rest =
@@ -58,6 +59,7 @@ final class Load {
     if (spins() && onlyComputed) {
       rest = LONGEST_REST_NANOS;
     }
+    rest = Math.max(rest, leastRest);
     stoppedAt = now;
     restsUntil = now + rest;
     spunNanos = onlyComputed ? spunNanos + nanos + rest : 0;

@@ -100,7 +100,19 @@ public final class Preemption {
     }
   }
 
+  /** Returns whether the step has ended against the thread's will. */
+  static boolean wasPreempted() {
+    return interrupted;
+  }
+
+  /** Ends the turn of the running thread, unless it is pinned. */
   @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
+  static void preempt() {
+    interrupted = true;
+    Thread.yield();
+    interrupted = false;
+  }
+
   private static void spent() {
     int ticks = slice;
     left = ticks;
@@ -108,9 +120,7 @@ public final class Preemption {
     if (loop != null && loop.current() != null && loop.isInside()) {
       loop.pass(ticks * NANOS_PER_TICK);
       alone += ticks;
-      interrupted = true;
-      Thread.yield();
-      interrupted = false;
+      preempt();
       if (alone > MOST_ALONE) {
         alone = 0;
         String problem =

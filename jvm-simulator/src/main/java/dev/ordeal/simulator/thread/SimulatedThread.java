@@ -15,6 +15,7 @@ public final class SimulatedThread implements Runnable {
   private final boolean daemon;
   private final Map<Draw, Integer> draws = new EnumMap<>(Draw.class);
   private final Load load = new Load();
+  private final Polling polling = new Polling();
   private double priority;
   private long waitBegun;
   private boolean discarded;
@@ -92,6 +93,10 @@ public final class SimulatedThread implements Runnable {
 
   Load load() {
     return load;
+  }
+
+  Polling polling() {
+    return polling;
   }
 
   int number() {

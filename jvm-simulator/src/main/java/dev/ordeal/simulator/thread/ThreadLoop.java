@@ -49,7 +49,8 @@ public final class ThreadLoop {
         return ThreadLoop.this.schedule(later(nanos), body);
       }
       ThreadOwner owner = current.owner();
-      return timers.add(later(owner.delayOf(nanos)), owner, body);
+      long timeOut = shortcuts ? current.polling().timeOut(nanos, now) : nanos;
+      return timers.add(later(owner.delayOf(timeOut)), owner, body);
     }
   }
 
@@ -88,6 +89,11 @@ public final class ThreadLoop {
   private int threadNames;
   private long now;
   private long beforeVisit;
+  private boolean shortcuts;
+
+  /** Whether the running thread was ready again when its step ended. */
+  private boolean yielded;
+
   private volatile boolean stopped;
 
   /**
@@ -124,14 +130,35 @@ public final class ThreadLoop {
     now += nanos;
   }
 
+  /** Slows threads that poll from now on; see {@link Polling}. */
+  public void takeShortcuts() {
+    shortcuts = true;
+  }
+
+  /** Counts a look of the running thread at the clock, which may end its turn. */
+  public void lookAtClock() {
+    if (shortcuts && current.polling().look()) {
+      Preemption.preempt();
+    }
+  }
+
+  /** Notes that the running thread, if there is one, has done something that others will notice. */
+  private void acted() {
+    if (current != null) {
+      current.polling().reset();
+    }
+  }
+
   /** Runs a task at a time, on the carrier; or next, if the time is over. */
   public Timer schedule(long atNanos, Runnable body) {
+    acted();
     return timers.add(Math.max(now, atNanos), null, body);
   }
 
   /** The same for a task that is never cancelled. */
   @SuppressWarnings("FutureReturnValueIgnored") // A timer's future tells nothing.
   public void at(long atNanos, Runnable body) {
+    acted();
     timers.add(Math.max(now, atNanos), null, body);
   }
 
@@ -280,6 +307,12 @@ public final class ThreadLoop {
     if (isInside()) {
       if (thread != current) {
         thread.load().woke(now);
+        if (current != null) {
+          acted();
+          thread.polling().reset();
+        }
+      } else {
+        yielded = event == null;
       }
       if (event == null || thread != current) {
         makeReady(thread);
@@ -477,11 +510,14 @@ public final class ThreadLoop {
     }
     trace.step(now, thread);
     thread.countStep();
+    thread.polling().step(now);
+    yielded = false;
     Identities.begin(seed, now);
     Preemption.begin(load.turn(interleaving.slice()), load.ticksUntilBusy());
     step(thread);
     long ticks = Load.STEP_TICKS + Preemption.worked();
-    load.worked(ticks, Preemption.onlyComputed(), now);
+    long rest = shortcuts && yielded ? thread.polling().rest(Preemption.wasPreempted(), now) : 0;
+    load.worked(ticks, Preemption.onlyComputed(), rest, now);
     budget.spend(ticks, thread, now);
     if (VirtualThreads.isTerminated(thread.virtual())) {
       thread.owner().threadEnded(thread.isDaemon());

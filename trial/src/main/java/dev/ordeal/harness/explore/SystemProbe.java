@@ -54,6 +54,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     // The probe must be the same trial before and after the search has learned from it.
     Map<String, Object> world = new TreeMap<>(space.world());
     world.put(WorldSettings.STEPS, STEPS);
+    world.putIfAbsent(WorldSettings.SHORTCUTS, true);
     world.remove(Liveness.SERVING.name());
     if (Liveness.DEFAULT.with(world).failoverNanos() < FAILOVER.toNanos()) {
       world.put(Liveness.FAILOVER.name(), Durations.text(FAILOVER));

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 final class WorldSettings {
   static final String PREFIX = "world.";
   static final String STEPS = "steps";
+  static final String SHORTCUTS = "shortcuts";
 
   private WorldSettings() {}
 
@@ -24,7 +25,7 @@ final class WorldSettings {
 
   /** Returns whether trials of Java programs vary a setting to provoke failures. */
   static boolean isDrawn(String name) {
-    return ProgramWorld.SETTINGS.contains(name) && !name.equals(STEPS);
+    return ProgramWorld.SETTINGS.contains(name) && !name.equals(STEPS) && !name.equals(SHORTCUTS);
   }
 
   /**

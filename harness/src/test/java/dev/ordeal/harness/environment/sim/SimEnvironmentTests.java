@@ -51,7 +51,14 @@ class SimEnvironmentTests {
     }
     assertThat(names)
         .containsExactly(
-            "asserts", "backOff", "disk", "interleaving", "shortReads", "steps", "window");
+            "asserts",
+            "backOff",
+            "disk",
+            "interleaving",
+            "shortReads",
+            "shortcuts",
+            "steps",
+            "window");
     assertThat(new SimEnvironment().quieter(program)).isEmpty();
   }
 

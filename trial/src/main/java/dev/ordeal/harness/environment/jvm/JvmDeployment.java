@@ -69,6 +69,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     this.world = world;
     this.simulation = Simulation.begin(plan.seed(), world.interleaving().draw(plan.seed()));
     simulation.limitSteps(world.steps());
+    if (world.shortcuts()) {
+      simulation.takeShortcuts();
+    }
     try {
       this.loop = new SimulationLoop(simulation);
       boolean isTest = target instanceof StartsItsNodes;

@@ -24,6 +24,7 @@ import java.util.SplittableRandom;
  * @param steps the budget, after which a trial is given up
  * @param date the day on which the simulation starts, at midnight UTC
  * @param backOff whether a connection waits for its next retry after a heal, instead of 200 ms
+ * @param shortcuts whether threads that poll are slowed, so that idle time takes fewer steps
  */
 public record ProgramWorld(
     InterleavingKind interleaving,
@@ -33,7 +34,8 @@ public record ProgramWorld(
     boolean asserts,
     long steps,
     LocalDate date,
-    boolean backOff) {
+    boolean backOff,
+    boolean shortcuts) {
 
   /** The world of a trial that says nothing else. */
   public static final ProgramWorld DEFAULT =
@@ -58,7 +60,7 @@ public record ProgramWorld(
   /** The budget of a walk of a search, unless its system needs more. */
   public static final long STEPS_OF_SEARCH = 3_000_000;
 
-  /** Creates a world without back-off. */
+  /** Creates a world without back-off and shortcuts. */
   public ProgramWorld(
       InterleavingKind interleaving,
       int window,
@@ -67,7 +69,7 @@ public record ProgramWorld(
       boolean asserts,
       long steps,
       LocalDate date) {
-    this(interleaving, window, shortReads, ext4, asserts, steps, date, false);
+    this(interleaving, window, shortReads, ext4, asserts, steps, date, false, false);
   }
 
   /** Returns a world for one trial of a search. */
@@ -82,7 +84,8 @@ public record ProgramWorld(
         random.nextInt(4) == 0,
         STEPS_OF_SEARCH,
         DEFAULT.date,
-        random.nextInt(4) == 0);
+        random.nextInt(4) == 0,
+        true);
   }
 
   private Map<String, Object> all() {
@@ -95,6 +98,7 @@ public record ProgramWorld(
     all.put("steps", steps);
     all.put("date", date.toString());
     all.put("backOff", backOff);
+    all.put("shortcuts", shortcuts);
     return all;
   }
 
@@ -126,12 +130,14 @@ public record ProgramWorld(
         flag(all, "asserts"),
         number(all, "steps", 1, Long.MAX_VALUE),
         date(all.get("date")),
-        flag(all, "backOff"));
+        flag(all, "backOff"),
+        flag(all, "shortcuts"));
   }
 
   /** Returns a copy with another interleaving. */
   public ProgramWorld with(InterleavingKind other) {
-    return new ProgramWorld(other, window, shortReads, ext4, asserts, steps, date, backOff);
+    return new ProgramWorld(
+        other, window, shortReads, ext4, asserts, steps, date, backOff, shortcuts);
   }
 
   private static long number(Map<String, Object> all, String name, long least, long most) {

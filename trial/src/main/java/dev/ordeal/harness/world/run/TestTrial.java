@@ -88,7 +88,8 @@ record TestTrial(
    * @param named has the name, the store and the command
    */
   TrialSimulator.Scripted scripted(Trial named) {
-    Map<String, Object> fixed = Map.of("asserts", false, "steps", ProgramWorld.DEFAULT.steps());
+    Map<String, Object> fixed =
+        Map.of("asserts", false, "shortcuts", false, "steps", ProgramWorld.DEFAULT.steps());
     TrialPlan plan =
         named
             .target(this)

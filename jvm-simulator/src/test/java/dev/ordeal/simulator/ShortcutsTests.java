@@ -1,0 +1,38 @@
+package dev.ordeal.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Threads that poll need few steps, and are never delayed for long. */
+class ShortcutsTests {
+  @Test
+  void only_idle_threads_are_slowed_and_only_if_that_is_asked_for() throws Exception {
+    List<String> script = new ArrayList<>();
+    for (String way : List.of("sleep", "park", "yield", "clock", "long-sleep", "work")) {
+      script.addAll(List.of("shortcuts", "start " + way + " Idles " + way, "wait 2000", "again"));
+    }
+    script.addAll(List.of("start exact Idles sleep", "wait 2000"));
+
+    List<String> seen = Script.run(script.toArray(String[]::new));
+
+    assertLoop(seen, "sleep", 120, 10_000);
+    assertLoop(seen, "park", 1_100, 1_000);
+    assertLoop(seen, "yield", 1_100, 1_000);
+    assertLoop(seen, "clock", 210_000, 500);
+    assertThat(seen).contains("long-sleep: 50 20000", "work: 1000 1000", "exact: 1000 1000");
+  }
+
+  private static void assertLoop(List<String> seen, String way, int mostTurns, int longestMicros) {
+    String[] words =
+        seen.stream()
+            .filter(line -> line.startsWith(way + ": "))
+            .findAny()
+            .orElseThrow()
+            .split(" ", -1);
+    assertThat(Integer.parseInt(words[1])).as("turns of %s", way).isLessThanOrEqualTo(mostTurns);
+    assertThat(Integer.parseInt(words[2])).as("longest %s", way).isEqualTo(longestMicros);
+  }
+}
