@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 
@@ -119,11 +117,21 @@ class KeptClassesTests {
     assertThat(parts.get(2)).filteredOn(line -> line.endsWith(" found true")).hasSize(STARTS);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"hidden", "loader"})
-  void a_program_that_defines_classes_gets_new_ones_and_that_is_said_once(String way)
+  @Test
+  void classes_of_a_loader_of_the_program_initialise_the_kept_ones_that_they_use()
       throws Exception {
-    List<List<String>> parts = run("Generates", way);
+    List<List<String>> parts = run("Generates", "loader");
+
+    assertThat(parts.get(0)).isEqualTo(parts.get(1)).isEqualTo(parts.get(2));
+    for (String end : List.of("parent", "generated", "named", "count 1")) {
+      assertThat(parts.get(2)).filteredOn(line -> line.endsWith(" " + end)).hasSize(STARTS);
+    }
+  }
+
+  @Test
+  void a_program_that_defines_hidden_classes_gets_new_ones_and_that_is_said_once()
+      throws Exception {
+    List<List<String>> parts = run("Generates", "hidden");
 
     List<String> first = parts.get(0);
     assertThat(first.get(0)).startsWith("the program defines classes while it runs");

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.UnaryOperator;
 
 /** Prepares a JVM for simulations; the JVM calls it before {@code main}. */
 public final class Agent {
@@ -159,11 +160,18 @@ public final class Agent {
             || (name != null && name.startsWith("$Proxy", name.lastIndexOf('/') + 1))) {
           return rewritten;
         }
-        if (name == null || loader != program || !kept.shapes().has(name, original)) {
+        if (loader != program) {
+          return orGiveUp(
+              kept,
+              name,
+              rewritten == null ? original : rewritten,
+              file -> UnkeptRewriter.rewrite(kept.shapes(), file));
+        }
+        if (name == null || !kept.shapes().has(name, original)) {
           Keeping.giveUp(kept, KeptClasses.DEFINES);
           return rewritten;
         }
-        return toKeep(kept, name, rewritten);
+        return orGiveUp(kept, name, rewritten, file -> toKeep(kept, name, file));
       } catch (Throwable e) {
         // The JVM would ignore it, and the class would run in real time.
         System.err.println(
@@ -183,10 +191,15 @@ public final class Agent {
     }
 
     private byte[] toKeep(KeptClasses kept, String name, byte[] file) {
+      return knownToKeep
+          .computeIfAbsent(kept.shapes(), shapes -> new RewrittenClasses())
+          .get(name, file, bytes -> StaticsRewriter.rewrite(kept.shapes(), bytes));
+    }
+
+    private static byte[] orGiveUp(
+        KeptClasses kept, String name, byte[] file, UnaryOperator<byte[]> rewrite) {
       try {
-        return knownToKeep
-            .computeIfAbsent(kept.shapes(), shapes -> new RewrittenClasses())
-            .get(name, file, bytes -> StaticsRewriter.rewrite(kept.shapes(), bytes));
+        return rewrite.apply(file);
       } catch (RuntimeException e) {
         // Such as a method that becomes too large.
         Keeping.giveUp(kept, "class " + name + " cannot be rewritten: " + e.getMessage());

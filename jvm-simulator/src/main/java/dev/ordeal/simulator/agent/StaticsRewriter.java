@@ -11,7 +11,6 @@ import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.GETSTATIC;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
-import static org.objectweb.asm.Opcodes.NEW;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V1_8;
@@ -40,7 +39,6 @@ final class StaticsRewriter extends ClassVisitor {
   private static final String STATE_TYPE = Type.getDescriptor(ClassState.class);
   private static final String LOOKUP = "Ljava/lang/invoke/MethodHandles$Lookup;";
   private static final int HIDDEN = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
-  private static final int MORE_STACK = 2;
 
   /** Call sites that these link hold no object of a process. */
   private static final Set<String> STATELESS =
@@ -147,12 +145,12 @@ final class StaticsRewriter extends ClassVisitor {
     code.visitEnd();
   }
 
-  private final class Body extends MethodVisitor {
+  private final class Body extends ClassUses {
     /** Whether the method can be the first use of its class. */
     private final boolean isEntry;
 
     Body(MethodVisitor next, boolean isEntry) {
-      super(ASM9, next);
+      super(next, shapes);
       this.isEntry = isEntry;
     }
 
@@ -164,7 +162,8 @@ final class StaticsRewriter extends ClassVisitor {
       }
     }
 
-    private void use(String through, ClassShape shape) {
+    @Override
+    void use(String through, ClassShape shape) {
       // An object shows that its class is initialised, but a proxy not that its interface is.
       boolean isReady = shape.name().equals(self.name()) && (isEntry || !self.isInterface());
       if (!isReady) {
@@ -181,19 +180,8 @@ final class StaticsRewriter extends ClassVisitor {
     }
 
     @Override
-    public void visitTypeInsn(int opcode, String type) {
-      super.visitTypeInsn(opcode, type);
-      if (opcode == NEW) {
-        // Before the arguments are evaluated, but after the label by which frames know the object.
-        shapes.find(type).ifPresent(shape -> use(type, shape));
-      }
-    }
-
-    @Override
     public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-      if (opcode == GETSTATIC || opcode == PUTSTATIC) {
-        shapes.declaring(owner, name + descriptor).ifPresent(shape -> use(owner, shape));
-      }
+
       if (opcode == PUTSTATIC
           && owner.equals(self.name())
           && locked.stream().anyMatch(each -> each.name().equals(name))) {
@@ -222,25 +210,13 @@ final class StaticsRewriter extends ClassVisitor {
     }
 
     @Override
-    public void visitMethodInsn(
-        int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      if (opcode == INVOKESTATIC) {
-        // A native method cannot do it itself.
-        shapes.declaring(owner, name + descriptor).ifPresent(shape -> use(owner, shape));
-      }
-      super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
-    }
-
-    @Override
     public void visitInvokeDynamicInsn(
         String name, String descriptor, Handle bootstrap, Object... arguments) {
       if (!STATELESS.contains(bootstrap.getOwner() + "." + bootstrap.getName())
           || Stream.of(arguments).anyMatch(ConstantDynamic.class::isInstance)) {
         linksForGood();
       }
-      // The class of a lambda is initialised like any that implements its interface.
-      String result = Type.getReturnType(descriptor).getInternalName();
-      shapes.withDefaults(result).forEach(shape -> use(result, shape));
+
       super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
     }
 
@@ -255,11 +231,6 @@ final class StaticsRewriter extends ClassVisitor {
     private void linksForGood() {
       lookup(mv);
       HookMethod.named("KeptHooks.linksForGood").call(mv);
-    }
-
-    @Override
-    public void visitMaxs(int maxStack, int maxLocals) {
-      super.visitMaxs(maxStack + MORE_STACK, maxLocals);
     }
   }
 }

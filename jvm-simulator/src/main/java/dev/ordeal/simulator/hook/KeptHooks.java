@@ -36,6 +36,25 @@ public final class KeptHooks {
     }
   }
 
+  /** Initialises the named class, which is {@code through} or one of its ancestors. */
+  public static void use(Class<?> through, String name) {
+    KeptClasses kept = Keeping.of(through.getClassLoader());
+    if (kept != null) {
+      kept.initialise(name);
+    }
+  }
+
+  /** Initialises the kept ancestors of a class that is not kept itself. */
+  public static void initialiseAncestors(Class<?> type) {
+    initialise(type.getSuperclass());
+    for (Class<?> each : type.getInterfaces()) {
+      KeptClasses kept = Keeping.of(each.getClassLoader());
+      if (kept != null) {
+        kept.initialiseDefaults(each);
+      }
+    }
+  }
+
   /** The end of {@link Class#forName(String)}. */
   public static Class<?> found(Class<?> type) {
     initialise(type);

@@ -40,7 +40,8 @@ public record ClassShape(
    */
   public record Variable(String name, String descriptor, boolean isFinal, Object first) {}
 
-  static ClassShape read(byte[] file) {
+  /** Reads a class file. */
+  public static ClassShape read(byte[] file) {
     ClassReader reader = new ClassReader(file);
     Members members = new Members();
     reader.accept(members, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);

@@ -34,9 +34,12 @@ public final class ClassShapes {
 
   /** Returns whether a process must initialise the class, for its own sake or for another one's. */
   public boolean hasState(ClassShape shape) {
-    return shape.hasInitialiser()
-        || !shape.variables().isEmpty()
-        || (!shape.isInterface() && before(shape).stream().anyMatch(this::hasState));
+    return shape.hasInitialiser() || !shape.variables().isEmpty() || inheritsState(shape);
+  }
+
+  /** Returns whether a process must initialise one of the class's ancestors before it. */
+  public boolean inheritsState(ClassShape shape) {
+    return before(shape).stream().anyMatch(this::hasState);
   }
 
   /** Returns what the JVM initialises before a class, in that order (JVMS 5.5). */

@@ -82,6 +82,18 @@ public final class KeptClasses {
     }
   }
 
+  /** The same by the name of a class that it has loaded. */
+  public void initialise(String name) {
+    state(name).ensure();
+  }
+
+  /** Initialises what the JVM does before a class that implements one of its interfaces. */
+  public void initialiseDefaults(Class<?> implemented) {
+    for (ClassShape each : shapes.withDefaults(nameInFiles(implemented))) {
+      state(each.name().replace('/', '.')).ensure();
+    }
+  }
+
   private static String nameInFiles(Class<?> type) {
     return type.getName().replace('.', '/');
   }
@@ -92,7 +104,7 @@ public final class KeptClasses {
       ClassShape shape = shapes.find(nameInFiles(type)).orElseThrow();
       List<ClassState> before = new ArrayList<>();
       for (ClassShape each : shapes.before(shape)) {
-        before.add(state(loaded(each)));
+        before.add(state(each.name().replace('/', '.')));
       }
       state = new ClassState(type, shape, before);
       states.put(type.getName(), state);
@@ -100,11 +112,12 @@ public final class KeptClasses {
     return state;
   }
 
-  private Class<?> loaded(ClassShape ancestor) {
+  private synchronized ClassState state(String name) {
     try {
-      return loader.loadClass(ancestor.name().replace('/', '.'));
+      ClassState state = states.get(name);
+      return state == null ? state(loader.loadClass(name)) : state;
     } catch (ClassNotFoundException e) {
-      throw new IllegalStateException("a class was loaded without " + ancestor.name(), e);
+      throw new IllegalStateException("a class was loaded without " + name, e);
     }
   }
 

@@ -14,12 +14,34 @@ public final class Generates {
     public static int count = 1;
   }
 
+  /** Belongs to the program too. */
+  public static class Parent {
+    static {
+      System.out.println("parent");
+    }
+  }
+
+  /** Is initialised only when its field is read. */
+  public interface Named {
+    String NAME = String.join("", "na", "med");
+  }
+
   /** Is defined from its file. */
-  public static final class Generated {
+  public static final class Generated extends Parent implements Named {
+    static {
+      say("generated");
+      say(NAME);
+    }
+
     @Override
     public String toString() {
       return "count " + Counter.count++;
     }
+  }
+
+  /** Prints a line for the generated class. */
+  public static void say(String line) {
+    System.out.println(line);
   }
 
   /** Defines it as a hidden class, or in a class loader of its own. */
