@@ -53,4 +53,20 @@ class FewerStepsTests {
                     "kill n1;fast;back n3;kill n2;cut n3;wait 1s;wait 2s;back n1;back n2;write n1;write n2")))
         .isEqualTo(steps("kill n1 n2;cut n3;wait 3s;back n1 n2;write n1;write n2"));
   }
+
+  @Test
+  void a_trap_hits_a_node_that_came_back_after_it_was_set() {
+    List<WalkStep> walk = steps("kill n1;after n1 fsync: power n1;back n1;write n2;back n1");
+
+    assertThat(FewerSteps.tidy(walk)).isEqualTo(walk);
+    assertThat(FewerSteps.skipping(walk, 0, 2)).isEqualTo(walk);
+  }
+
+  @Test
+  void one_operation_of_each_run_still_waits_for_the_cluster() {
+    assertThat(
+            FewerSteps.withFewerOperations(
+                steps("read n1;write n2;write n3;kill n1;write n2;read n3")))
+        .isEqualTo(steps("write n2;kill n1;write n2;read n3"));
+  }
 }

@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The faults that some steps leave behind. A trap counts as sprung.
+ * The faults that some steps leave behind. A trap counts as sprung once a step has let time pass,
+ * so it often hits a node that was brought back after it was set.
  *
  * @param faults one step for each fault and node
+ * @param traps those that have not sprung yet
  */
-record FaultsInForce(List<WalkStep> faults) {
+record FaultsInForce(List<WalkStep> faults, List<WalkStep> traps) {
   static FaultsInForce after(List<WalkStep> steps) {
     List<WalkStep> left = new ArrayList<>();
+    List<WalkStep> traps = new ArrayList<>();
     for (WalkStep step : steps) {
       if (step instanceof WalkStep.Back) {
         left.removeIf(each -> isOut(each) && step.nodes().containsAll(each.nodes()));
@@ -19,12 +22,20 @@ record FaultsInForce(List<WalkStep> faults) {
         left.removeIf(each -> !isOut(each));
       } else if (step instanceof WalkStep.Inject) {
         left.add(step);
+      } else if (step instanceof WalkStep.AtEvent) {
+        traps.add(step);
       } else if (step.fault().isPresent()) {
-        WalkStep fault = step instanceof WalkStep.AtEvent trap ? trap.then() : step;
-        fault.nodes().forEach(node -> left.add(fault.with(List.of(node))));
+        left.addAll(byNode(step));
+      } else if (!(step instanceof WalkStep.Send)) {
+        traps.forEach(trap -> left.addAll(byNode(trap.action())));
+        traps.clear();
       }
     }
-    return new FaultsInForce(left.stream().distinct().toList());
+    return new FaultsInForce(left.stream().distinct().toList(), traps);
+  }
+
+  private static List<WalkStep> byNode(WalkStep fault) {
+    return fault.nodes().stream().map(node -> fault.with(List.of(node))).toList();
   }
 
   private static boolean isOut(WalkStep step) {
@@ -57,6 +68,7 @@ record FaultsInForce(List<WalkStep> faults) {
             each ->
                 isOut(each) ? !out().containsAll(each.nodes()) : speedsUp || !faults.contains(each))
         .forEach(steps::add);
+    other.traps.stream().filter(trap -> !traps.contains(trap)).forEach(steps::add);
     List<String> coming = out().stream().filter(node -> !other.out().contains(node)).toList();
     if (!coming.isEmpty()) {
       steps.add(new WalkStep.Back(coming));

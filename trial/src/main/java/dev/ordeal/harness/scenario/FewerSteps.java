@@ -2,6 +2,7 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.walk.WalkStep;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,10 +13,40 @@ final class FewerSteps {
 
   /** Replaces a range of steps with the few steps that leave the same faults in force. */
   static List<WalkStep> skipping(List<WalkStep> steps, int from, int to) {
-    List<WalkStep> fewer = new ArrayList<>(steps.subList(0, from));
-    fewer.addAll(
-        tidy(fewer, FaultsInForce.after(fewer).stepsTo(FaultsInForce.after(steps.subList(0, to)))));
-    fewer.addAll(steps.subList(to, steps.size()));
+    return spliced(steps.subList(0, from), steps, to);
+  }
+
+  /**
+   * Returns a beginning as it is, and then the steps of a walk from an index on, with their faults
+   * in force.
+   */
+  static List<WalkStep> spliced(List<WalkStep> beginning, List<WalkStep> walk, int index) {
+    List<WalkStep> rest =
+        new ArrayList<>(
+            FaultsInForce.after(beginning).stepsTo(FaultsInForce.after(walk.subList(0, index))));
+    rest.addAll(walk.subList(index, walk.size()));
+    return Stream.concat(beginning.stream(), tidy(beginning, rest).stream()).toList();
+  }
+
+  /**
+   * Keeps one write, or else one read, of each run of them but the last. It still waits for the
+   * cluster.
+   */
+  static List<WalkStep> withFewerOperations(List<WalkStep> steps) {
+    List<WalkStep> fewer = new ArrayList<>();
+    List<WalkStep> run = new ArrayList<>();
+    for (WalkStep step : steps) {
+      if (step instanceof WalkStep.Write || step instanceof WalkStep.Read) {
+        run.add(step);
+      } else {
+        run.stream()
+            .min(Comparator.comparing(WalkStep.Read.class::isInstance))
+            .ifPresent(fewer::add);
+        run.clear();
+        fewer.add(step);
+      }
+    }
+    fewer.addAll(run);
     return fewer;
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.walk.WalkStep;
@@ -10,9 +11,11 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * Proposes simpler walks. Steps wait for the cluster, so most can be removed without a change to
@@ -51,17 +54,27 @@ final class StepPasses {
     return shrinker.best().scenario();
   }
 
+  private int length() {
+    return best().steps().size();
+  }
+
   void run() {
     dropAfterFailure();
     while (!runner.isExhausted()) {
       Scenario before = best();
+      dropOperations();
       // If the failing write is known, drop the beginning first: that makes the other runs short.
       boolean startsLater = wasSeenMidway && startLater();
-      endSooner();
+      // Only damaged data can go unnoticed for long.
+      if (!wasSeenMidway || shrinker.best().failure().isLoss()) {
+        endSooner();
+      }
       if (!startsLater) {
         startLater();
       }
-      fails(FewerSteps.tidy(best().steps()));
+      if (!drops(FewerSteps.withFewerOperations(best().steps()))) {
+        drops(best().steps());
+      }
       dropKinds();
       // With fewer nodes, all further candidates cost less.
       dropNodes();
@@ -71,7 +84,7 @@ final class StepPasses {
       dropPairs();
       shrinker.simplifySettings(this::fails);
       if (best().equals(before)) {
-        if (best().length() <= GLANCE_LENGTH || variants == VARIANTS_MAX) {
+        if (length() <= GLANCE_LENGTH || variants == VARIANTS_MAX) {
           break;
         }
         variants *= 2;
@@ -86,8 +99,8 @@ final class StepPasses {
    * for later, when a candidate costs less.
    */
   private void endSooner() {
-    for (int passes = 0; passes + 1 + best().length() / GLANCE_LENGTH < best().length(); ) {
-      int middle = (passes + best().length()) / 2;
+    for (int passes = 0; passes + 1 + length() / GLANCE_LENGTH < length(); ) {
+      int middle = (passes + length()) / 2;
       passes = fails(best().steps().subList(0, middle)) ? passes : middle;
     }
   }
@@ -96,25 +109,60 @@ final class StepPasses {
    * Skips ever shorter ranges of steps. The steps after a range run with the same faults in force.
    */
   private void skipRanges() {
-    for (int size = best().length() / 3;
-        size > 1;
-        size = Math.min(size * 2 / 3, best().length() / 3)) {
-      for (int to = best().length(); to > 1; to = Math.min(to - size, best().length())) {
+    for (int size = length() / 3; size > 1; size = Math.min(size * 2 / 3, length() / 3)) {
+      for (int to = length(); to > 1; to = Math.min(to - size, length())) {
         skips(Math.max(0, to - size), to);
       }
     }
   }
 
-  /** The shorter a candidate is, the more it gains and the less it costs, so it gets more tries. */
+  /**
+   * Skips a range. The steps before it run exactly as they did. Those after it may act on other
+   * nodes, above all on those that are out already, which saves the steps between the two.
+   */
   private boolean skips(int from, int to) {
-    List<WalkStep> fewer = FewerSteps.skipping(best().steps(), from, to);
-    int worth = 4 * (best().length() - fewer.size()) / (fewer.size() + FIXED_STEPS);
-    return fewer.size() < best().length()
-        && fails(best().withSteps(fewer), variants * Math.max(1, Math.min(worth, WORTH_MAX)));
+    Scenario whole = best();
+    if (from == 0 || to == length()) {
+      return drops(FewerSteps.skipping(whole.steps(), from, to));
+    }
+    List<Scenario> fewer =
+        IntStream.range(0, 2 * whole.plan().nodeNames().size())
+            .mapToObj(
+                number ->
+                    FewerSteps.spliced(whole.steps().subList(0, from), renamed(whole, number), to))
+            .filter(steps -> steps.size() < length())
+            .distinct()
+            .sorted(Comparator.comparingInt(List::size))
+            .map(whole::withSteps)
+            .toList();
+    return !fewer.isEmpty() && fails(fewer, tries(fewer.get(0).steps().size()));
+  }
+
+  private boolean drops(List<WalkStep> steps) {
+    List<WalkStep> fewer = FewerSteps.tidy(steps);
+    return fewer.size() < length() && fails(List.of(best().withSteps(fewer)), tries(fewer.size()));
+  }
+
+  /** The shorter a candidate is, the more it gains and the less it costs, so it gets more tries. */
+  private int tries(int length) {
+    int worth = 4 * (length() - length) / (length + FIXED_STEPS);
+    return variants * Math.max(1, Math.min(worth, WORTH_MAX));
+  }
+
+  /** Drops the timed operations. Without any, the steps drive the clients. */
+  private void dropOperations() {
+    if (best().operations().isEmpty()) {
+      return;
+    }
+    TrialPlan plan = best().plan().change().clients(2 * best().plan().nodeNames().size()).plan();
+    if (!fails(best().with(plan).with(List.of(), List.of()).withSteps(best().steps()))) {
+      DeltaDebugging.fewest(
+          best().operations(), left -> !left.isEmpty() && fails(best().with(left, List.of())));
+    }
   }
 
   private void dropSingles() {
-    for (int i = best().length() - 1; i >= 0; i = Math.min(i, best().length()) - 1) {
+    for (int i = length() - 1; i >= 0; i = Math.min(i, length()) - 1) {
       List<WalkStep> fewer = new ArrayList<>(best().steps());
       fewer.remove(i);
       fails(fewer);
@@ -126,7 +174,7 @@ final class StepPasses {
    * with a key mostly begins shortly before it is written.
    */
   private boolean startLater() {
-    int latest = beforeWrite.orElse(best().length() - FIXED_STEPS);
+    int latest = beforeWrite.orElse(length() - FIXED_STEPS);
     for (int earlier = 0; earlier < latest - 2; earlier += 3 + earlier / 2) {
       if (skips(0, latest - earlier)) {
         return true;
@@ -145,15 +193,15 @@ final class StepPasses {
             List.of(WalkStep.Send.class),
             List.of(WalkStep.Wait.class, WalkStep.PauseClients.class));
     for (List<Class<? extends WalkStep>> kind : kinds) {
-      fails(best().steps().stream().filter(step -> !kind.contains(step.getClass())).toList());
+      drops(best().steps().stream().filter(step -> !kind.contains(step.getClass())).toList());
     }
   }
 
   /** Drops a fault together with its end. */
   private void dropPairs() {
-    for (int i = best().length() - 1; i >= 0; i--) {
-      for (String node : i < best().length() ? best().steps().get(i).nodes() : List.<String>of()) {
-        if (i < best().length() && fails(FewerSteps.withoutVictim(best().steps(), i, node))) {
+    for (int i = length() - 1; i >= 0; i--) {
+      for (String node : i < length() ? best().steps().get(i).nodes() : List.<String>of()) {
+        if (i < length() && fails(FewerSteps.withoutVictim(best().steps(), i, node))) {
           break;
         }
       }
@@ -174,7 +222,10 @@ final class StepPasses {
         left.removeAll(List.of(nodes.get(one), nodes.get(other)));
         TrialPlan plan = best().plan().change().nodes(left.size()).clients(2 * left.size()).plan();
         if (fails(
-            best().with(plan).withSteps(FewerSteps.on(best().steps(), left, plan.nodeNames())))) {
+            best()
+                .with(plan)
+                .withSteps(
+                    FewerSteps.tidy(FewerSteps.on(best().steps(), left, plan.nodeNames()))))) {
           return;
         }
       }
@@ -184,7 +235,7 @@ final class StepPasses {
   /** Prefers a kill to a power failure, and a fault at any time to one at an event. */
   private void simplifySteps() {
     variants = 1;
-    for (int i = 0; i < best().length(); i++) {
+    for (int i = 0; i < length(); i++) {
       for (WalkStep simpler : FewerSteps.simpler(best().steps().get(i))) {
         List<WalkStep> steps = new ArrayList<>(best().steps());
         steps.set(i, simpler);
@@ -200,22 +251,31 @@ final class StepPasses {
   }
 
   private boolean fails(Scenario candidate) {
-    return fails(candidate, variants);
+    return fails(List.of(candidate), variants);
   }
 
-  private boolean fails(Scenario candidate, int tries) {
+  private boolean fails(List<Scenario> candidates, int tries) {
+    Scenario candidate = candidates.get(0);
     if (candidate.equals(best()) || candidate.steps().isEmpty()) {
       return false;
     }
-    boolean fails = shrinker.keepIfFailing(tries, i -> i == 0 ? candidate : variant(candidate, i));
+    boolean fails =
+        shrinker.keepIfFailing(
+            tries, i -> i < candidates.size() ? candidates.get(i) : variant(candidate, i));
     if (fails) {
       dropAfterFailure();
     }
     return fails;
   }
 
-  /** Rotates the nodes of each role, and reverses their order in every other round of rotations. */
   private static Scenario variant(Scenario scenario, int number) {
+    return scenario
+        .with(scenario.plan().change().seed(number).plan())
+        .withSteps(renamed(scenario, number));
+  }
+
+  /** Rotates the nodes of each role, and reverses their order in every other round of rotations. */
+  private static List<WalkStep> renamed(Scenario scenario, int number) {
     List<String> nodes = scenario.plan().nodeNames();
     List<List<String>> roles =
         scenario.plan().target() instanceof RoleTarget system
@@ -230,9 +290,7 @@ final class StepPasses {
       }
       others.addAll(permuted);
     }
-    return scenario
-        .with(scenario.plan().change().seed(number).plan())
-        .withSteps(FewerSteps.on(scenario.steps(), nodes, isPinned(scenario) ? nodes : others));
+    return FewerSteps.on(scenario.steps(), nodes, isPinned(scenario) ? nodes : others);
   }
 
   private void dropAfterFailure() {
@@ -243,7 +301,7 @@ final class StepPasses {
             .mapToInt(write -> begunBy(run, write.time()) - 1)
             .findFirst();
     int needed = begunBy(run, failedAt);
-    if (needed < best().length()) {
+    if (needed < length()) {
       wasSeenMidway = true;
       fails(best().steps().subList(0, needed));
     }
@@ -266,6 +324,7 @@ final class StepPasses {
   }
 
   private static boolean isPinned(Scenario scenario) {
-    return scenario.steps().stream().anyMatch(WalkStep.Pinned.class::isInstance);
+    return !scenario.operations().isEmpty()
+        || scenario.steps().stream().anyMatch(WalkStep.Pinned.class::isInstance);
   }
 }
