@@ -8,11 +8,13 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.workload.SetWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
@@ -24,12 +26,18 @@ record WalkParameters(
     int nodes, List<String> faults, int perKey, Target target, Environment world, long seed) {
   private static final int ROUNDS = 12;
 
+  /** One read shows a whole set, and no later write hides a loss, so a walk needs few sets. */
+  private static final int ELEMENTS_OF_SET = 500;
+
   static WalkParameters draw(SplittableRandom random, ExplorationSpace space) {
     int nodes = nodes(space, random);
     List<String> faults = faults(space.walkFaults(), random);
     // On a new key, no later write can hide that this one was lost.
-    boolean reads = space.workload().draw(0).functions().contains("read");
-    int perKey = random.nextInt(4) == 0 || !reads ? 8 : 1;
+    Set<String> functions = space.workload().draw(0).functions();
+    int perKey = random.nextInt(4) == 0 || !functions.contains("read") ? 8 : 1;
+    if (space.workload() instanceof SetWorkload) {
+      perKey = ELEMENTS_OF_SET;
+    }
     return new WalkParameters(
         nodes,
         faults,

@@ -64,11 +64,15 @@ final class Patience {
 
   /** Asks these nodes in turn for as long as a failover takes, and tells whether one has served. */
   void attempt(List<String> nodes, Request request, Consumer<Boolean> served) {
+    attempt(nodes, request, liveness.failoverNanos(), served);
+  }
+
+  void attempt(List<String> nodes, Request request, long nanos, Consumer<Boolean> served) {
 
     if (nodes.isEmpty()) {
       served.accept(false);
     } else {
-      new Wait(nodes, request, /* isPromised= */ false, liveness.failoverNanos(), served).ask();
+      new Wait(nodes, request, /* isPromised= */ false, nanos, served).ask();
     }
   }
 
@@ -216,6 +220,10 @@ final class Patience {
         programs.retransmit();
       }
       long pause = Math.min(FIRST_PAUSE_NANOS << Math.min(tries - 1, 4), SECOND);
+      if (liveness.serving() != Liveness.Serving.ALL) {
+        // A follower's refusal says nothing about the next node.
+        pause = tries % nodes.size() == 0 ? pause / 2 : 0;
+      }
       if (waited() > SLOW_NANOS) {
         faults.fast(() -> {});
         pause = RESTART_NANOS;

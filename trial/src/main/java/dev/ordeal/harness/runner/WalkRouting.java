@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** Chooses the nodes that a walk asks. In some systems only the leader serves, or only one role. */
 final class WalkRouting {
+  /** How long a node of a new cluster may take to serve, once another one does. */
+  private static final long JOINING_NANOS = 20_000_000_000L;
+
   private final List<String> withClients;
   private final WalkFaults faults;
   private final WalkClients clients;
@@ -33,6 +36,7 @@ final class WalkRouting {
     patience.attempt(
         alone,
         clients.lastReads().stream().findFirst().orElse(write),
+        JOINING_NANOS,
         read -> {
           if (!read) {
             serving = Serving.LEADER;
@@ -42,6 +46,7 @@ final class WalkRouting {
           patience.attempt(
               alone,
               write,
+              JOINING_NANOS,
               written -> {
                 if (!written || !clients.hasServed(node)) {
                   serving = clients.canRead() ? Serving.LEADER_WRITES : Serving.LEADER;
