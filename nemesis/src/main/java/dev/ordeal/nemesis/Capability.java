@@ -57,7 +57,9 @@ public enum Capability {
   /**
    * Heal only some nodes at the end, and see whether those serve without the others: {@link Heal}.
    */
-  HEAL_CORE;
+  HEAL_CORE,
+  /** Break the connections of a node: {@link Cluster#reset}. */
+  RESET;
 
   /** Returns the word used on the command line and in messages. */
   public String word() {

@@ -151,6 +151,14 @@ public interface Cluster {
     return unable(nodes, Capability.WIPE);
   }
 
+  /**
+   * Resets all connections of these nodes, as a proxy or a firewall can. They may connect again at
+   * once.
+   */
+  default CompletionStage<Evidence> reset(Set<String> nodes) {
+    return unable(nodes, Capability.RESET);
+  }
+
   private static CompletionStage<Evidence> unable(Collection<String> nodes, Capability missing) {
     return CompletableFuture.completedFuture(
         Evidence.same(

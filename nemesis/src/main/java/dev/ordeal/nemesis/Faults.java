@@ -14,6 +14,10 @@ import java.util.stream.Collectors;
  */
 public record Faults(List<Fault> known) {
 
+  /** Gives way to a fault of that name on the class path, which earlier releases allowed. */
+  private static final Fault RESET =
+      new ProcessFault(ProcessFault.Kind.RESET, ProcessFault.CHOICES);
+
   /** The built-in faults: to add one, write its class and name it here. */
   public static final Faults BUILT_IN =
       new Faults(
@@ -33,7 +37,8 @@ public record Faults(List<Fault> known) {
               new ProgramFault(List.of()),
               new ProcessFault(ProcessFault.Kind.POWER, ProcessFault.CHOICES),
               new ProcessFault(ProcessFault.Kind.LEAVE, ProcessFault.SINGLE),
-              new ProcessFault(ProcessFault.Kind.WIPE, List.of(NodeSelector.ONE))));
+              new ProcessFault(ProcessFault.Kind.WIPE, List.of(NodeSelector.ONE)),
+              RESET));
 
   /** Copies the list. */
   public Faults {
@@ -48,6 +53,9 @@ public record Faults(List<Fault> known) {
   public static Faults load() {
     List<Fault> known = new ArrayList<>(BUILT_IN.known);
     for (Fault added : ServiceLoader.load(Fault.class)) {
+      if (added.family().equals(RESET.family())) {
+        known.remove(RESET);
+      }
       for (Fault other : known) {
         if (other.family().equals(added.family())) {
           throw new IllegalArgumentException(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -38,7 +39,9 @@ public record ProcessFault(Kind kind, List<NodeSelector> selectors) implements F
     /** The cluster goes on without the node, which keeps running; healed by letting it join. */
     LEAVE(Capability.LEAVE, "remove nodes from the members of the cluster, then let them join"),
     /** SIGKILL and all data deleted; healed by starting it with nothing. */
-    WIPE(Capability.WIPE, "kill -9, delete the data, then restart empty");
+    WIPE(Capability.WIPE, "kill -9, delete the data, then restart empty"),
+    /** The process runs on, but loses its connections. */
+    RESET(Capability.RESET, "breaks all connections of nodes");
 
     private final Capability capability;
     private final String description;
@@ -129,6 +132,7 @@ public record ProcessFault(Kind kind, List<NodeSelector> selectors) implements F
         case POWER -> cluster.powerOff(victims);
         case LEAVE -> cluster.leave(victims);
         case WIPE -> cluster.wipe(victims);
+        case RESET -> cluster.reset(victims);
       };
     }
 
@@ -139,6 +143,9 @@ public record ProcessFault(Kind kind, List<NodeSelector> selectors) implements F
         case KILL, SHUTDOWN, POWER, WIPE -> cluster.start(victims);
         case PAUSE -> cluster.resume(victims);
         case LEAVE -> cluster.join(victims);
+        case RESET ->
+            CompletableFuture.completedFuture(
+                Evidence.same(victims, Evidence.Status.INSTALLED, "nothing to heal"));
       };
     }
   }

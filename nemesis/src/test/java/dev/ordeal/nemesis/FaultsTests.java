@@ -3,6 +3,11 @@ package dev.ordeal.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FaultsTests {
   private static final List<String> FIVE = List.of("n1", "n2", "n3", "n4", "n5");
@@ -39,7 +45,7 @@ class FaultsTests {
     assertThatThrownBy(() -> Faults.BUILT_IN.parse("partition,flood"))
         .hasMessage(
             "unknown fault 'flood'; available: partition, kill, pause, delay, loss, duplicate,"
-                + " reorder, corrupt, disk, clock, restarts, shutdown, program, power, leave, wipe,"
+                + " reorder, corrupt, disk, clock, restarts, shutdown, program, power, leave, wipe, reset,"
                 + " all, none");
     assertThatThrownBy(() -> Faults.BUILT_IN.parse("kill:some"))
         .hasMessage(
@@ -347,6 +353,39 @@ class FaultsTests {
       assertThat(evidence.status()).as(strike.what()).isEqualTo(Evidence.Status.REFUSED);
       assertThat(evidence.effects().values())
           .allMatch(effect -> effect.seen().startsWith("this environment does not support "));
+    }
+  }
+
+  /** A user's fault from before the built-in one. */
+  public static final class OwnReset implements Fault {
+    @Override
+    public String family() {
+      return "reset";
+    }
+
+    @Override
+    public String description() {
+      return "presses the button";
+    }
+
+    @Override
+    public Set<Capability> needs() {
+      return Set.of();
+    }
+  }
+
+  @Test
+  void a_fault_named_reset_takes_the_place_of_the_built_in_one(@TempDir Path classes)
+      throws IOException {
+    Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+    Files.writeString(services.resolve(Fault.class.getName()), OwnReset.class.getName());
+    ClassLoader before = Thread.currentThread().getContextClassLoader();
+
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, before)) {
+      Thread.currentThread().setContextClassLoader(loader);
+      assertThat(Faults.load().family("reset")).isInstanceOf(OwnReset.class);
+    } finally {
+      Thread.currentThread().setContextClassLoader(before);
     }
   }
 }

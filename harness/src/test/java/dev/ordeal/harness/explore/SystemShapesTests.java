@@ -2,18 +2,25 @@ package dev.ordeal.harness.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.workload.SetWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -191,5 +198,66 @@ class SystemShapesTests {
         .content()
         .contains("for 100 s")
         .doesNotContain("onStall=\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      walk:timed,kill,reset | (?s).*: kill n.*at .*write.*
+      walk:12,kill,reset    | (?s).*\\nreset n.*
+      reset                 | (?s).*at \\S+: reset n.*
+      """)
+  void each_strategy_resets_connections_and_its_scenario_repeats_it(String nemesis, String text)
+      throws Exception {
+    TrialPlan plan =
+        Trial.named("any")
+            .target(new StandbyTarget())
+            .on(new SimEnvironment())
+            .nodes(2)
+            .nemesis(nemesis)
+            .interval(Duration.ofSeconds(1))
+            .timeLimit(Duration.ofSeconds(40))
+            .rate(5)
+            .seed(1)
+            .plan();
+
+    RunOutcome drawn = RunOutcome.of(plan, SIMULATOR.keepingClasses()::run);
+
+    SimulatedTrial run = drawn.run().orElseThrow();
+    assertThat(run.history().events())
+        .anyMatch(each -> each.toString().matches(".*[1-9]\\d* connections were reset.*"));
+    assertThat(ScenarioText.of(drawn.scenario(), List.of())).matches(text);
+    assertThat(ScenarioTrial.run(drawn.scenario(), SIMULATOR.keepingClasses()).trace())
+        .isEqualTo(run.trace());
+  }
+
+  @Test
+  void a_timed_trial_with_traps_shrinks() throws Exception {
+    TrialPlan plan =
+        Trial.named("any")
+            .target(new TillTarget(2))
+            .on(new SimEnvironment())
+            .workload(new SetWorkload())
+            .nemesis("walk:timed,kill")
+            .interval(Duration.ofSeconds(1))
+            .timeLimit(Duration.ofSeconds(20))
+            .rate(5)
+            .seed(1)
+            .plan();
+    TrialSimulator quick = SIMULATOR.keepingClasses();
+
+    Shrinker.Shrunk shrunk =
+        Shrinker.shrink(
+                RunOutcome.of(plan, quick::run),
+                new Shrinker.Limits(200, () -> false, 1),
+                quick,
+                quick,
+                each -> {})
+            .orElseThrow();
+
+    assertThat(shrunk.scenario().operations()).isEmpty();
+    assertThat(shrunk.scenario().steps()).map(StepText::of).containsExactly("kill ledger");
   }
 }

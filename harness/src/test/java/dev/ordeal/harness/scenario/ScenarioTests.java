@@ -200,7 +200,7 @@ class ScenarioTests {
         "at 1s n1#2 read k0 ! line 6: unknown client 'n1#2': there are 6 clients on n1 n2 n3",
         "at 1s begin 1 kil n1 ! line 6: unknown fault 'kil'; did you mean kill?"
             + " (available: partition, kill, pause, delay, loss, duplicate, reorder, corrupt, disk,"
-            + " clock, restarts, shutdown, program, power, leave, wipe, all, none)",
+            + " clock, restarts, shutdown, program, power, leave, wipe, reset, all, none)",
         "at 1s n1 write k0 x ! line 6: expected a JSON value, found 'x'",
         "at 1s ! line 6: expected an event after 'at 1s'",
         "node 3 ! line 6: unknown word 'node'; did you mean nodes? (available: target,"

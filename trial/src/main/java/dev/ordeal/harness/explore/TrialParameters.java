@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.Conditions;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Heal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,6 +154,12 @@ record TrialParameters(
   /** Returns the plan of the trial. */
   TrialPlan plan(ExplorationSpace space) {
     String faults = nemesis.faults().isEmpty() ? "none" : String.join(",", nemesis.faults());
+    List<String> atEvents = nemesis.faults().stream().filter(space.walkFaults()::contains).toList();
+    boolean setsTraps =
+        space.isOfJavaPrograms()
+            && heal.isOfAll()
+            && seed % 2 == 0
+            && atEvents.stream().anyMatch(WalkText.WAYS::contains);
     Map<String, Object> fixed = new TreeMap<>(space.world());
     fixed.remove(WorldSettings.STEPS); // The budget of a walk, which has far fewer operations.
     return Trial.named("explore")
@@ -162,7 +169,8 @@ record TrialParameters(
         .on(world.with(fixed))
         .nodes(cluster.nodes())
         .workload(space.workload(load.keys(), load.small() ? "small" : "unique"))
-        .nemesis(faults, space.known())
+        .nemesis(
+            setsTraps ? WalkText.TIMED + "," + String.join(",", atEvents) : faults, space.known())
         .heal(nemesis.faults().stream().anyMatch(MOVING_DATA::contains) ? Heal.ALL : heal)
         .interval(Duration.ofMillis(nemesis.intervalMillis()))
         .timeLimit(Duration.ofSeconds(seconds))

@@ -4,6 +4,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
+import dev.ordeal.harness.walk.TimedWalk;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
@@ -60,6 +61,9 @@ public record TrialScript(
         WorkloadClients.fitted(plan.target(), plan.workload().draw(ofWorkload.nextLong()));
     long seed = seeds.split().nextLong();
     Optional<WalkText> text = WalkText.parse(plan.nemesis().text());
+    Workload staggered =
+        drawn.withGenerator(
+            Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));
     if (text.isPresent()) {
       List<String> nodes = plan.nodeNames();
       long until = plan.timeLimit().toNanos();
@@ -69,17 +73,22 @@ public record TrialScript(
           plan.nemesis().faults().stream()
               .filter(each -> WalkText.isInjected(each.family()))
               .toList();
+      RandomWalk random = new RandomWalk(nodes, groups, text.get(), until, seed, injected);
       Walk walk =
-          text.get().probes()
-              ? new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true)
-              : new RandomWalk(nodes, groups, text.get(), until, seed, injected);
+          switch (text.get().kind()) {
+            case ROUNDS -> random;
+            case PROBE ->
+                new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true);
+            case TIMED -> new TimedWalk(random, plan.interval().toNanos());
+          };
       // A walk has few operations, and each of them is there to prove something.
       return new TrialScript(
-          drawn.withEvidence(Map.of()), Schedule.NONE, heal(plan), Optional.of(walk));
+          walk.drivesClients() ? drawn.withEvidence(Map.of()) : staggered,
+          Schedule.NONE,
+          heal(plan),
+          Optional.of(walk));
     }
-    Workload staggered =
-        drawn.withGenerator(
-            Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));
+
     return new TrialScript(
         staggered, SingleNode.nemesis(plan).draw(seed, plan.interval()), heal(plan));
   }

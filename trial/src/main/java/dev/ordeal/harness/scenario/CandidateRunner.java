@@ -155,7 +155,7 @@ final class CandidateRunner implements AutoCloseable {
     }
     // A walk keeps only the steps that it took.
     Scenario taken =
-        NemesisText.walks(plan) && outcome.run().isPresent()
+        NemesisText.walks(plan) && candidate.operations().isEmpty() && outcome.run().isPresent()
             ? outcome.scenario()
             : candidate.with(outcome.plan()).expecting(outcome.failure().orElseThrow());
     return Optional.of(Failing.of(taken, outcome));

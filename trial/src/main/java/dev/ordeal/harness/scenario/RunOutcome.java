@@ -4,7 +4,6 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -75,11 +74,7 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   /** Returns what the trial did, line by line. */
   public Scenario scenario() {
     Scenario lines =
-        run.map(
-                done ->
-                    NemesisText.walks(plan)
-                        ? Scenario.ofWalk(plan, done.course(), Optional.empty())
-                        : Scenario.of(plan, done.history(), Optional.empty()))
+        run.map(done -> Scenario.of(plan, done))
             .orElseGet(() -> new Scenario(plan, List.of(), List.of(), Optional.empty()));
     return failure.map(lines::expecting).orElse(lines);
   }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.walk.StepReader;
@@ -122,7 +123,11 @@ public record Scenario(
         faults.stream().filter(each -> WalkText.FAULTS.contains(each) || WalkText.isInjected(each));
     NemesisPlan walk =
         NemesisPlan.random(
-            String.join(",", Stream.concat(Stream.of(WalkText.WALK), named).toList()),
+            String.join(
+                ",",
+                Stream.concat(
+                        Stream.of(operations.isEmpty() ? WalkText.WALK : WalkText.TIMED), named)
+                    .toList()),
             faults.stream().flatMap(each -> known.parse(each).stream()).toList());
     return new Scenario(
         plan.change().nemesis(walk).plan(), operations, injections, newSteps, expected, cause);
@@ -136,25 +141,43 @@ public record Scenario(
    * @throws IllegalArgumentException if the history lacks details of a fault
    */
   public static Scenario of(TrialPlan plan, History history, Optional<String> expected) {
-    List<TimedOperation> operations = new ArrayList<>();
-    long limit = plan.timeLimit().toNanos();
-    long healed = healed(history, limit);
-    for (Event event : history.events()) {
-      if (event.type() == EventType.INVOKE && !event.isNemesis() && event.time() < healed) {
-        int thread = event.process() % plan.clients();
-        operations.add(new TimedOperation(event.time(), thread, event.operation()));
-      }
-    }
     TrialPlan decided = plan.change().heal(TrialScript.heal(plan)).plan();
     return new Scenario(
         decided,
-        operations,
-        injections(history, limit, new Faults(plan.nemesis().faults())),
+        operationsOf(plan, history),
+        injections(history, plan.timeLimit().toNanos(), new Faults(plan.nemesis().faults())),
         expected);
   }
 
+  /** Returns the scenario that repeats any simulated trial event by event. */
+  static Scenario of(TrialPlan plan, SimulatedTrial run) {
+    Optional<WalkText> walk = WalkText.parse(plan.nemesis().text());
+    if (walk.isEmpty()) {
+      return of(plan, run.history(), Optional.empty());
+    }
+    Scenario steps = ofWalk(plan, run.course(), Optional.empty());
+    return walk.get().kind() == WalkText.Kind.TIMED
+        ? steps.with(operationsOf(plan, run.history()), List.of()).withSteps(steps.steps)
+        : steps;
+  }
+
+  private static List<TimedOperation> operationsOf(TrialPlan plan, History history) {
+    long healed = healed(history, plan.timeLimit().toNanos());
+    return history.events().stream()
+        .filter(
+            event ->
+                event.type() == EventType.INVOKE && !event.isNemesis() && event.time() < healed)
+        .map(
+            event ->
+                new TimedOperation(
+                    event.time(), event.process() % plan.clients(), event.operation()))
+        .toList();
+  }
+
   private static Faults withBuiltIn(Stream<Fault> more) {
-    return new Faults(Stream.concat(Faults.BUILT_IN.known().stream(), more).toList());
+    Stream<Fault> builtIn =
+        Faults.BUILT_IN.known().stream().filter(each -> !WalkStep.Reset.isStepOf(each));
+    return new Faults(Stream.concat(builtIn, more).toList());
   }
 
   /** Returns the time of the last heal, when the operations of the final phase begin. */

@@ -24,6 +24,7 @@ import dev.ordeal.workload.TimedOperation;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,8 +158,16 @@ public final class ScenarioReader {
                         && !plan.nodeNames().contains(each.text.split("[ #]", 2)[0]))
             .toList();
     events.removeAll(faults);
+    // The nemesis gives each reset a length, except one that lasts until the time limit.
+    Optional<EventLine> lastReset =
+        faults.stream()
+            .filter(each -> each.text.startsWith("reset "))
+            .max(Comparator.comparingLong(EventLine::at));
     if (!steps.isEmpty()
-        || !faults.stream().allMatch(each -> reader(plan).isInjection(each.text))) {
+        || !faults.stream()
+            .allMatch(
+                each ->
+                    reader(plan).isInjection(each.text) || lastReset.equals(Optional.of(each)))) {
       steps.addAll(
           0,
           faults.stream()

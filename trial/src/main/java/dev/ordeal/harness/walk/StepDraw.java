@@ -4,6 +4,7 @@ import dev.ordeal.harness.walk.WalkStep.Part;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
+import dev.ordeal.nemesis.FaultInjection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -91,9 +92,18 @@ final class StepDraw {
   /** Injects one of these faults. Unless systems must tolerate it, it ends before the next one. */
   List<WalkStep> inject(List<Fault> faults, List<String> nodes) {
     Fault fault = any(faults);
-    WalkStep step =
-        new WalkStep.Inject(fault, fault.choose(new FaultContext(nodes, Map.of()), random.split()));
+    WalkStep step = injection(fault, nodes);
+    if (step instanceof WalkStep.Reset) {
+      return Stream.concat(underWay(true, nodes).stream(), Stream.of(step)).toList();
+    }
     return fault.isTolerable() ? List.of(step) : List.of(step, aWhile(8), new WalkStep.Fast());
+  }
+
+  WalkStep injection(Fault fault, List<String> nodes) {
+    FaultInjection chosen = fault.choose(new FaultContext(nodes, Map.of()), random.split());
+    return WalkStep.Reset.isStepOf(fault)
+        ? new WalkStep.Reset(InjectionText.nodes(chosen))
+        : new WalkStep.Inject(fault, chosen);
   }
 
   /** Slows some disks and links of these nodes. */

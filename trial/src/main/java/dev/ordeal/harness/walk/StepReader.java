@@ -51,7 +51,7 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
     if (trigger.isEmpty() && rest.nanos.isEmpty()) {
       return action;
     }
-    if (action instanceof WalkStep.Reset ? rest.nanos.isPresent() : action.fault().isEmpty()) {
+    if (!(action instanceof WalkStep.Reset) && action.fault().isEmpty()) {
       throw notAFault(line);
     }
     return trigger.isPresent()
@@ -59,7 +59,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
             && action instanceof WalkStep.Out out
             && rest.nanos.isEmpty()
         ? new WalkStep.AtEvent(at.node(), at.kind(), at.count(), out)
-        : new WalkStep.Scheduled(trigger, action, rest.nanos);
+        : new WalkStep.Scheduled(
+            trigger, action, action instanceof WalkStep.Reset ? OptionalLong.empty() : rest.nanos);
   }
 
   private static IllegalArgumentException notAFault(String line) {
@@ -91,7 +92,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
   public boolean isInjection(String action) {
     String[] words = action.split(" +", 2);
     return faults.known().stream().anyMatch(each -> each.family().equals(words[0]))
-        && (!words[0].equals(Part.LINKS.word) || action.contains("{"));
+        && (!words[0].equals(Part.LINKS.word) || action.contains("{"))
+        && (!WalkStep.Reset.isStepOf(faults.family(words[0])) || LASTING.matcher(action).matches());
   }
 
   /** Reads a fault as the nemesis records it. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultInjection;
 import java.util.List;
@@ -226,6 +227,10 @@ public sealed interface WalkStep {
 
   /** Resets all connections of these simulated Java programs. */
   record Reset(List<String> nodes) implements WalkStep {
+    public static boolean isStepOf(Fault fault) {
+      return fault.needs().contains(Capability.RESET);
+    }
+
     @Override
     public Reset with(List<String> others) {
       return new Reset(others);

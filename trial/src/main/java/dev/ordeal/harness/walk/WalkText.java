@@ -10,14 +10,23 @@ import java.util.Optional;
  *
  * @param roundsMax it ends after so many rounds, if the time limit does not come first
  * @param faults the faults that it may use
- * @param probes whether it takes the {@link ProbeSteps} instead of drawing rounds
  */
-public record WalkText(int roundsMax, List<String> faults, boolean probes) {
+public record WalkText(int roundsMax, List<String> faults, Kind kind) {
+  /** How it chooses its steps. */
+  public enum Kind {
+    ROUNDS,
+    PROBE,
+    TIMED
+  }
+
   /** The word on the command line. */
   public static final String WALK = "walk";
 
   /** The word for the walk with which a search gets to know its system. */
   public static final String PROBE = "walk:probe";
+
+  /** The word for a {@link TimedWalk}. */
+  public static final String TIMED = "walk:timed";
 
   /** The faults that take a node out. */
   public static final List<String> WAYS = List.of("kill", "power", "partition", "pause");
@@ -45,7 +54,7 @@ public record WalkText(int roundsMax, List<String> faults, boolean probes) {
 
   /** Creates a walk that draws its rounds. */
   public WalkText(int roundsMax, List<String> faults) {
-    this(roundsMax, faults, false);
+    this(roundsMax, faults, Kind.ROUNDS);
   }
 
   /**
@@ -77,7 +86,13 @@ public record WalkText(int roundsMax, List<String> faults, boolean probes) {
     if (faults.stream().noneMatch(WAYS::contains)) {
       faults.addAll(0, USUAL);
     }
-    return Optional.of(new WalkText(rounds(walk.get()), faults, walk.get().equals(PROBE)));
+    Kind kind =
+        switch (walk.get()) {
+          case PROBE -> Kind.PROBE;
+          case TIMED -> Kind.TIMED;
+          default -> Kind.ROUNDS;
+        };
+    return Optional.of(new WalkText(rounds(walk.get()), faults, kind));
   }
 
   /** Returns whether a walk can inject a fault as the nemesis chooses it. */
@@ -86,7 +101,7 @@ public record WalkText(int roundsMax, List<String> faults, boolean probes) {
   }
 
   private static int rounds(String word) {
-    if (word.equals(WALK) || word.equals(PROBE)) {
+    if (List.of(WALK, PROBE, TIMED).contains(word)) {
       return Integer.MAX_VALUE;
     }
     if (!word.matches(WALK + ":[1-9]\\d{0,8}")) {

@@ -5,12 +5,16 @@ import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.environment.machine.MachineNetwork;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.net.HostNetwork;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Injects faults into simulated hosts that run Java programs. */
 final class JvmCluster extends MachineCluster<JvmMachine> {
@@ -30,6 +34,7 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
           Capability.DISK_SLOW,
           Capability.DISK_FULL,
           Capability.DISK_EIO,
+          Capability.RESET,
           Capability.HEAL_CORE);
 
   private static final long SECOND = 1_000_000_000L;
@@ -54,6 +59,31 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   @Override
   public Set<Capability> capabilities() {
     return CAPABILITIES;
+  }
+
+  @Override
+  public CompletionStage<Evidence> reset(Set<String> nodes) {
+    int count = nodes.stream().mapToInt(this::resetConnections).sum();
+    Evidence.Status status = count > 0 ? Evidence.Status.INSTALLED : Evidence.Status.UNOBSERVED;
+    return CompletableFuture.completedFuture(
+        Evidence.same(nodes, status, count + " connections were reset"));
+  }
+
+  boolean hasConnections(String node) {
+    return others(node).anyMatch(machines.get(node).host().network()::isConnectedTo);
+  }
+
+  int resetConnections(String node) {
+    return others(node).mapToInt(machines.get(node).host().network()::resetConnections).sum();
+  }
+
+  private Stream<HostNetwork> others(String node) {
+    return Stream.concat(
+            Stream.of(clients.host()),
+            machines.keySet().stream()
+                .filter(each -> !each.equals(node))
+                .map(each -> machines.get(each).host()))
+        .map(Host::network);
   }
 
   void forgetLeaders() {

@@ -23,7 +23,6 @@ import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramEvent;
-import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -300,19 +299,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public boolean hasConnections(String node) {
-    return others(node).anyMatch(host(node).network()::isConnectedTo);
+    return cluster.hasConnections(node);
   }
 
   @Override
   public int resetConnections(String node) {
-    return others(node).mapToInt(host(node).network()::resetConnections).sum();
-  }
-
-  private Stream<HostNetwork> others(String node) {
-    return Stream.concat(
-            Stream.of(clients.host()),
-            machines.keySet().stream().filter(each -> !each.equals(node)).map(this::host))
-        .map(Host::network);
+    return cluster.resetConnections(node);
   }
 
   @Override

@@ -331,4 +331,8 @@ final class JvmMachine implements Machine {
     Files.writeString(to.resolve("process.log"), lives);
     Files.writeString(to.resolve(THREADS), host.threadDump());
   }
+
+  Host host() {
+    return host;
+  }
 }

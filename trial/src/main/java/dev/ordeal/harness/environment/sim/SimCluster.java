@@ -45,6 +45,7 @@ final class SimCluster extends MachineCluster<SimMachine> {
             Capability.SHUTDOWN,
             Capability.PROGRAM,
             Capability.MACHINES,
+            Capability.RESET,
             Capability.PARTITION_CLIENTS));
   }
 
