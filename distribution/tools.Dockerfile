@@ -1,0 +1,10 @@
+# Linux, JDK 25 and Maven, to build and run Ordeal on a machine that lacks them. See docs/running.md.
+FROM debian:trixie-slim
+
+RUN apt-get update \
+    && apt-get install -y --no-install-recommends openjdk-25-jdk-headless maven \
+    && rm -rf /var/lib/apt/lists/*
+
+# Maven's downloads stay in the mounted source tree, where any user can write.
+ENV HOME=/work/target/home LANG=C.UTF-8
+WORKDIR /work
