@@ -222,7 +222,7 @@ final class Patience {
       long pause = Math.min(FIRST_PAUSE_NANOS << Math.min(tries - 1, 4), SECOND);
       if (liveness.serving() != Liveness.Serving.ALL) {
         // A follower's refusal says nothing about the next node.
-        pause = tries % nodes.size() == 0 ? pause / 2 : 0;
+        pause = tries % nodes.size() == 0 ? FIRST_PAUSE_NANOS + waited() / 5 : 0;
       }
       if (waited() > SLOW_NANOS) {
         faults.fast(() -> {});
