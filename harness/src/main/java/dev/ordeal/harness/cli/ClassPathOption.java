@@ -49,14 +49,14 @@ final class ClassPathOption {
     }
     List<Path> entries = entries(given);
     System.setProperty(UserClassPath.PROPERTY, given);
+    String files =
+        entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    System.setProperty(UserClassPath.FILES_PROPERTY, files);
     URL[] urls = entries.stream().map(ClassPathOption::url).toArray(URL[]::new);
     Thread thread = Thread.currentThread();
     thread.setContextClassLoader(new URLClassLoader(urls, thread.getContextClassLoader()));
     System.setProperty(
-        JVM_CLASS_PATH,
-        Stream.concat(
-                Stream.of(System.getProperty(JVM_CLASS_PATH)), entries.stream().map(Path::toString))
-            .collect(Collectors.joining(File.pathSeparator)));
+        JVM_CLASS_PATH, System.getProperty(JVM_CLASS_PATH) + File.pathSeparator + files);
   }
 
   private static List<Path> entries(String given) {

@@ -35,7 +35,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,6 +72,9 @@ final class ExplainCommand implements Callable<Integer> {
       converter = DurationConverter.class,
       description = "How long to shrink, and then to compare (${DEFAULT-VALUE} each).")
   private Duration limit;
+
+  @Option(names = "--shrink", description = "Shrink a scenario first, as a run always is.")
+  private boolean shrinks;
 
   @Mixin private StoreOption store;
 
@@ -125,7 +130,7 @@ final class ExplainCommand implements Callable<Integer> {
     Path shrunk = run.path().resolve(FailureStore.SCENARIO);
     Path own = run.path().resolve(ScenarioTrial.STEPS);
     Suspects suspects;
-    if (Files.exists(own) && Files.notExists(shrunk)) {
+    if (Files.exists(own) && Files.notExists(shrunk) && !shrinks) {
       suspects = explainer(run, scenario(own)).explain(limit);
     } else {
       if (Files.notExists(shrunk)) {
@@ -150,14 +155,21 @@ final class ExplainCommand implements Callable<Integer> {
     return ScenarioReader.read(text, classPath.registry(), new SimEnvironment());
   }
 
-  private Scenario shrink(RunDirectory run) throws IOException, TrialException {
-    TrialPlan plan = TrialJson.read(Files.readString(run.trial()), classPath.registry());
-    RunOutcome failed = RunOutcome.of(plan, simulator::run);
+  private Scenario shrink(RunDirectory run) throws IOException, ScenarioException, TrialException {
+    Path steps = run.path().resolve(ScenarioTrial.STEPS);
+    Optional<Scenario> own = Files.exists(steps) ? Optional.of(scenario(steps)) : Optional.empty();
+    TrialPlan plan =
+        own.isPresent()
+            ? own.get().plan()
+            : TrialJson.read(Files.readString(run.trial()), classPath.registry());
+    Function<TrialSimulator, RunOutcome.Runner> runner =
+        way -> own.map(lines -> RunOutcome.Runner.of(lines, way)).orElse(way::run);
+    RunOutcome failed = RunOutcome.of(plan, runner.apply(simulator));
     Failure failure =
         failed.failure().orElseThrow(() -> new IOException("its seed does not repeat it"));
     TrialSimulator warm = simulator.keepingClasses();
     TrialSimulator quick =
-        RunOutcome.unconfirmed(plan, warm::run).shows(failure) ? warm : simulator;
+        RunOutcome.unconfirmed(plan, runner.apply(warm)).shows(failure) ? warm : simulator;
     Shrinker.Limits limits =
         Shrinker.Limits.of(
             limit, NemesisText.walks(plan) ? 1 : Runtime.getRuntime().availableProcessors());

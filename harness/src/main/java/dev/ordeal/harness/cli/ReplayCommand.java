@@ -16,6 +16,7 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.Inspection;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TraceJson;
 import dev.ordeal.harness.runner.TrialScript;
@@ -264,6 +265,9 @@ final class ReplayCommand implements Callable<Integer> {
       failure = isReal() && until == null ? failure() : Optional.empty();
       if (failure.isEmpty()) {
         return OptionalInt.empty();
+      }
+      if (failure.get().scenario().plan().target() instanceof SelfDriven) {
+        throw new IllegalArgumentException("a test runs only in the simulation: leave out --on");
       }
       confirming =
           Confirming.of(failure.get().scenario(), elsewhere(), registry.faults(), simulator);

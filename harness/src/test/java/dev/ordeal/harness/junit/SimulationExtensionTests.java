@@ -5,11 +5,13 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.ordeal.harness.world.World;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.example.till.SearchExamples;
 import org.example.till.TillExamples;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +41,7 @@ class SimulationExtensionTests {
     for (Event event :
         EngineTestKit.engine("junit-jupiter")
             .selectors(tests)
+            .configurationParameter("ordeal.threads", "1")
             .configurationParameters(settings)
             .configurationParameter("ordeal.store", directory.resolve("runs").toString())
             .outputDirectoryCreator(new InDirectory(directory.resolve("attached")))
@@ -66,9 +69,18 @@ class SimulationExtensionTests {
     assertThat(failure)
         .startsWith("FAILED charged twice: ")
         .contains("\tat org.example.till.TillExamples.charges(TillExamples.java:")
-        .containsPattern("with these faults:\n  [^\n]+\nTo run it again")
+        .containsPattern("with these faults:\n  [^\n]+\n    \\w+ was at org.example.till.Lines.")
         .doesNotContain("not repeatable");
     assertThat(Path.of(failure.substring(failure.indexOf("Report: ") + 8))).isNotEmptyFile();
+    assertThat(
+            Path.of(failure.substring(failure.indexOf("Report: ") + 8))
+                .resolveSibling("suspects.json"))
+        .content()
+        .contains("PASSES");
+    assertThat(Path.of(failure.substring(failure.indexOf("Report: ") + 8)))
+        .content(StandardCharsets.UTF_8)
+        .contains("your code", "TillExamples#retries_blindly")
+        .doesNotContain("Success rate during", "End the reset");
     Matcher again =
         Pattern.compile("-Dordeal.seed=(\\d+).*? -Dordeal.faults='(.*)'").matcher(failure);
     assertThat(again.find()).isTrue();
@@ -98,7 +110,13 @@ class SimulationExtensionTests {
   @Test
   void a_pass_says_what_ran() {
     assertThat(said.get("retries_with_care"))
-        .matches("SUCCESSFUL Passed 20 seeds from 1 on, with \\d\\d faults: .*");
+        .containsPattern("^SUCCESSFUL Passed 20 seeds from 1 on, with \\d\\d faults: ")
+        .containsPattern("Of these runs, [1-9] mutated")
+        .contains("Warning: Without any fault, ledger logged java.io.EOFException ");
+    assertThat(
+            directory.resolve("runs/TillExamples.retries_with_care/without-faults/till1/node.log"))
+        .content()
+        .contains("open for business");
     assertThat(said.get("runs_out_of_time"))
         .startsWith("SUCCESSFUL Passed ")
         .contains("\nNote: The budget of 0.001s ended the search before its 100 seeds");
@@ -132,5 +150,42 @@ class SimulationExtensionTests {
     assertThat(said.get("assumes_an_answer"))
         .contains("assumption")
         .doesNotContain("Passed 6 seeds", "ABORTED", "Report:");
+  }
+
+  @Test
+  void a_saved_failure_runs_first_whatever_the_seed() {
+    assertThat(
+            run(
+                    selectMethod(TillExamples.class, "retries_blindly", World.class),
+                    Map.of("ordeal.seed", "900", "ordeal.seeds", "1"))
+                .get("retries_blindly"))
+        .startsWith("FAILED charged twice")
+        .contains("(saved in ");
+  }
+
+  @Test
+  @Tag("nightly")
+  void several_threads_find_the_setting_that_a_failure_needs() {
+    DiscoverySelector test = selectMethod(SearchExamples.class, "needs_a_setting", World.class);
+    assertThat(run(test, Map.of("ordeal.seed", "1", "ordeal.threads", "2")).get("needs_a_setting"))
+        .contains(
+            "With the drawn setting ledger.port=7001", "-Dordeal.faults='set ledger.port=7001'")
+        .doesNotContain("ledger.idle");
+    assertThat(run(test, Map.of("ordeal.faults", "set ledger.port=7001")).get("needs_a_setting"))
+        .startsWith("FAILED java.net.ConnectException");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_fault_hits_the_first_start_and_the_hang_names_its_thread() {
+    assertThat(
+            run(
+                    selectMethod(SearchExamples.class, "migrates", World.class),
+                    Map.of("ordeal.seed", "1"))
+                .get("migrates"))
+        .startsWith("FAILED app is not ready")
+        .contains("to ledger while starting\"")
+        .containsPattern(
+            "At the end, app \"main\" is in .*sleep at .*Migrating.main\\(SearchExamples.java:");
   }
 }

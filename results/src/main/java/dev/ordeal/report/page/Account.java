@@ -174,7 +174,15 @@ record Account(
   String system() {
     String version = told.trial().path("targetVersion").asText(told.events().version());
     String plant = told.trial().path("targetSettings").path("plant").asText("");
-    String name = told.trial().path("target").asText("");
+    String target = told.trial().path("target").asText("");
+    String name =
+        told.isTest()
+            ? told.trial()
+                .path("targetSettings")
+                .path("test")
+                .asText(target)
+                .replaceFirst(".*\\.", "")
+            : target;
     return (name + " " + version).strip() + (plant.isEmpty() ? "" : " with planted bug " + plant);
   }
 

@@ -24,6 +24,7 @@ final class FaultWords {
           case "power" -> "Cut the power of " + what;
           case "wipe" -> "Kill and wipe " + what;
           case "pause" -> "Pause " + what;
+          case "reset" -> "Reset the connections of " + what;
           case "partition" -> "Cut the network, " + what;
           default -> "Begin the " + fault.fault() + " fault, " + what;
         };

@@ -54,6 +54,9 @@ public final class HtmlReport {
    */
   static final Set<String> FOLDED = Set.of("availability", "faults", "keys");
 
+  /** The sections with success rates, which a simulation test does not have. */
+  private static final Set<String> OF_CLIENTS = Set.of("glance", "availability");
+
   private HtmlReport() {}
 
   /** Renders a part of the page; the build generates one from each template. */
@@ -160,6 +163,7 @@ public final class HtmlReport {
                 ? Stream.of(OF_FAILURE, OVERVIEW, TABLES)
                 : Stream.of(OVERVIEW, OF_FAILURE, TABLES))
             .flatMap(List::stream)
+            .filter(section -> !account.trial().isTest() || !OF_CLIENTS.contains(section.id()))
             .map(section -> section.render(account))
             .filter(section -> !section.isEmpty())
             .toList();

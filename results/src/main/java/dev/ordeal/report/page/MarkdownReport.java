@@ -29,8 +29,10 @@ final class MarkdownReport {
     report.head();
     report.steps(story);
     account.suspects().ifPresent(report::suspects);
-    report.versions();
-    report.realProcesses();
+    if (!account.told().isTest()) {
+      report.versions();
+      report.realProcesses();
+    }
     report.command();
     return PageOutput.visible(report.text.toString());
   }
@@ -144,7 +146,7 @@ final class MarkdownReport {
   private void command() {
     paragraph("## To repeat it");
     Optional<String> scenario = account.scenario();
-    if (scenario.isPresent()) {
+    if (scenario.isPresent() && !account.told().isTest()) {
       paragraph("Save this as `failure.scenario`, and run `ordeal replay failure.scenario`.");
       code(scenario.get());
     } else {

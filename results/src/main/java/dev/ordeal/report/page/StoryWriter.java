@@ -101,6 +101,9 @@ final class StoryWriter {
       ReportData report, FailureMoment failure, List<LogLine> log, Optional<Suspects> suspects) {
     StoryWriter writer = new StoryWriter(report, failure);
     writer.faults();
+    if (report.isTest()) {
+      report.eachEvent(writer::ofTest);
+    }
     report.events().leaderships().forEach(writer::leaders);
     report.events().traps().forEach(writer::trap);
     log.forEach(writer::process);
@@ -203,7 +206,7 @@ final class StoryWriter {
     boolean replaced =
         begunThen.stream()
             .anyMatch(next -> next.number() > fault.number() && replaces(next, fault));
-    if (replaced) {
+    if (replaced || fault.fault().equals("reset")) {
       change(moment, Kind.HEAL, List.of(), "", () -> states.forget(fault));
     } else {
       Runnable effect =
@@ -215,6 +218,23 @@ final class StoryWriter {
   /** Returns the nodes whose lanes get a mark when the fault begins or ends. */
   private static List<String> marked(FaultWindow fault) {
     return fault.fault().equals("partition") ? List.of() : fault.nodes();
+  }
+
+  /** Adds what a simulation test has recorded of its settings and its threads. */
+  private void ofTest(Event event) {
+    String note =
+        switch (event.operation().f()) {
+          case "set" -> "drawn setting";
+          case "fault" -> "your code";
+          case "threads" -> "waiting";
+          default -> "";
+        };
+    if (!note.isEmpty() && event.operation().value() instanceof List<?> lines) {
+      lines.stream()
+          .map(Object::toString)
+          .forEach(
+              line -> show(Moment.of(event), Kind.DECIDING, line.split("[ .]", 2)[0], line, note));
+    }
   }
 
   private void trap(TrialEvents.Trap trap) {

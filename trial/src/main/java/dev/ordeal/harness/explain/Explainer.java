@@ -7,6 +7,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.runner.Inspection;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -121,7 +122,9 @@ public final class Explainer {
           SuspectRanking ranking = new SuspectRanking(lines(again, failedAt));
           keepFiles(way, failedAt);
           Suspects suspects = compare(failure.get(), ranking, way, limit);
-          if (!scenario.steps().isEmpty() && scenario.plan().target().simulated().isEmpty()) {
+          if (!scenario.steps().isEmpty()
+              && scenario.plan().target().simulated().isEmpty()
+              && !(scenario.plan().target() instanceof SelfDriven)) {
             askLeaders(told, again, failedAt, suspects, way);
           }
           suspects.write(run);

@@ -76,7 +76,7 @@ public final class Corpus {
   }
 
   /** Returns the next trial: alternately a fresh seed and a mutation, if one is waiting. */
-  synchronized SeedPath next() {
+  public synchronized SeedPath next() {
     if (!earlier.isEmpty()) {
       return earlier.removeFirst();
     }
@@ -112,7 +112,7 @@ public final class Corpus {
   }
 
   /** Adds the states that a trial reached; if some are new, queues mutations of the trial. */
-  synchronized void add(SeedPath path, BitSet coverage) {
+  public synchronized void add(SeedPath path, BitSet coverage) {
     Pool pool = path.walks() ? walks : timed;
     BitSet fresh = (BitSet) coverage.clone();
     fresh.andNot(pool.seen);
@@ -141,7 +141,7 @@ public final class Corpus {
   }
 
   /** Returns the number of different states reached so far. */
-  synchronized int states() {
+  public synchronized int states() {
     BitSet all = (BitSet) timed.seen.clone();
     all.or(walks.seen);
     return all.cardinality();

@@ -164,6 +164,12 @@ public record ExplorationSpace(
    * longer promise to survive one of the faults.
    */
   Target drawn(Target target, SplittableRandom random) {
+    return drawn(target, random, known, faults);
+  }
+
+  /** Does the same for a target outside any space, which these faults may hit. */
+  public static Target drawn(
+      Target target, SplittableRandom random, Faults known, List<String> faults) {
     if (variations(target).isEmpty() || random.nextBoolean()) {
       return target;
     }

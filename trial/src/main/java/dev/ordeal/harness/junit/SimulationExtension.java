@@ -1,5 +1,6 @@
 package dev.ordeal.harness.junit;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.World;
@@ -8,6 +9,7 @@ import dev.ordeal.harness.world.run.TestSearch;
 import dev.ordeal.harness.world.run.TestSkipped;
 import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.ValueType;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +59,13 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
     TestSearch.Request request = request(test, run);
     TestSearch search = new TestSearch(request, simulator(test), run);
     Optional<String> faults = test.getConfigurationParameter(TestSearch.FAULTS_PROPERTY);
+    int threads = setting(test, "threads", "" + usualThreads(), ValueType.whole(1, 1024)::parse);
     TestSearch.Outcome outcome;
     try {
-      outcome = faults.isPresent() ? search.repeat(faults.get()) : search.run();
+      outcome =
+          faults.isPresent()
+              ? search.repeat(faults.get())
+              : search.run(threads, line -> System.out.println(run.trialName() + ": " + line));
     } catch (TestSkipped e) {
       throw new TestAbortedException(e.getMessage(), e);
     }
@@ -68,6 +74,13 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
     }
     test.publishReportEntry("simulation", outcome.words());
     System.out.println(run.trialName() + ": " + outcome.words());
+  }
+
+  /** Returns one for each core, as far as each JVM can have two gibibytes. */
+  private static long usualThreads() {
+    long memory =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), memory >> 31));
   }
 
   /** All tests share the JVMs that simulate, which are much faster once they are warm. */

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <ul>
  *   <li>{@code ordeal.seed}: the first seed (default: random)
  *   <li>{@code ordeal.seeds}, {@code ordeal.budget}: override the annotation
+ *   <li>{@code ordeal.threads}: how many seeds run at a time (default: one for each core)
  *   <li>{@code ordeal.faults}: runs only the first seed, with these faults
  *   <li>{@code ordeal.store}: where a failing run is kept (default: {@code target/ordeal})
  * </ul>

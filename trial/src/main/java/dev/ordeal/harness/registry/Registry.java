@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Everything that a command line or file can name. A jar adds a target, workload or fault by
@@ -129,7 +130,7 @@ public record Registry(
   }
 
   private Target registered(String name) {
-    return find("target", targets, Target::name, name);
+    return find("target", targets, Unlisted::target, Target::name, name);
   }
 
   /**
@@ -138,7 +139,21 @@ public record Registry(
    * @throws IllegalArgumentException if it is unknown, with one line that names the nearest
    */
   public WorkloadPlan workload(String name) {
-    return find("workload", workloads, WorkloadPlan::name, name);
+    return find("workload", workloads, each -> each, WorkloadPlan::name, name);
+  }
+
+  private static <T> T find(
+      String kind,
+      List<T> listed,
+      Function<Unlisted, T> part,
+      Function<T, String> nameOf,
+      String name) {
+    Stream<T> unlisted =
+        ServiceLoader.load(Unlisted.class).stream().map(each -> part.apply(each.get()));
+    return Stream.concat(listed.stream(), unlisted)
+        .filter(each -> nameOf.apply(each).equals(name))
+        .findFirst()
+        .orElseGet(() -> find(kind, listed, nameOf, name));
   }
 
   private static <T> T find(String kind, List<T> all, Function<T, String> nameOf, String name) {

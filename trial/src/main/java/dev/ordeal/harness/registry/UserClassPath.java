@@ -10,6 +10,9 @@ public final class UserClassPath {
   /** The system property that holds it, as it was given. */
   public static final String PROPERTY = "ordeal.classpath";
 
+  /** The system property that holds its jars and folders, with absolute paths. */
+  public static final String FILES_PROPERTY = "ordeal.classpath.files";
+
   private UserClassPath() {}
 
   /** Returns {@code --classpath PATH} with a blank in front, or nothing if none was given. */

@@ -11,6 +11,7 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Injects the faults of a walk or a test at their triggers, and ends them after their length. Time
@@ -36,6 +37,7 @@ public final class ScheduledFaults {
   private final List<Waiting> waiting = new ArrayList<>();
   private final List<WalkStep> inForce = new ArrayList<>();
   private final List<Course.Taken> landed = new ArrayList<>();
+  private Consumer<Scheduled> beforeLanding = line -> {};
   private Runnable whenLanded = () -> {};
   private Runnable whenEnded = () -> {};
   private boolean open;
@@ -50,6 +52,11 @@ public final class ScheduledFaults {
     this.recorder = recorder;
     this.deployment = deployment;
     this.faults = faults;
+  }
+
+  /** Tells a listener of each fault while its victims are still untouched. */
+  public void beforeLanding(Consumer<Scheduled> listener) {
+    beforeLanding = listener;
   }
 
   void onLanding(Runnable listener) {
@@ -151,13 +158,14 @@ public final class ScheduledFaults {
             && one.injection().family().equals(two.injection().family()));
   }
 
-  private static List<String> victims(WalkStep fault) {
+  public static List<String> victims(WalkStep fault) {
     return fault instanceof WalkStep.Inject any ? Victims.of(any.injection()) : fault.nodes();
   }
 
   private void land(Scheduled line) {
     WalkStep fault = line.action();
     if (canLand(fault)) {
+      beforeLanding.accept(line);
       landed.add(new Course.Taken(StepText.of(line), recorder.now()));
       faults.inject(fault, () -> {});
       if (line.nanos().isPresent()) {

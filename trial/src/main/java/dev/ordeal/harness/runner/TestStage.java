@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
@@ -15,14 +16,27 @@ public final class TestStage {
   private final Recorder recorder;
   private final Readiness readiness;
   private final WalkFaults faults;
-  private final ScheduledFaults scheduled;
+  private final TrialScript script;
+  private final long limitNanos;
 
-  TestStage(JvmDeployment deployment, Recorder recorder, Readiness readiness, WalkFaults faults) {
+  TestStage(
+      JvmDeployment deployment,
+      Recorder recorder,
+      Readiness readiness,
+      WalkFaults faults,
+      TrialScript script,
+      long limitNanos) {
+    this.limitNanos = limitNanos;
     this.deployment = deployment;
     this.recorder = recorder;
     this.readiness = readiness;
     this.faults = faults;
-    this.scheduled = new ScheduledFaults(deployment.loop(), recorder, deployment, faults);
+    this.script = script;
+  }
+
+  /** Returns how much simulated time the test may take. */
+  public long limitNanos() {
+    return limitNanos;
   }
 
   /** Returns the simulation. */
@@ -35,9 +49,18 @@ public final class TestStage {
     return faults;
   }
 
-  /** Returns what injects the faults of the search. */
-  public ScheduledFaults scheduled() {
-    return scheduled;
+  /** Returns a new injector for faults of the search, which counts time and events by itself. */
+  public ScheduledFaults newSchedule() {
+    return new ScheduledFaults(deployment.loop(), recorder, deployment, faults);
+  }
+
+  /** Returns the faults of the trial's scenario. */
+  public List<WalkStep.Scheduled> given() {
+    return script.walk().stream()
+        .flatMap(walk -> ((GivenFaults) walk).lines().stream())
+        .filter(WalkStep.Scheduled.class::isInstance)
+        .map(WalkStep.Scheduled.class::cast)
+        .toList();
   }
 
   /** Returns the time since the trial began. */

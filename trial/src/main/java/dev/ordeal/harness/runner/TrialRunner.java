@@ -276,9 +276,18 @@ final class TrialRunner {
     listener.began(scheduler.now());
     deployment.version().thenAccept(this::version);
     nemesis = new NemesisProcess(scheduler, recorder, deployment.cluster(), script.schedule());
+    if (script.inspection().stops()) {
+      scheduler.schedule(scheduler.now() + script.inspection().untilNanos(), this::stopAsAsked);
+    }
     if (target instanceof SelfDriven test && deployment instanceof JvmDeployment programs) {
       TestStage stage =
-          new TestStage(programs, recorder, readiness, new WalkFaults(nemesis, deployment));
+          new TestStage(
+              programs,
+              recorder,
+              readiness,
+              new WalkFaults(nemesis, deployment),
+              script,
+              limits.timeLimitNanos());
       driven = test.drive(stage, () -> scheduler.execute(() -> finish(null)));
       return;
     }
@@ -294,9 +303,7 @@ final class TrialRunner {
             this::timeoutNanos,
             script.workload().generator(),
             script.workload().finalGenerator());
-    if (script.inspection().stops()) {
-      scheduler.schedule(scheduler.now() + script.inspection().untilNanos(), this::stopAsAsked);
-    }
+
     if (script.director().isPresent()) {
       stopDirector =
           new Stage(scheduler, deployment, clients, nemesis, doubts::add)

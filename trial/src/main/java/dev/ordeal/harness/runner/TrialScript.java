@@ -60,6 +60,9 @@ public record TrialScript(
     Workload drawn =
         WorkloadClients.fitted(plan.target(), plan.workload().draw(ofWorkload.nextLong()));
     long seed = seeds.split().nextLong();
+    if (plan.target() instanceof SelfDriven) {
+      return new TrialScript(drawn, Schedule.NONE, heal(plan));
+    }
     Optional<WalkText> text = WalkText.parse(plan.nemesis().text());
     Workload staggered =
         drawn.withGenerator(
@@ -126,7 +129,10 @@ public record TrialScript(
   public static TrialScript walked(
       TrialPlan plan, List<TimedOperation> operations, List<WalkStep> steps) {
     TrialScript base = operations.isEmpty() ? of(plan) : scripted(plan, operations, Schedule.NONE);
-    Walk walk = new Walk.Listed(steps, operations.isEmpty());
+    Walk walk =
+        plan.target() instanceof SelfDriven
+            ? new GivenFaults(steps)
+            : new Walk.Listed(steps, operations.isEmpty());
     return new TrialScript(base.workload(), Schedule.NONE, base.heal(), Optional.of(walk));
   }
 }

@@ -4,9 +4,11 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.Target;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,8 +76,16 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   /** Returns what the trial did, line by line. */
   public Scenario scenario() {
     Scenario lines =
-        run.map(done -> Scenario.of(plan, done))
+        run.map(done -> Scenario.of(repeating(done), done))
             .orElseGet(() -> new Scenario(plan, List.of(), List.of(), Optional.empty()));
     return failure.map(lines::expecting).orElse(lines);
+  }
+
+  private TrialPlan repeating(SimulatedTrial done) {
+    if (!(plan.target() instanceof SelfDriven test)) {
+      return plan;
+    }
+    Target target = test.repeating(done.history());
+    return plan.change().target(target).nodes(target.nodeNames(1).size()).plan();
   }
 }

@@ -108,7 +108,7 @@ public record Scenario(
   }
 
   /** Returns the same with other steps, and with their faults as the plan's nemesis. */
-  Scenario withSteps(List<WalkStep> newSteps) {
+  public Scenario withSteps(List<WalkStep> newSteps) {
     List<String> faults =
         newSteps.stream().flatMap(step -> step.fault().stream()).distinct().toList();
     Faults known =

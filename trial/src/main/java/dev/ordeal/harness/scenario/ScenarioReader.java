@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepReader;
@@ -114,6 +115,10 @@ public final class ScenarioReader {
       List<TimedSchedule.Entry> injections = new ArrayList<>();
       for (EventLine each : events) {
         number = each.line();
+        if (plan.target() instanceof SelfDriven) {
+          throw new IllegalArgumentException(
+              "a test takes only faults such as 'at 1.5s: kill shop for 2s'");
+        }
         addEvent(each, plan, operations, injections);
       }
       checkEnds(injections);
@@ -164,10 +169,12 @@ public final class ScenarioReader {
             .filter(each -> each.text.startsWith("reset "))
             .max(Comparator.comparingLong(EventLine::at));
     if (!steps.isEmpty()
+        || plan.target() instanceof SelfDriven
         || !faults.stream()
             .allMatch(
                 each ->
                     reader(plan).isInjection(each.text) || lastReset.equals(Optional.of(each)))) {
+
       steps.addAll(
           0,
           faults.stream()
@@ -197,6 +204,9 @@ public final class ScenarioReader {
             timed.injections().isEmpty()
                 ? "this step cannot stand beside operations with 'at': write them as steps too"
                 : "this step cannot stand beside faults with 'begin': write them as 'at 1s: kill n1 for 2s'");
+      }
+      if (timed.plan().target() instanceof SelfDriven test) {
+        test.check(step);
       }
       read.add(step);
     }

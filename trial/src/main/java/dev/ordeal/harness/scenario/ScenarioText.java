@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.TrialOption;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
@@ -54,7 +55,10 @@ public final class ScenarioText {
     StringBuilder text = new StringBuilder();
     title.forEach(line -> text.append("# ").append(line).append('\n'));
     line(text, "target", plan.target().name() + settings(plan.target().settings().changes()));
-    boolean stepsOnly = !scenario.steps().isEmpty() && scenario.operations().isEmpty();
+    boolean stepsOnly =
+        !(plan.target() instanceof SelfDriven)
+            && !scenario.steps().isEmpty()
+            && scenario.operations().isEmpty();
     if (!plan.workload().name().equals(RegisterWorkload.NAME)
         || (stepsOnly && !plan.workload().settings().changes().isEmpty())) {
       line(

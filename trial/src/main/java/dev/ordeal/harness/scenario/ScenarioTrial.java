@@ -4,9 +4,11 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -78,12 +80,22 @@ public final class ScenarioTrial {
    */
   public static TrialResult store(
       Scenario scenario, TrialSimulator simulator, TrialListener listener) throws TrialException {
+    return store(scenario, simulator, listener, Optional.empty());
+  }
+
+  /** The same; if it has the trace of an earlier run, it needs no second run. */
+  public static TrialResult store(
+      Scenario scenario, TrialSimulator simulator, TrialListener listener, Optional<Trace> earlier)
+      throws TrialException {
     String text = ScenarioText.of(scenario, List.of());
     boolean keepsText =
         !scenario.steps().isEmpty() || scenario.plan().environment() instanceof SimEnvironment;
     TrialListener keeper = keeper(Optional.of(text).filter(any -> keepsText));
     try {
-      return simulator.store(trial(scenario), TextReader.class, () -> text, keeper.and(listener));
+      return earlier.isPresent()
+          ? simulator.storeAgain(
+              trial(scenario), TextReader.class, () -> text, keeper.and(listener), earlier.get())
+          : simulator.store(trial(scenario), TextReader.class, () -> text, keeper.and(listener));
     } catch (UncheckedIOException e) {
       throw new TrialException(TrialException.Kind.FAILED, e.getCause().getMessage(), e);
     }
@@ -105,7 +117,10 @@ public final class ScenarioTrial {
                 : Shell.ordeal("replay", directory, "--on", plan.environment().name());
         try {
           RunDirectory run = RunDirectory.open(directory);
-          run.write(run.trial(), TrialJson.of(plan.change().origin(command).plan(), run.started()));
+          if (!(plan.target() instanceof SelfDriven) || plan.origin() == null) {
+            run.write(
+                run.trial(), TrialJson.of(plan.change().origin(command).plan(), run.started()));
+          }
           if (text.isPresent()) {
             run.write(run.path().resolve(STEPS), text.get());
           }

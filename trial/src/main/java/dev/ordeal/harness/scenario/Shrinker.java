@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.CandidateRunner.Failing;
 import dev.ordeal.harness.shrink.DeltaDebugging;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
@@ -102,23 +102,13 @@ public final class Shrinker {
     return Optional.empty();
   }
 
-  /**
-   * Removes only whole lines, as from the faults of a test, whose seed decides everything else.
-   *
-   * @return the outcome with the fewest
-   */
-  public static RunOutcome fewestLines(
-      List<WalkStep> lines,
-      RunOutcome failed,
-      Limits limits,
-      Function<Scenario, RunOutcome.Runner> runners) {
-    Function<List<WalkStep>, Scenario> with =
-        some -> new Scenario(failed.plan(), List.of(), List.of(), some, Optional.empty());
-    try (CandidateRunner runner = new CandidateRunner(limits, runners)) {
-      Shrinker shrinker = new Shrinker(Failing.of(with.apply(lines), failed), runner, each -> {});
-      DeltaDebugging.fewest(lines, some -> shrinker.keepIfFailing(1, any -> with.apply(some)));
-      return shrinker.best.outcome();
-    }
+  /** The seed of a test decides its world, and each of its faults stands by itself. */
+  private void shrinkTest() {
+    Predicate<Scenario> isKept = candidate -> keepIfFailing(1, any -> candidate);
+    DeltaDebugging.fewest(
+        best.scenario().steps().stream().filter(WalkStep.Scheduled.class::isInstance).toList(),
+        some -> isKept.test(best.scenario().withSteps(some)));
+    simplifyTarget(isKept);
   }
 
   static Shrinker run(
@@ -128,6 +118,8 @@ public final class Shrinker {
       Shrinker shrinker = new Shrinker(first, runner, listener);
       if (first.outcome().run().isEmpty()) {
         shrinker.simplifySettings(candidate -> shrinker.keepIfFailing(1, any -> candidate));
+      } else if (first.scenario().plan().target() instanceof SelfDriven) {
+        shrinker.shrinkTest();
       } else if (first.scenario().steps().isEmpty()) {
         new TimedPasses(shrinker, runner).run();
       } else {

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.workload.settings.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -7,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -19,18 +23,26 @@ import java.util.stream.Stream;
  *
  * <p>This type is API.
  */
-public final class Server implements Target {
+public final class Server implements SearchableTarget {
 
   /** The name of the port that {@link #port} sets. */
   public static final String CLIENT = "client";
 
   private static final int CONNECT_MILLIS = 1_000;
 
-  private final Function<NodeView, Launch> launch;
+  /** The target whose settings it has. */
+  private final Optional<Target> original;
+
+  private final BiFunction<Optional<Target>, NodeView, Launch> launch;
   private final List<Port> ports;
   private final String url;
 
-  private Server(Function<NodeView, Launch> launch, List<Port> ports, String url) {
+  private Server(
+      Optional<Target> original,
+      BiFunction<Optional<Target>, NodeView, Launch> launch,
+      List<Port> ports,
+      String url) {
+    this.original = original;
     this.launch = launch;
     this.ports = List.copyOf(ports);
     this.url = url;
@@ -38,12 +50,18 @@ public final class Server implements Target {
 
   /** Returns a server whose nodes are started as this function says. */
   public static Server of(Function<NodeView, Launch> launch) {
-    return new Server(launch, List.of(), "http://%s");
+    return new Server(Optional.empty(), (none, view) -> launch.apply(view), List.of(), "http://%s");
   }
 
-  /** Returns a server that is started as another target's nodes are, and has its ports. */
+  /**
+   * Returns a server that is started as another target's nodes are, and has its ports and settings.
+   */
   public static Server like(Target target) {
-    return new Server(target::launch, target.ports(), "%s");
+    return new Server(
+        Optional.of(target),
+        (present, view) -> present.orElseThrow().launch(view),
+        target.ports(),
+        "%s");
   }
 
   /** Returns a server that runs this Java program. */
@@ -86,17 +104,17 @@ public final class Server implements Target {
   public Server port(int number) {
     Stream<Port> others = ports.stream().filter(port -> !port.name().equals(CLIENT));
     Port client = new Port(CLIENT, number, Port.Role.CLIENT);
-    return new Server(launch, Stream.concat(Stream.of(client), others).toList(), url);
+    return new Server(original, launch, Stream.concat(Stream.of(client), others).toList(), url);
   }
 
   /** Changes how it is started, as in {@code launched(launch -> launch.environment("A", "b"))}. */
   public Server launched(Function<Launch, Launch> change) {
-    return new Server(launch.andThen(change), ports, url);
+    return new Server(original, launch.andThen(change), ports, url);
   }
 
   /** Sets the form of its URL, with {@code %s} for host and port. Default: {@code http://%s}. */
   public Server url(String form) {
-    return new Server(launch, ports, form);
+    return new Server(original, launch, ports, form);
   }
 
   /** Returns the URL of a node. */
@@ -131,7 +149,31 @@ public final class Server implements Target {
 
   @Override
   public Launch launch(NodeView view) {
-    return launch.apply(view);
+    return launch.apply(original, view);
+  }
+
+  @Override
+  public Settings settings() {
+    return original.map(Target::settings).orElse(Settings.NONE);
+  }
+
+  @Override
+  public Target with(Settings chosen) {
+    return new Server(original.map(each -> each.with(chosen)), launch, ports, url);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return searchable().map(SearchableTarget::variations).orElse(List.of());
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return searchable().flatMap(each -> each.unpromised(fault));
+  }
+
+  private Optional<SearchableTarget> searchable() {
+    return original.filter(SearchableTarget.class::isInstance).map(SearchableTarget.class::cast);
   }
 
   @Override

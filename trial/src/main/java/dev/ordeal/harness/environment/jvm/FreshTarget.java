@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.File;
@@ -68,8 +67,7 @@ public final class FreshTarget {
   }
 
   /** Returns the class loader for a test's body, which also loads the logging libraries anew. */
-  static ProgramClasses classesOfTest() {
-    List<Path> classPath = Server.projectClassPath().entries();
+  static ProgramClasses classesOfTest(List<Path> classPath) {
     return ProgramClasses.of(
         TestBed.HOST,
         classPath,

@@ -92,7 +92,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       if (target instanceof StartsItsNodes test) {
         clientHost.setAssertions(test.assertions());
         clientHost.start(JvmMachine.log(directory.nodeDirectory(own)), variables);
-        ProgramClasses classes = clientHost.load(FreshTarget::classesOfTest);
+        ProgramClasses classes = clientHost.load(() -> FreshTarget.classesOfTest(test.classes()));
         clientHost.setClasses(classes);
         StartedRoles roles = new StartedRoles(classes);
         this.testBed = Optional.of(new TestBed(this, roles, clientHost));

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.target.Target;
+import java.nio.file.Path;
 import java.util.List;
 
 /** A target whose cluster begins empty, since a test starts the nodes through a {@link TestBed}. */
@@ -8,4 +10,9 @@ public interface StartsItsNodes extends Target {
 
   /** Returns the options that turn {@code assert} on in the test's own process. */
   List<String> assertions();
+
+  /** Returns the class path of the test's own process. */
+  default List<Path> classes() {
+    return Server.projectClassPath().entries();
+  }
 }

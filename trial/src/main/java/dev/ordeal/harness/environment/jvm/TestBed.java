@@ -40,6 +40,11 @@ public final class TestBed {
     return own.threadDump();
   }
 
+  /** Returns the same of a node. */
+  public String threads(String node) {
+    return deployment.host(node).threadDump();
+  }
+
   /**
    * Starts the nodes of a role.
    *

@@ -4,13 +4,17 @@ import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.ScheduledFaults;
 import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /** The phases in which a run of a test allows faults, and the events of its nodes within them. */
 final class FaultPhases {
@@ -20,11 +24,13 @@ final class FaultPhases {
   private final List<Scheduled> given;
   private final Map<Kind, Integer> counts = new LinkedHashMap<>();
   private final List<ProgramEvent> heard = new ArrayList<>();
+  private final Set<String> drawnInPhase = new HashSet<>();
   private boolean wasOpen;
 
   /** Prepares a run in which these faults must land. */
-  FaultPhases(TestStage stage, List<Scheduled> given) {
-    this.scheduled = stage.scheduled();
+  FaultPhases(TestStage stage, List<Scheduled> given, Consumer<Scheduled> beforeLanding) {
+    this.scheduled = stage.newSchedule();
+    scheduled.beforeLanding(beforeLanding);
     this.given = given;
     given.forEach(line -> scheduled.add(line, 0));
   }
@@ -34,7 +40,10 @@ final class FaultPhases {
    */
   void open(List<Scheduled> drawn) {
     for (Scheduled line : drawn) {
-      Trigger trigger = line.trigger().orElseThrow();
+      if (!drawnInPhase.add(StepText.of(line))) {
+        continue;
+      }
+      Trigger trigger = line.trigger().orElse(new Trigger.AtTime(0));
       if (trigger instanceof Trigger.AtEvent event) {
         scheduled.add(line, heard.stream().filter(event::counts).count());
       } else if (trigger instanceof Trigger.AtTime time && time.nanos() >= scheduled.elapsed()) {
@@ -47,7 +56,12 @@ final class FaultPhases {
 
   /** Ends the phase. Drawn faults that still wait are dropped, since the next may allow others. */
   void close(Runnable then) {
+    drawnInPhase.clear();
     scheduled.close(given, then);
+  }
+
+  int landed() {
+    return scheduled.landed().size();
   }
 
   /** Hears an event of a node, and returns whether a fault lands before any thread goes on. */

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -54,11 +55,33 @@ final class IncidentDraw {
     int count = run / 2 < listed.size() ? 1 : 1 + random.nextInt(INCIDENTS_MAX);
     while (incidents.size() < count) {
       List<String> service = any(services);
-      Trigger moment = moment(incidents.isEmpty() || random.nextBoolean() ? calm : all, service);
-      TestFault harm = harm(harms, moment);
-      incidents.add(harm.at(moment, victims(moment, service), length(harm), random));
+      incidents.add(one(harms, service, incidents.isEmpty() || random.nextBoolean() ? calm : all));
     }
     return incidents;
+  }
+
+  /** Draws a fault to add to those of an earlier run. */
+  Scheduled oneMore(List<TestFault> harms, List<List<String>> services) {
+    return one(harms, any(services), all);
+  }
+
+  private Scheduled one(List<TestFault> harms, List<String> service, List<Trigger> moments) {
+    Trigger moment = moment(moments, service);
+    TestFault harm = harm(harms, moment);
+    return harm.at(moment, victims(moment, service), length(harm), random);
+  }
+
+  /** Draws a fault for a first start, where each of the moments has the same chance. */
+  Scheduled atFirstStart(Function<String, List<TestFault>> harms) {
+    List<Trigger.AtEvent> kinds = only(Trigger.AtEvent.class, calm);
+    Trigger.AtEvent moment =
+        anyUpTo(
+            any(
+                kinds.stream()
+                    .flatMap(kind -> Collections.nCopies(kind.count(), kind).stream())
+                    .toList()));
+    TestFault harm = harm(harms.apply(moment.node()), moment);
+    return harm.at(moment, List.of(moment.node()), length(harm), random);
   }
 
   private Scheduled of(Suspects.Suspect suspect) {

@@ -4,19 +4,23 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.walk.TimeText;
-import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.world.World;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.Completion;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One run of a test, as the scheduler's thread sees it: its nodes, their faults, and its end. */
@@ -29,12 +33,13 @@ final class RunningTest {
   /** How often in a row a node may crash while the test waits for it and no fault is active. */
   private static final int CRASHES_MAX = 3;
 
-  private final TestTrial trial;
+  private final TestTarget trial;
   private final TestStage stage;
   private final Runnable done;
   private final TestBed bed;
-  private final FaultPhases incidents;
-  private final IncidentDraw draw;
+  private final SearchFaults incidents;
+  private final RoleSettings settings;
+  private final OwnThreads threads;
   private final NodeLogs logs = new NodeLogs();
   private final Map<String, Role> roles = new LinkedHashMap<>();
   private final Map<String, Integer> crashes = new LinkedHashMap<>();
@@ -43,25 +48,28 @@ final class RunningTest {
   private boolean awaitsNodes;
   private boolean over;
 
-  RunningTest(TestTrial trial, TestStage stage, Runnable done) {
+  RunningTest(TestTarget trial, TestStage stage, Runnable done) {
     this.trial = trial;
     this.stage = stage;
     this.done = done;
     this.bed = stage.deployment().testBed();
-    this.incidents = new FaultPhases(stage, trial.faults().stream().map(TestFault::read).toList());
-    this.draw =
-        new IncidentDraw(
-            trial.seed(), trial.run(), sends, moments(trial.calm()), moments(trial.troubled()));
-  }
-
-  private static List<Trigger> moments(List<String> words) {
-    return words.stream().map(TestFault.READER::trigger).toList();
+    this.threads = new OwnThreads(trial.test(), bed);
+    this.incidents = new SearchFaults(trial.draw(), stage, sends, threads);
+    this.settings = new RoleSettings(trial, stage);
   }
 
   Supplier<Course> begin() {
     stage.deployment().watch(this::hear);
+    String classPath =
+        ClassPath.of(trial.classes().toArray(Path[]::new))
+            .withClassesOf(World.class)
+            .files()
+            .stream()
+            .map(Path::toString)
+            .collect(Collectors.joining(File.pathSeparator));
     bed.run(
         classes -> {
+          System.setProperty("java.class.path", classPath);
           Runnable ending =
               trial
                   .test()
@@ -72,8 +80,8 @@ final class RunningTest {
         });
     stage.after(SUPERVISOR_NANOS, this::supervise);
     stage.after(
-        trial.limitNanos(),
-        () -> fail(TestFailure.ofEndless(TimeText.of(trial.limitNanos()), bed.threads())));
+        stage.limitNanos(),
+        () -> fail(TestFailure.ofEndless(TimeText.of(stage.limitNanos()), bed.threads())));
     return incidents::course;
   }
 
@@ -106,36 +114,58 @@ final class RunningTest {
     if (event.kind() == ProgramEvent.Kind.LOG) {
       logs.add(event.host(), event.subject());
     }
-    return incidents.hear(sends.routed(event));
+    return incidents.hear(event);
   }
 
-  void start(Role role, Runnable then) {
+  void start(Role usual, Runnable then) {
+    Role role = settings.applied(usual);
+    List<String> nodes = role.nodeNames();
     bed.start(role);
     role.nodeNames().forEach(node -> roles.put(node, role));
     stage.record(
         new Operation(TestOutcome.START, role.name(), null), Completion.ok(role.nodeNames()));
-    awaitReady(role.nodeNames(), then);
+    incidents.beginStart(nodes);
+    // After a fault, the nodes get their full time again.
+    await(
+        nodes,
+        unready ->
+            incidents.endStart(
+                nodes,
+                wasHit -> {
+                  if (wasHit) {
+                    stage.deployment().retransmit();
+                    awaitReady(nodes, then);
+                  } else {
+                    goOn(nodes, unready, then);
+                  }
+                }));
   }
 
   void awaitReady(List<String> nodes, Runnable then) {
-    long limit =
-        nodes.stream()
-            .mapToLong(node -> roles.get(node).target().startLimit().toNanos())
-            .max()
-            .orElse(0);
+    await(nodes, unready -> goOn(nodes, unready, then));
+  }
+
+  private void await(List<String> nodes, Consumer<Map<String, String>> then) {
     crashes.clear();
     awaitsNodes = true;
-    Consumer<Map<String, String>> afterWaiting =
-        unready -> {
-          if (unready.isEmpty()) {
-            awaitsNodes = false;
-            restartCrashed();
-            then.run();
-          } else {
-            failAsUnready(unready, limit);
-          }
-        };
-    stage.after(FIRST_LOOK_NANOS, () -> stage.awaitReady(nodes, limit, afterWaiting));
+    stage.after(FIRST_LOOK_NANOS, () -> stage.awaitReady(nodes, startLimit(nodes), then));
+  }
+
+  private long startLimit(List<String> nodes) {
+    return nodes.stream()
+        .mapToLong(node -> roles.get(node).target().startLimit().toNanos())
+        .max()
+        .orElse(0);
+  }
+
+  private void goOn(List<String> nodes, Map<String, String> unready, Runnable then) {
+    if (unready.isEmpty()) {
+      awaitsNodes = false;
+      restartCrashed();
+      then.run();
+    } else {
+      failAsUnready(unready, startLimit(nodes));
+    }
   }
 
   private void failAsUnready(Map<String, String> unready, long limitNanos) {
@@ -147,12 +177,12 @@ final class RunningTest {
   }
 
   void allowFaults(List<TestFault> harms, List<List<String>> services) {
-    incidents.open(trial.calm().isEmpty() ? List.of() : draw.of(harms, services));
+    incidents.allow(harms, services);
   }
 
   void heal(Runnable then) {
     List<String> nodes = List.copyOf(roles.keySet());
-    incidents.close(
+    incidents.heal(
         () -> {
           stage.faults().release(nodes, nodes, () -> {});
           stage.faults().back(nodes, stage.deployment()::retransmit);
@@ -162,6 +192,11 @@ final class RunningTest {
   }
 
   private void supervise() {
+    if (!over && System.currentTimeMillis() > trial.draw().untilMillis()) {
+      over = true;
+      stage.record(new Operation(TestOutcome.ABANDON, null, null), Completion.ok(null));
+      done.run();
+    }
     restartCrashed();
     stage.after(SUPERVISOR_NANOS, this::supervise);
   }
@@ -202,6 +237,13 @@ final class RunningTest {
   }
 
   private void fail(TestFailure failure) {
+    if (!over) {
+      List<String> waits =
+          Stream.concat(roles.keySet().stream(), Stream.of(TestBed.HOST))
+              .flatMap(node -> threads.waits(node).stream())
+              .toList();
+      stage.record(new Operation(TestOutcome.THREADS, null, null), Completion.ok(waits));
+    }
     List<String> value =
         Stream.concat(Stream.of(failure.kind()), failure.stack().stream()).toList();
     end(Completion.fail(value, failure.message()));

@@ -1,6 +1,9 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,6 +17,8 @@ import java.util.function.UnaryOperator;
 final class Sends {
   private static final String TO = " to ";
   private static final String AFTER = " after ";
+
+  private static final String STARTING = " while starting";
 
   private record Sender(String node, String thread) {}
 
@@ -55,5 +60,33 @@ final class Sends {
   /** Returns whether sends of this kind go to the service of a node. */
   boolean reaches(EventKind send, String node) {
     return (send.pattern() + " ").contains(TO + serviceOfNode.apply(node) + " ");
+  }
+
+  /** Returns a routed send as one of its node's first start, if it goes to another service. */
+  Optional<ProgramEvent> ofFirstStart(ProgramEvent event) {
+    return event
+        .peer()
+        .filter(
+            peer ->
+                !peer.equals(TestBed.HOST)
+                    && !serviceOfNode.apply(peer).equals(serviceOfNode.apply(event.host())))
+        .map(
+            peer ->
+                new ProgramEvent(
+                    event.host(),
+                    event.after(),
+                    event.kind(),
+                    event.subject() + STARTING,
+                    event.peer()));
+  }
+
+  static boolean isOfFirstStart(Trigger trigger) {
+    return trigger instanceof Trigger.AtEvent at
+        && at.kind().action() == ProgramEvent.Kind.SEND
+        && at.kind().pattern().endsWith(STARTING);
+  }
+
+  static boolean isOfFirstStart(WalkStep.Scheduled line) {
+    return line.trigger().filter(Sends::isOfFirstStart).isPresent();
   }
 }

@@ -2,18 +2,22 @@ package dev.ordeal.harness.world.run;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.jvm.SdkAssertions;
+import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.history.Event;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sums up a test's passing runs: their moments, faults and assertions. */
 final class Tally {
@@ -23,12 +27,29 @@ final class Tally {
   private final Map<String, Integer> faults = new TreeMap<>();
   private final SortedMap<String, Boolean> reached = new TreeMap<>();
   private final Set<String> notes = new LinkedHashSet<>();
+  private final List<Trigger> ofStarts = new ArrayList<>();
+  private final Map<String, List<TestFault>> allowed = new TreeMap<>();
   private int seeds;
+  private int mutations;
+  private int varied;
 
-  void add(SimulatedTrial run) {
+  void add(SeedPath path, SimulatedTrial run) {
+    mutations += path.changes().isEmpty() ? 0 : 1;
+    varied += TestOutcome.texts(run.history(), TestOutcome.SET).isEmpty() ? 0 : 1;
+    for (Event event : TestOutcome.completed(run.history(), TestOutcome.ALLOW)) {
+      List<TestFault> harms =
+          Stream.of(event.operation().key().split(",", -1)).map(TestFault::new).toList();
+      ((List<?>) event.operation().value())
+          .forEach(node -> allowed.putIfAbsent(node.toString(), harms));
+    }
     List<String> moments = calm.isEmpty() ? calm : troubled;
     for (String moment : run.course().eventKinds()) {
-      if (kinds.add(moment.replaceFirst("[\\d.]+s?$", ""))) {
+      if (TestFault.READER.trigger(moment) instanceof Trigger.AtEvent at
+          && Sends.isOfFirstStart(at)) {
+        if (seeds == 0 && allowed.containsKey(at.node())) {
+          ofStarts.add(at);
+        }
+      } else if (kinds.add(kind(moment))) {
         moments.add(moment);
       }
     }
@@ -36,16 +57,28 @@ final class Tally {
         .steps()
         .forEach(
             step ->
-                faults.merge(
-                    StepText.of(TestFault.read(step.line()).action()).split(" ", 2)[0],
-                    1,
-                    Integer::sum));
+                faults.merge(TestFault.of(TestFault.read(step.line())).word(), 1, Integer::sum));
     for (Event event : TestOutcome.completed(run.history(), TestOutcome.SOMETIMES)) {
       reached.merge(
           event.operation().key(), (Boolean) event.operation().value(), Boolean::logicalOr);
     }
     TestOutcome.texts(run.history(), TestOutcome.NOTES).forEach(this::note);
     seeds++;
+  }
+
+  /** Returns a moment without its count or time. */
+  static String kind(String moment) {
+    return moment.replaceFirst("[\\d.]+s?$", "");
+  }
+
+  /** Draws a fault for the first start of a node that the test lets faults hit later. */
+  Optional<String> faultAtFirstStart(long seed) {
+    return ofStarts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            StepText.of(
+                new IncidentDraw(seed, 0, new Sends(node -> node), ofStarts, List.of())
+                    .atFirstStart(allowed::get)));
   }
 
   void note(String sentence) {
@@ -84,6 +117,11 @@ final class Tally {
                 all == 0
                     ? "no fault of the search: the test allows none."
                     : Phrases.count(all, "fault") + each));
+    if (mutations + varied > 0) {
+      lines.add(
+          "Of these runs, %s mutated an earlier one, and %s had drawn settings."
+              .formatted(mutations, varied));
+    }
     lines.addAll(notes);
     lines.addAll(SdkAssertions.inWords(reached));
     return String.join("\n", lines);

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.world.run;
 
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;
@@ -9,6 +10,7 @@ import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
+import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.List;
@@ -43,6 +45,11 @@ record TestFault(String word) {
     return new TestFault(word);
   }
 
+  /** Returns the kind of a line. */
+  static TestFault of(Scheduled line) {
+    return new TestFault(StepText.of(line.action()).split(" ", 2)[0]);
+  }
+
   /** Returns the line of this fault; a reset has no length. */
   Scheduled at(Trigger trigger, List<String> victims, OptionalLong nanos, RandomGenerator random) {
     WalkStep action;
@@ -51,8 +58,9 @@ record TestFault(String word) {
           READER.read(word + " " + String.join(" ", victims) + StepText.length(nanos)).action();
     } else {
       Fault family = READER.faults().family(word);
-      action =
-          new WalkStep.Inject(family, family.choose(new FaultContext(victims, Map.of()), random));
+      FaultInjection chosen = family.choose(new FaultContext(victims, Map.of()), random);
+      // Reading it back refuses a fault that no scenario could repeat.
+      action = new WalkStep.Inject(family, READER.injection(InjectionText.of(chosen)));
     }
     return new Scheduled(Optional.of(trigger), action, nanos);
   }

@@ -70,16 +70,27 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
    * of a class in {@code kotlin}.
    */
   List<String> assertions() {
+    return List.of("-ea:" + organisation() + "...", "-ea:kotlin...");
+  }
+
+  /** Returns the first two names of its package. */
+  String organisation() {
     List<String> names = List.of(type.split("\\.", -1));
-    String own = String.join(".", names.subList(0, Math.min(2, names.size() - 1)));
-    return List.of("-ea:" + own + "...", "-ea:kotlin...");
+    return String.join(".", names.subList(0, Math.min(2, names.size() - 1)));
+  }
+
+  /** Returns the properties without a secret, as {@code name=value}. */
+  List<String> shownProperties() {
+    return properties.entrySet().stream()
+        .filter(each -> !hasSecret(each))
+        .map(each -> each.getKey() + "=" + each.getValue())
+        .toList();
   }
 
   /** Returns these properties as {@code -D} options, except those with a secret. */
   String options() {
-    return properties.entrySet().stream()
-        .filter(each -> !hasSecret(each))
-        .map(each -> " " + Shell.quoted("-D" + each.getKey() + "=" + each.getValue()))
+    return shownProperties().stream()
+        .map(each -> " " + Shell.quoted("-D" + each))
         .collect(Collectors.joining());
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
@@ -15,6 +16,21 @@ final class TestOutcome implements Checker {
 
   /** The operation that starts a role; its value has the nodes. */
   static final String START = "start";
+
+  /** Its value has the settings that were drawn for a role. */
+  static final String SET = "set";
+
+  /** Its key has the faults that the test allows, and its value the nodes that they may hit. */
+  static final String ALLOW = "allow";
+
+  /** Its key is the line of a fault that lands, and its value says where the application stands. */
+  static final String FAULT = "fault";
+
+  /** Its value says for what threads wait when the test fails. */
+  static final String THREADS = "threads";
+
+  /** Takes the place of the end, if the budget of the search ends the run. */
+  static final String ABANDON = "abandon";
 
   /** Its key is an assertion that must hold at some time, and its value whether it did. */
   static final String SOMETIMES = "sometimes";
@@ -44,7 +60,11 @@ final class TestOutcome implements Checker {
     }
     return end.get().type() == EventType.OK
         ? new Verdict.Valid("The test passed.", Findings.NONE, List.of())
-        : new Verdict.Invalid(end.get().error());
+        : new Verdict.Invalid(
+            end.get().error(),
+            Findings.NONE,
+            null,
+            new Anomaly(texts(history, END).get(0).strip(), end.get().error(), List.of()));
   }
 
   static List<Event> completed(History history, String function) {

@@ -4,26 +4,32 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
-import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.walk.StepText;
-import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.history.Event;
+import dev.ordeal.report.RunDirectory;
 import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 
 /** Searches a simulation test for a failure, and puts the result into words for JUnit. */
 public final class TestSearch {
@@ -31,7 +37,7 @@ public final class TestSearch {
   /** The property that lists the faults of a single run. */
   public static final String FAULTS_PROPERTY = "ordeal.faults";
 
-  private static final String NONE = "none";
+  private static final long PROGRESS_SECONDS = 15;
 
   /**
    * What to run.
@@ -59,52 +65,108 @@ public final class TestSearch {
   private final TrialSimulator simulator;
   private final TrialListener listener;
 
+  private final TestTarget test;
+  private final TestFolder folder;
+
   private record Stored(RunOutcome outcome, TrialResult result) {}
 
-  /** The last failure that was seen. */
-  private Optional<Stored> stored = Optional.empty();
+  private final Map<SeedPath, Stored> stored = new ConcurrentHashMap<>();
+  private final long begunNanos = System.nanoTime();
+  private long toldSeconds;
 
   /**
    * Prepares a search.
    *
-   * @param listener hears of the run that is stored
+   * @param listener hears of the runs that are stored
    */
   public TestSearch(Request request, TrialSimulator simulator, TrialListener listener) {
     this.request = request;
     this.simulator = simulator;
     this.listener = listener;
+    this.test = TestTarget.of(request.test());
+    TrialPlan any = test.plan(request, request.firstSeed());
+    this.folder = new TestFolder(any.store().resolve(any.name()), test);
   }
 
-  /** Searches until a seed fails or the budget is used. */
+  /** Searches in one thread, until a seed fails or the budget is used. */
   public Outcome run() {
-    TestStrategy strategy = new TestStrategy(request);
-    Explorer.Bounds bounds =
-        new Explorer.Bounds(request.firstSeed(), request.seeds(), Durations.LONGEST, 1, 1);
+    return run(1, line -> {});
+  }
+
+  /**
+   * Searches with several runs at a time.
+   *
+   * @param progress gets a line now and then
+   */
+  public Outcome run(int threads, Consumer<String> progress) {
+    try {
+      Optional<TestRecipe> saved = folder.saved();
+      TestStrategy strategy = new TestStrategy(request, test, folder, saved);
+      try {
+        return search(strategy, saved.isPresent() ? 2 : 1, threads, progress);
+      } catch (TrialException e) {
+        return notSimulated(
+            e,
+            strategy.lastSeed(),
+            request.command().apply(request.firstSeed())
+                + request.test().options()
+                + request.test().omitted());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new Outcome(
+            false, "The search was interrupted at seed " + strategy.lastSeed() + ".");
+      }
+    } catch (IOException e) {
+      return new Outcome(false, e.getMessage());
+    }
+  }
+
+  private Outcome search(TestStrategy strategy, int alone, int threads, Consumer<String> progress)
+      throws TrialException, InterruptedException, IOException {
+    ExplorationProgress done = explore(strategy, alone, 1, progress);
+    String which = strategy.runs() == 0 ? "saved in " + folder.failure() : "run 1 of the search";
+    if (done.findings().isEmpty() && request.seeds() > 1) {
+      done = explore(strategy, request.seeds() - 1, threads, progress);
+      which =
+          "run %s of the search"
+              .formatted(
+                  1 + done.findings().stream().mapToLong(Finding::afterSeeds).min().orElse(0));
+    }
+    return done.findings().isEmpty()
+        ? strategy.outcome(done.newClassesSince())
+        : shrunk(done.findings().get(0), which);
+  }
+
+  private ExplorationProgress explore(
+      TestStrategy strategy, int runs, int threads, Consumer<String> progress)
+      throws TrialException, InterruptedException {
     SearchListener storing =
         new SearchListener() {
           @Override
-          public Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
-              throws TrialException {
-            stored = Optional.of(new Stored(failed, store(failed)));
-            return stored.map(Stored::result);
+          public synchronized Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
+              throws TrialException, IOException {
+            progress.accept("seed %s failed; repeating and shrinking it".formatted(path));
+            folder.save(failed.scenario());
+            stored.put(path, store(failed));
+            return Optional.of(stored.get(path).result());
           }
         };
-    try {
-      ExplorationProgress progress =
-          new Explorer(strategy, bounds, simulator)
-              .telling(storing)
-              .until(any -> strategy.isEnough())
-              .run(each -> {});
-      return progress.findings().isEmpty()
-          ? strategy.outcome(progress.newClassesSince())
-          : shrunk(progress.findings().get(0), stored.orElseThrow());
-    } catch (TrialException e) {
-      return notSimulated(
-          e, strategy.lastSeed(), command(request.firstSeed()) + request.test().omitted());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new Outcome(false, "The search was interrupted at seed " + strategy.lastSeed() + ".");
-    }
+    return new Explorer(
+            strategy,
+            new Explorer.Bounds(request.firstSeed(), runs, Durations.LONGEST, 1, threads),
+            simulator)
+        .telling(storing)
+        .until(any -> strategy.isEnough())
+        .run(
+            any -> {
+              long seconds = Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds();
+              if (seconds >= toldSeconds + PROGRESS_SECONDS) {
+                toldSeconds = seconds;
+                progress.accept(
+                    "in run %s of %s after %s s"
+                        .formatted(strategy.runs(), request.seeds(), seconds));
+              }
+            });
   }
 
   /**
@@ -114,117 +176,125 @@ public final class TestSearch {
    * @throws IllegalArgumentException with one line, if they cannot be read
    */
   public Outcome repeat(String faults) {
-    List<String> lines =
-        faults.strip().equals(NONE)
-            ? List.of()
-            : Stream.of(faults.split(";", -1)).map(TestFault::read).map(StepText::of).toList();
-    TestTrial trial = trial(request.firstSeed(), lines);
+    TestRecipe given = TestRecipe.read(request.firstSeed(), faults);
+    Scenario scenario = given.scenario(test, request);
     try {
-      SimulatedTrial run = trial.run(request.named(), simulator);
+      SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
       Optional<TestSkipped> skipped = TestSkipped.of(run);
       if (skipped.isPresent()) {
         throw skipped.get();
       }
-      return run.verdict().status() == Verdict.Status.VALID
-          ? new Outcome(
-              true,
-              "Passed with seed %s and the faults that were given: %s."
-                  .formatted(trial.seed(), faults))
-          : failure(store(trial, run), lines, "");
-    } catch (TrialException e) {
-      return notSimulated(e, trial.seed(), command(trial));
+      if (run.verdict().status() == Verdict.Status.VALID) {
+        return new Outcome(
+            true,
+            "Passed with seed %s and the faults that were given: %s."
+                .formatted(given.seed(), faults));
+      }
+      return failure(store(RunOutcome.of(scenario.plan(), run)), "", List.of());
+    } catch (TrialException | IOException e) {
+      return notSimulated(e, given.seed(), given.command(request));
     }
   }
 
-  /** Returns the run of a seed with these faults and no others. */
-  private TestTrial trial(long seed, List<String> faults) {
-    return new TestTrial(
-        request.test(),
-        seed,
-        0,
-        request.timeLimit().toNanos(),
-        faults,
-        List.of(),
-        List.of(),
-        List.of());
+  /** Repeats a failed run as a scenario, with new classes and a report. */
+  private Stored store(RunOutcome failed) throws TrialException {
+    Scenario scenario = failed.scenario();
+    TrialPlan plan =
+        scenario.plan().change().origin(TestRecipe.of(scenario).command(request)).plan();
+    return new Stored(
+        failed,
+        ScenarioTrial.store(
+            scenario.with(plan), simulator, listener, failed.run().map(SimulatedTrial::trace)));
   }
 
-  private TrialResult store(RunOutcome failed) throws TrialException {
-    return store(trial(failed.plan().seed(), faults(failed)), failed.run().orElseThrow());
-  }
-
-  /** Repeats a failed run with new classes and a report. */
-  private TrialResult store(TestTrial given, SimulatedTrial failed) throws TrialException {
-    TestTrial trial =
-        given.with(given.faults(), TestOutcome.texts(failed.history(), TestOutcome.START));
-    TrialSimulator.Scripted scripted = trial.scripted(request.named().origin(command(trial)));
-    return simulator.storeAgain(
-        scripted, TestTrial.Reader.class, trial::text, listener, failed.trace());
-  }
-
-  private Outcome shrunk(Finding finding, Stored whole) throws TrialException {
-    long seed = finding.path().seed();
+  private Outcome shrunk(Finding finding, String which) throws TrialException, IOException {
+    Stored whole = stored.get(finding.path());
     if (whole.result().verdict().status() == Verdict.Status.VALID) {
       return new Outcome(
           false,
           "%s\nSeed %s failed so, but passed when it ran again: the test is not repeatable.\nReport: %s"
-              .formatted(finding.failure().words(), seed, whole.result().run().report()));
+              .formatted(
+                  finding.failure().words(), finding.path().seed(), whole.result().run().report()));
     }
-    List<String> all = faults(whole.outcome());
-    String which = " (run " + finding.afterSeeds() + " of the search";
-    if (!finding.failure().cause().equals(TestTrial.NO_VERDICT)) {
-      RunOutcome fewest =
-          Shrinker.fewestLines(
-              all.stream().<WalkStep>map(TestFault::read).toList(),
-              whole.outcome(),
-              Shrinker.Limits.of(request.budget(), 1),
-              lines ->
-                  plan ->
-                      trial(seed, lines.steps().stream().map(StepText::of).toList())
-                          .run(request.named(), finding.quickest(simulator)));
-      if (faults(fewest).size() < all.size()) {
-        TrialResult result = store(fewest);
-        if (result.verdict().status() == Verdict.Status.INVALID) {
-          return failure(result, faults(fewest), which + ", shrunk from " + all.size() + ")");
-        }
-      }
+    TestRecipe all = TestRecipe.of(whole.outcome().scenario());
+    if (finding.failure().cause().equals(TestStrategy.NO_VERDICT)
+        || (all.faults().isEmpty() && all.varied().isEmpty())) {
+      return failure(whole, " (" + which + ")", List.of());
     }
-    return failure(whole.result(), all, which + ")");
+    long begun = System.nanoTime();
+    TrialSimulator quick = finding.quickest(simulator);
+    Optional<Shrinker.Shrunk> fewest =
+        Shrinker.shrink(
+                whole.outcome(), Shrinker.Limits.of(request.budget(), 1), quick, quick, each -> {})
+            .filter(each -> !TestRecipe.of(each.scenario()).equals(all));
+    Stored shortest = fewest.isPresent() ? store(fewest.get().outcome()) : whole;
+    Stored best = shortest.result().verdict().status() == Verdict.Status.INVALID ? shortest : whole;
+    Scenario scenario = best.outcome().scenario();
+    folder.save(scenario);
+    String from =
+        TestRecipe.of(scenario).faults().size() < all.faults().size()
+            ? ", shrunk from " + all.faults().size()
+            : "";
+    return failure(
+        best,
+        " (" + which + from + ")",
+        suspects(
+            best.result().run(), scenario, request.budget().minusNanos(System.nanoTime() - begun)));
   }
 
-  private static List<String> faults(RunOutcome outcome) {
-    return outcome.run().orElseThrow().course().steps().stream().map(Course.Taken::line).toList();
+  /** Adds the suspects to the report, and returns the first in words. */
+  private List<String> suspects(RunDirectory run, Scenario scenario, Duration left)
+      throws IOException {
+    if (left.isNegative()) {
+      return List.of("Note: The budget left no time to look for suspects.");
+    }
+    try {
+      return new Explainer(run, scenario, simulator)
+          .explain(left).first().stream()
+              .limit(1)
+              .map(
+                  each ->
+                      "First suspect in the logs: %s %.200s"
+                          .formatted(each.line().node(), each.line().text()))
+              .toList();
+    } catch (TrialException e) {
+      return List.of("Note: The report has no suspects: " + e.getMessage());
+    }
   }
 
-  private String command(long seed) {
-    return request.command().apply(seed) + request.test().options();
-  }
-
-  private String command(TestTrial trial) {
-    String faults = trial.faults().isEmpty() ? NONE : String.join("; ", trial.faults());
-    return command(trial.seed())
-        + " -D"
-        + FAULTS_PROPERTY
-        + "="
-        + Shell.quoted(faults)
-        + request.test().omitted();
-  }
-
-  private static Outcome failure(TrialResult result, List<String> faults, String note) {
-    StringBuilder words = new StringBuilder(result.verdict().reason());
-    TestOutcome.texts(result.history(), TestOutcome.END).stream()
+  private Outcome failure(Stored failed, String which, List<String> more) throws IOException {
+    SimulatedTrial run = failed.outcome().run().orElseThrow();
+    TrialResult result = failed.result();
+    // The stored run has only the faults that landed, so it cannot tell of one that did not.
+    Verdict verdict =
+        result.verdict().status() == Verdict.Status.VALID ? run.verdict() : result.verdict();
+    List<String> lines = new ArrayList<>(List.of(verdict.reason()));
+    TestOutcome.texts(run.history(), TestOutcome.END).stream()
         .skip(1)
-        .forEach(frame -> words.append("\n\tat ").append(frame));
-    words.append("\nSeed ").append(result.plan().seed()).append(note);
-    words.append(faults.isEmpty() ? ", without a fault of the search." : ", with these faults:");
-    faults.forEach(line -> words.append("\n  ").append(line));
-    result.remarks().forEach(remark -> words.append("\nNote: ").append(remark));
-    words.append("\nTo run it again: ").append(result.plan().command());
-    words.append("\nReport: ").append(result.run().report());
-    return new Outcome(false, words.toString());
+        .forEach(frame -> lines.add("\tat " + frame));
+    List<Event> faults = TestOutcome.completed(run.history(), TestOutcome.FAULT);
+    lines.add(
+        "Seed "
+            + result.plan().seed()
+            + which
+            + (faults.isEmpty() ? ", without a fault of the search." : ", with these faults:"));
+    for (Event fault : faults) {
+      lines.add("  " + fault.operation().key());
+      ((List<?>) fault.operation().value()).forEach(place -> lines.add("    " + place));
+    }
+    TestOutcome.texts(run.history(), TestOutcome.SET)
+        .forEach(each -> lines.add("With the drawn setting " + each));
+    TestOutcome.texts(run.history(), TestOutcome.THREADS)
+        .forEach(each -> lines.add("At the end, " + each));
+    lines.addAll(more);
+    result.remarks().forEach(remark -> lines.add("Note: " + remark));
+    lines.add("To run it again: " + result.plan().command());
+    lines.add("Without JUnit: " + folder.replayCommand(result.run()));
+    lines.add("Report: " + result.run().report());
+    return new Outcome(false, String.join("\n", lines));
   }
 
-  private static Outcome notSimulated(TrialException e, long seed, String command) {
+  private static Outcome notSimulated(Exception e, long seed, String command) {
     return new Outcome(
         false,
         "Seed %s could not be simulated: %s\nTo run it again: %s"

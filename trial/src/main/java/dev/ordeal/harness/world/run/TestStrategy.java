@@ -1,70 +1,201 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Strategy;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.walk.TimeText;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /**
- * Chooses the runs of a test, one after the other. The first has no faults; it collects the moments
- * at which later runs inject them.
+ * Chooses the runs of a test. A saved failure comes first, and then a run without faults, which
+ * collects the moments for later faults; these two must run alone. After them every second run
+ * tries one of the {@link Suspects}, and the {@link Corpus} chooses the others.
  */
 final class TestStrategy implements Strategy {
+  /** The cause of the failure of a run that was given up. */
+  static final String NO_VERDICT = "no verdict";
+
+  /** A worker that is new takes about as long as the first run did. */
+  private static final int SLOWER_THAN_FIRST = 3;
+
+  private static final long LEAST_RUN_MILLIS = 10_000;
+  private static final long LEAST_FIRST_FAULT_MILLIS = 60_000;
+
+  /** The kinds of moments get their bits above those of the logs. */
+  private static final int KINDS = 1 << 16;
+
   private final TestSearch.Request request;
+  private final TestTarget test;
+  private final TestFolder folder;
+  private final Corpus corpus;
   private final Tally tally = new Tally();
+  private final Map<SeedPath, TestTarget> chosen = new HashMap<>();
+  private final Map<SeedPath, TestRecipe> parents = new HashMap<>();
 
   /** The assumptions that did not hold, one for each run that they ended. */
   private final List<TestSkipped> skipped = new ArrayList<>();
 
-  private long begunNanos;
+  private final List<TestRecipe> abandoned = new ArrayList<>();
+  private Optional<TestRecipe> saved;
+  private long begunMillis;
+  private long firstRunMillis;
+  private long lastSeed;
   private int runs;
 
-  TestStrategy(TestSearch.Request request) {
+  TestStrategy(
+      TestSearch.Request request, TestTarget test, TestFolder folder, Optional<TestRecipe> saved) {
     this.request = request;
+    this.test = test;
+    this.folder = folder;
+    this.saved = saved;
+    this.corpus = new Corpus(request.firstSeed() + 2, 2, List.of());
   }
 
   @Override
   public synchronized SeedPath next() {
-    runs++;
-    return SeedPath.of(lastSeed());
+    if (saved.isPresent()) {
+      return choose(
+          SeedPath.of(saved.get().seed()),
+          test.varying(saved.get().varied()).drawing(TestDraw.inheriting(saved.get().faults())));
+    }
+    int run = runs++;
+    if (run == 0) {
+      begunMillis = System.currentTimeMillis();
+      return choose(SeedPath.of(request.firstSeed()), test);
+    }
+    SeedPath path = run % 2 == 1 ? SeedPath.of(request.firstSeed() + run) : corpus.next();
+    while (!path.changes().isEmpty() && parent(path).faults().isEmpty()) {
+      path = corpus.next();
+    }
+    return choose(path, path.changes().isEmpty() ? fresh(path.seed(), run) : mutation(path, run));
+  }
+
+  private SeedPath choose(SeedPath path, TestTarget target) {
+    chosen.put(path, target);
+    lastSeed = path.seed();
+    return path;
+  }
+
+  /** Three in four of the corpus' fresh seeds also hit a first start. */
+  private TestTarget fresh(long seed, int run) {
+    Optional<String> atStart =
+        (seed - request.firstSeed()) % 8 != 0 ? tally.faultAtFirstStart(seed) : Optional.empty();
+    return test.drawing(
+        draw(TestDraw.Kind.FAULTS_AND_SETTINGS, seed, run, atStart.stream().toList()));
+  }
+
+  /** Keeps seed and settings, so the run is its parent's until a fault is added or replaced. */
+  private TestTarget mutation(SeedPath path, int run) {
+    SplittableRandom random = new SplittableRandom(path.toString().hashCode());
+    List<String> faults = new ArrayList<>(parent(path).faults());
+    if (faults.size() > 1 && random.nextBoolean()) {
+      faults.remove(random.nextInt(faults.size()));
+    }
+    return test.varying(parent(path).varied())
+        .drawing(draw(TestDraw.Kind.ONE_MORE_FAULT, random.nextLong(), run, faults));
+  }
+
+  private TestRecipe parent(SeedPath path) {
+    return parents.get(
+        new SeedPath(path.seed(), path.changes().subList(0, path.changes().size() - 1)));
+  }
+
+  private TestDraw draw(TestDraw.Kind kind, long seed, int run, List<String> inherited) {
+    return new TestDraw(kind, seed, run, tally.calm(), tally.troubled(), inherited, Long.MAX_VALUE);
   }
 
   @Override
   public synchronized Choice trial(SeedPath path) {
-    TestTrial trial =
-        new TestTrial(
-            request.test(),
-            path.seed(),
-            runs - 1,
-            request.timeLimit().toNanos(),
-            List.of(),
-            tally.calm(),
-            tally.troubled(),
-            List.of());
+    TestTarget target = chosen.remove(path);
+    TrialPlan whole = target.plan(request, path.seed());
+    if (runs <= 1) {
+      boolean keepsLogs = runs == 1;
+      return new Choice(
+          path,
+          whole,
+          simulator ->
+              plan -> judged((keepsLogs ? folder.keepingLogs(simulator) : simulator).run(plan)));
+    }
+    long least =
+        Math.max(
+            SLOWER_THAN_FIRST * firstRunMillis,
+            tally.lacksFaults() ? LEAST_FIRST_FAULT_MILLIS : LEAST_RUN_MILLIS);
+    long until =
+        Math.max(begunMillis + request.budget().toMillis(), System.currentTimeMillis() + least);
+    // The repetition of a failure must not be abandoned.
+    AtomicReference<TestTarget> next =
+        new AtomicReference<>(target.drawing(target.draw().until(until)));
     return new Choice(
-        path,
-        trial.scripted(request.named()).plan(),
-        simulator -> plan -> trial.run(request.named(), simulator));
+        path, whole, simulator -> plan -> judged(simulator.run(plan.with(next.getAndSet(target)))));
+  }
+
+  /** A run that the simulator has given up fails the test. */
+  private static SimulatedTrial judged(SimulatedTrial run) {
+    if (run.verdict().status() != Verdict.Status.UNKNOWN
+        || TestSkipped.of(run).isPresent()
+        || isAbandoned(run)) {
+      return run;
+    }
+    String reason = run.verdict().reason();
+    return run.judged(
+        new Verdict.Invalid(
+            reason, Findings.NONE, null, new Anomaly(NO_VERDICT, reason, List.of())));
+  }
+
+  private static boolean isAbandoned(SimulatedTrial run) {
+    return !TestOutcome.completed(run.history(), TestOutcome.ABANDON).isEmpty();
   }
 
   @Override
   public synchronized void learn(SeedPath path, SimulatedTrial run) {
-    TestSkipped.of(run).ifPresent(skipped::add);
-    if (run.verdict().status() == Verdict.Status.VALID) {
-      tally.add(run);
+    TestRecipe done = TestRecipe.of(path.seed(), run);
+    if (saved.isPresent()) {
+      tally.note(
+          "The saved failure ran first, and did not fail%s: %s"
+              .formatted(
+                  done.faults().containsAll(saved.get().faults())
+                      ? ""
+                      : ", but not all of its faults landed",
+                  folder.failure()));
+      saved = Optional.empty();
+      return;
     }
-    if (runs == 1) {
-      begunNanos = System.nanoTime(); // The first run also downloads and loads the classes.
+    TestSkipped.of(run).ifPresent(skipped::add);
+    if (isAbandoned(run)) {
+      abandoned.add(done);
+    }
+    if (run.verdict().status() == Verdict.Status.VALID) {
+      tally.add(path, run);
+      parents.put(path, done);
+      BitSet reached = (BitSet) run.footprint().clone();
+      run.course()
+          .eventKinds()
+          .forEach(each -> reached.set(KINDS + Math.floorMod(Tally.kind(each).hashCode(), KINDS)));
+      corpus.add(path, reached);
+    }
+    if (runs == 1) { // The first run also downloads and loads the classes.
+      firstRunMillis = System.currentTimeMillis() - begunMillis;
+      begunMillis += firstRunMillis;
     }
   }
 
   @Override
-  public synchronized int states() {
-    return tally.calm().size() + tally.troubled().size();
+  public int states() {
+    return corpus.states();
   }
 
   @Override
@@ -73,28 +204,43 @@ final class TestStrategy implements Strategy {
   }
 
   synchronized long lastSeed() {
-    return request.firstSeed() + runs - 1;
+    return lastSeed;
+  }
+
+  /** Returns how many runs have begun, besides that of a saved failure. */
+  synchronized int runs() {
+    return runs;
   }
 
   /** Returns whether the first run was skipped, or the budget is used and a fault has landed. */
   synchronized boolean isEnough() {
     return tally.seeds() == 0
         ? !skipped.isEmpty()
-        : !tally.lacksFaults() && System.nanoTime() - begunNanos >= request.budget().toNanos();
+        : !abandoned.isEmpty()
+            || (!tally.lacksFaults()
+                && System.currentTimeMillis() - begunMillis >= request.budget().toMillis());
   }
 
   /** Sums up a search without a failure. A pass needs a fault, if the test has allowed any. */
-  synchronized TestSearch.Outcome outcome(Optional<SeedPath> newClassesSince) {
+  synchronized TestSearch.Outcome outcome(Optional<SeedPath> newClassesSince) throws IOException {
     if (tally.seeds() == 0) {
       throw skipped.get(0);
     }
+    String unfinished =
+        abandoned.stream()
+            .map(
+                each ->
+                    "\nWarning: Seed %s took far longer than the first run and has no verdict; a thread may spin. To run it to its end: %s"
+                        .formatted(each.seed(), each.command(request)))
+            .collect(Collectors.joining());
     if (tally.lacksFaults()) {
       return new TestSearch.Outcome(
           false,
           "No fault landed in "
               + tally.seeds()
               + (skipped.isEmpty() ? " seeds" : " seeds whose assumptions held")
-              + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().");
+              + ", so none was tested: allow more seeds, or let the test do more between faults() and heal()."
+              + unfinished);
     }
     newClassesSince.ifPresent(
         seed ->
@@ -111,6 +257,7 @@ final class TestStrategy implements Strategy {
       tally.note(
           "Seeds that a false assumption ended, and that do not count: " + skipped.size() + ".");
     }
-    return new TestSearch.Outcome(true, tally.words(request.firstSeed()));
+    return new TestSearch.Outcome(
+        true, tally.words(request.firstSeed()) + unfinished + "\n" + folder.logsInWords());
   }
 }

@@ -1,0 +1,107 @@
+package org.example.till;
+
+import static dev.ordeal.harness.target.Server.program;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.ordeal.harness.junit.SimulationTest;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.Server;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.world.Service;
+import dev.ordeal.harness.world.World;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
+import java.util.List;
+
+/** Simulation tests that need one ability of the search each. Another test runs them. */
+public class SearchExamples {
+  private static final Server LEDGER = program(Ledger.class, "0.0.0.0", "7000").port(7000);
+
+  /** A ledger with two settings, of which the port matters. */
+  record Tunable(Settings settings) implements SearchableTarget {
+    static final Setting<Integer> PORT = new Setting<>("port", ValueType.whole(1, 9999), 7000, "");
+    static final Setting<Boolean> IDLE = new Setting<>("idle", ValueType.flag(), false, "");
+
+    @Override
+    public String name() {
+      return "tunable";
+    }
+
+    @Override
+    public String description() {
+      return "A ledger";
+    }
+
+    @Override
+    public List<Port> ports() {
+      return List.of();
+    }
+
+    @Override
+    public Target with(Settings chosen) {
+      return new Tunable(chosen);
+    }
+
+    @Override
+    public List<Variation<?>> variations() {
+      return List.of(new Variation<>(PORT, List.of(7001)), new Variation<>(IDLE, List.of(true)));
+    }
+
+    @Override
+    public Launch launch(NodeView view) {
+      return program(Ledger.class, "0.0.0.0", "" + settings.get(PORT)).launch(view);
+    }
+  }
+
+  /** Migrates once, under a lock that only its holder releases. */
+  public static final class Migrating {
+    private Migrating() {}
+
+    public static void main(String[] ledger) throws Exception {
+      while (Lines.ask(ledger[0], "list").equals("locked")) {
+        Thread.sleep(10_000);
+      }
+      Lines.ask(ledger[0], "once locked");
+      Lines.ask(ledger[0], "once released");
+      Ledger.main(new String[] {"0.0.0.0", "80"});
+    }
+  }
+
+  @SimulationTest
+  void needs_a_setting(World world) throws Exception {
+    world.start("ledger", Server.like(new Tunable(Settings.of(Tunable.PORT, Tunable.IDLE))));
+    Lines.ask("ledger:7000", "list");
+  }
+
+  @SimulationTest
+  void migrates(World world) throws Exception {
+    Service app =
+        world.start(
+            "app", program(Migrating.class, world.start("ledger", LEDGER).address()).port(80));
+    world.faults("kill", app);
+    Thread.sleep(1000);
+    world.heal();
+  }
+
+  @SimulationTest
+  void trusts_memory_and_clock(World world) throws Exception {
+    Service ledger = world.start("ledger", LEDGER);
+    Service till =
+        world.start("till", program(Till.class, "0.0.0.0", "80", ledger.address()).port(80));
+    Lines.ask(ledger.address(), "add a");
+    world.faults(System.getProperty("faults"), ledger);
+    for (int i = 0; i < 20; i++) {
+      long asked = System.currentTimeMillis();
+      assertTrue(Math.abs(Long.parseLong(Lines.ask(till.address(), "time")) - asked) < 100, "late");
+      Thread.sleep(100);
+    }
+    world.heal();
+    assertEquals("a", Lines.ask(ledger.address(), "list"));
+  }
+}

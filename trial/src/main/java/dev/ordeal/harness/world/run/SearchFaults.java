@@ -1,0 +1,160 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.ScheduledFaults;
+import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.history.Operation;
+import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.workload.Completion;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The faults that a search or a scenario injects into one run: while the test allows them, and
+ * while a role starts for the first time.
+ */
+final class SearchFaults {
+  private final TestDraw wanted;
+  private final TestStage stage;
+  private final Sends sends;
+  private final OwnThreads threads;
+  private final IncidentDraw draw;
+  private final List<Scheduled> inherited;
+  private final FaultPhases allowed;
+  private final FaultPhases starts;
+  private final Set<String> starting = new HashSet<>();
+
+  /** The name of each node's thread whose event was the last trigger. */
+  private final Map<String, String> triggering = new HashMap<>();
+
+  SearchFaults(TestDraw wanted, TestStage stage, Sends sends, OwnThreads threads) {
+    this.wanted = wanted;
+    this.stage = stage;
+    this.sends = sends;
+    this.threads = threads;
+    this.draw =
+        new IncidentDraw(
+            wanted.seed(), wanted.run(), sends, moments(wanted.calm()), moments(wanted.troubled()));
+    this.inherited = wanted.inherited().stream().map(TestFault::read).toList();
+    this.allowed =
+        new FaultPhases(
+            stage,
+            stage.given().stream().filter(line -> !Sends.isOfFirstStart(line)).toList(),
+            this::record);
+    this.starts =
+        new FaultPhases(
+            stage, stage.given().stream().filter(Sends::isOfFirstStart).toList(), this::record);
+  }
+
+  private static List<Trigger> moments(List<String> words) {
+    return words.stream().map(TestFault.READER::trigger).toList();
+  }
+
+  /** Hears an event in the thread that has it, and returns whether a fault lands there. */
+  boolean hear(ProgramEvent event) {
+    ProgramEvent routed = sends.routed(event);
+    boolean lands = allowed.hear(routed);
+    if (starting.contains(event.host())) {
+      lands |= sends.ofFirstStart(routed).map(starts::hear).orElse(false);
+    }
+    if (lands) {
+      triggering.put(
+          event.host(),
+          event.peer().isPresent() ? event.subject() : Thread.currentThread().getName());
+    }
+    return lands;
+  }
+
+  private void record(Scheduled line) {
+    List<String> places = new ArrayList<>();
+    List<String> others = new ArrayList<>(ScheduledFaults.victims(line.action()));
+    if (line.trigger().orElse(null) instanceof Trigger.AtEvent at) {
+      threads
+          .line(at.node(), triggering.get(at.node()))
+          .ifPresent(
+              place -> {
+                places.add(at.node() + " was at " + place);
+                others.remove(at.node());
+              });
+    }
+    others.forEach(node -> places.addAll(threads.lines(node)));
+    if (places.isEmpty()) { // It hits a dependency, or a thread of a library.
+      stage.deployment().cluster().nodes().forEach(node -> places.addAll(threads.lines(node)));
+      places.addAll(threads.lines(TestBed.HOST));
+    }
+    stage.record(new Operation(TestOutcome.FAULT, StepText.of(line), null), Completion.ok(places));
+  }
+
+  void beginStart(List<String> nodes) {
+    starting.addAll(nodes);
+    starts.open(inherited.stream().filter(Sends::isOfFirstStart).toList());
+  }
+
+  /** Goes on when the faults of a first start have ended, and tells whether any start had one. */
+  void endStart(List<String> nodes, Consumer<Boolean> then) {
+    nodes.forEach(starting::remove);
+    if (starting.isEmpty()) {
+      starts.close(() -> then.accept(starts.landed() > 0));
+    } else {
+      then.accept(starts.landed() > 0);
+    }
+  }
+
+  void allow(List<TestFault> harms, List<List<String>> services) {
+    List<String> nodes = services.stream().flatMap(List::stream).toList();
+    stage.record(
+        new Operation(
+            TestOutcome.ALLOW,
+            harms.stream().map(TestFault::word).collect(Collectors.joining(",")),
+            null),
+        Completion.ok(nodes));
+    List<Scheduled> drawn =
+        switch (wanted.calm().isEmpty() ? TestDraw.Kind.NOTHING : wanted.kind()) {
+          case NOTHING -> List.of();
+          case ONE_MORE_FAULT -> List.of(draw.oneMore(harms, services));
+          case FAULTS_AND_SETTINGS -> draw.of(harms, services);
+        };
+    Stream<Scheduled> kept =
+        inherited.stream()
+            .filter(
+                line ->
+                    !Sends.isOfFirstStart(line)
+                        && harms.contains(TestFault.of(line))
+                        && nodes.containsAll(ScheduledFaults.victims(line.action())));
+    allowed.open(Stream.concat(kept, drawn.stream()).toList());
+  }
+
+  void heal(Runnable then) {
+    allowed.close(then);
+  }
+
+  Course course() {
+    Course first = starts.course();
+    Course later = allowed.course();
+    return new Course(
+        List.of(),
+        Stream.concat(first.doubts().stream(), later.doubts().stream()).toList(),
+        Stream.concat(first.steps().stream(), later.steps().stream())
+            .sorted(Comparator.comparingLong(Course.Taken::atNanos))
+            .toList(),
+        Stream.concat(
+                moments(first.eventKinds()).stream()
+                    .filter(Sends::isOfFirstStart)
+                    .map(Trigger::words),
+                later.eventKinds().stream())
+            .toList(),
+        List.of());
+  }
+}

@@ -1,0 +1,94 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.ScheduledFaults;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What repeats a run of a test in JUnit, which knows the rest of its scenario.
+ *
+ * @param varied as in {@link TestTarget}
+ */
+record TestRecipe(long seed, List<String> varied, List<String> faults) {
+  private static final String NONE = "none";
+  private static final String SET = "set ";
+
+  static TestRecipe of(long seed, SimulatedTrial run) {
+    return new TestRecipe(
+        seed,
+        TestOutcome.texts(run.history(), TestOutcome.SET),
+        run.course().steps().stream().map(Course.Taken::line).toList());
+  }
+
+  static TestRecipe of(Scenario scenario) {
+    return new TestRecipe(
+        scenario.plan().seed(),
+        ((TestTarget) scenario.plan().target()).varied(),
+        scenario.steps().stream()
+            .filter(WalkStep.Scheduled.class::isInstance)
+            .map(StepText::of)
+            .toList());
+  }
+
+  /**
+   * Reads the value of {@code -Dordeal.faults}.
+   *
+   * @throws IllegalArgumentException with one line that says what would be right
+   */
+  static TestRecipe read(long seed, String text) {
+    List<String> varied = new ArrayList<>();
+    List<String> faults = new ArrayList<>();
+    for (String part : text.split(";", -1)) {
+      String line = part.strip();
+      if (line.matches(SET + RoleSettings.FORM)) {
+        varied.add(line.substring(SET.length()));
+      } else if (!line.equals(NONE)) {
+        faults.add(StepText.of(TestFault.read(line)));
+      }
+    }
+    return new TestRecipe(seed, varied, faults);
+  }
+
+  String command(TestSearch.Request request) {
+    String lines =
+        Stream.concat(varied.stream().map(SET::concat), faults.stream())
+            .collect(Collectors.joining("; "));
+    return "%s%s -D%s=%s%s"
+        .formatted(
+            request.command().apply(seed),
+            request.test().options(),
+            TestSearch.FAULTS_PROPERTY,
+            Shell.quoted(lines.isEmpty() ? NONE : lines),
+            request.test().omitted());
+  }
+
+  /** Returns its scenario, whose target knows only the nodes that the faults name. */
+  Scenario scenario(TestTarget test, TestSearch.Request request) {
+    List<WalkStep> steps = new ArrayList<>();
+    Set<String> nodes = new TreeSet<>();
+    for (String line : faults) {
+      WalkStep.Scheduled fault = TestFault.read(line);
+      steps.add(fault);
+      nodes.addAll(ScheduledFaults.victims(fault.action()));
+      if (fault.trigger().orElse(null) instanceof Trigger.AtEvent at) {
+        nodes.add(at.node());
+      }
+    }
+    TestTarget target =
+        new TestTarget(test.test(), test.classPath(), List.copyOf(nodes), varied, TestDraw.NONE);
+    return new Scenario(target.plan(request, seed), List.of(), List.of(), Optional.empty())
+        .withSteps(steps);
+  }
+}

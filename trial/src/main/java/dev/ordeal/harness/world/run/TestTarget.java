@@ -1,0 +1,222 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.SelfDriven;
+import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Server;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.history.History;
+import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * A test as the target of a trial, which gives it a history, logs, a scenario and a report. A
+ * worker gets all components, and a scenario only the {@link #settings}.
+ *
+ * @param classPath the jars and folders of its project
+ * @param nodes the nodes that an earlier run started; scenario and report need their names
+ * @param varied the settings of its roles that a search has drawn, as {@code kafka.roll=100}
+ */
+record TestTarget(
+    TestMethod test, List<String> classPath, List<String> nodes, List<String> varied, TestDraw draw)
+    implements SelfDriven {
+  private static final Setting<String> TEST =
+      new Setting<>(
+          "test",
+          ValueType.of(
+              "CLASS#METHOD", text -> text.matches("[^#]+#[^#]+") ? text : null, text -> text),
+          "CLASS#METHOD",
+          "the test");
+  private static final Setting<List<String>> NODES =
+      list("starts", "NODE", "\\S+", "the nodes that it starts");
+  private static final Setting<List<String>> VARIED =
+      list("set", "ROLE.SETTING=VALUE", RoleSettings.FORM, "settings of what it starts");
+  private static final Setting<List<String>> PROPERTIES =
+      list("properties", "NAME=VALUE", "(?s)[^=]+=.*", "its system properties");
+
+  private static Setting<List<String>> list(
+      String name, String label, String form, String description) {
+    ValueType<List<String>> type =
+        new ValueType<>(
+            label,
+            "a list such as [\"" + label + "\"]",
+            text -> List.of(text.split(",", -1)),
+            json -> json instanceof List<?> all ? all.stream().map(String::valueOf).toList() : null,
+            all -> String.join(",", all),
+            all -> all,
+            all -> all.stream().allMatch(each -> each.matches(form)));
+    return new Setting<>(name, type, List.of(), description);
+  }
+
+  /** Returns a test of this JVM, or of the class path that the command line was given. */
+  static TestTarget of(TestMethod test) {
+    String given = System.getProperty(UserClassPath.FILES_PROPERTY);
+    List<String> classPath =
+        given == null
+            ? Server.projectClassPath().entries().stream()
+                .map(each -> each.toAbsolutePath().toString())
+                .toList()
+            : List.of(given.split(File.pathSeparator, -1));
+    return new TestTarget(test, classPath, List.of(), List.of(), TestDraw.NONE);
+  }
+
+  TestTarget drawing(TestDraw other) {
+    return new TestTarget(test, classPath, nodes, varied, other);
+  }
+
+  TestTarget varying(List<String> others) {
+    return new TestTarget(test, classPath, nodes, others, draw);
+  }
+
+  /**
+   * Returns the plan of a seed. The asserts of a dependency say nothing about the application, so
+   * they are off.
+   */
+  TrialPlan plan(TestSearch.Request request, long seed) {
+    Map<String, Object> fixed =
+        Map.of("asserts", false, "shortcuts", false, "steps", ProgramWorld.DEFAULT.steps());
+    return request
+        .named()
+        .target(this)
+        .on(SimEnvironment.drawnForPrograms(new SplittableRandom(seed)).with(fixed))
+        .workload(new TestWorkload())
+        .nemesis(NemesisPlan.random(WalkText.WALK, TestFault.READER.faults().known()))
+        .clients(1)
+        .timeLimit(request.timeLimit())
+        .seed(seed)
+        .plan();
+  }
+
+  @Override
+  public Settings settings() {
+    return Settings.of(TEST, NODES, VARIED, PROPERTIES)
+        .with(TEST, test.type() + "#" + test.method())
+        .with(NODES, nodes)
+        .with(VARIED, varied)
+        .with(PROPERTIES, test.shownProperties());
+  }
+
+  @Override
+  public Target with(Settings chosen) {
+    String[] name = chosen.get(TEST).split("#", 2);
+    SortedMap<String, String> properties = new TreeMap<>(test.properties());
+    chosen.get(PROPERTIES).stream()
+        .map(each -> each.split("=", 2))
+        .forEach(pair -> properties.put(pair[0], pair[1]));
+    return new TestTarget(
+        new TestMethod(name[0], name[1], properties),
+        classPath,
+        chosen.get(NODES),
+        chosen.get(VARIED),
+        draw);
+  }
+
+  @Override
+  public Target repeating(History history) {
+    return new TestTarget(
+        test,
+        classPath,
+        TestOutcome.texts(history, TestOutcome.START),
+        TestOutcome.texts(history, TestOutcome.SET),
+        TestDraw.NONE);
+  }
+
+  @Override
+  public List<Target> simpler() {
+    Stream<List<String>> fewer =
+        varied.stream().map(one -> varied.stream().filter(each -> !each.equals(one)).toList());
+    return varied.isEmpty()
+        ? List.of()
+        : Stream.concat(Stream.of(List.<String>of()), fewer).<Target>map(this::varying).toList();
+  }
+
+  @Override
+  public void check(WalkStep step) {
+    if (!step.equals(new WalkStep.Wait(0))) {
+      TestFault.read(StepText.of(step));
+    }
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    if (!workload.equals(TestWorkload.NAME)) {
+      return Optional.of("the scenario of a test needs the line 'workload test'");
+    }
+    String file = test.type().replace('.', '/') + ".class";
+    return Thread.currentThread().getContextClassLoader().getResource(file) == null
+        ? Optional.of(
+            "there is no class "
+                + test.type()
+                + ": give the class path of the test with --classpath")
+        : Optional.empty();
+  }
+
+  @Override
+  public Supplier<Course> drive(TestStage stage, Runnable done) {
+    return new RunningTest(this, stage, done).begin();
+  }
+
+  @Override
+  public List<Path> classes() {
+    return classPath.stream().map(Path::of).toList();
+  }
+
+  @Override
+  public List<String> assertions() {
+    return test.assertions();
+  }
+
+  @Override
+  public String name() {
+    return "simulation-test";
+  }
+
+  @Override
+  public String description() {
+    return test.method();
+  }
+
+  @Override
+  public Set<NodeView.World> worlds() {
+    return Set.of();
+  }
+
+  @Override
+  public List<String> nodeNames(int any) {
+    return Stream.concat(nodes.stream(), Stream.of(TestBed.HOST)).toList();
+  }
+
+  @Override
+  public List<Port> ports() {
+    return List.of();
+  }
+
+  @Override
+  public Launch launch(NodeView view) {
+    throw new IllegalStateException("a test starts its nodes itself");
+  }
+}
