@@ -72,6 +72,10 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
   private List<Long> read(String key) throws IOException {
     Map<String, Object> config = new HashMap<>(Topic.connection(node));
     config.put("enable.auto.commit", false);
+    // Closing waits for the last fetch, which finds no message.
+    config.put("fetch.max.wait.ms", 10);
+    config.put("metric.reporters", "");
+    config.put("enable.metrics.push", false);
     try (KafkaConsumer<String, Long> consumer =
         new KafkaConsumer<>(config, new StringDeserializer(), new LongDeserializer())) {
       consumer.assign(List.of(partition));
