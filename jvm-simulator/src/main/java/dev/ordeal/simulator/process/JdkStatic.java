@@ -87,6 +87,13 @@ public record JdkStatic(String type, Start start, List<String> fields) {
           empty("jdk/internal/logger/LoggerFinderLoader", "service", "loadingThread"),
           inherited("jdk/internal/logger/LoggerFinderLoader", "lock"),
 
+          // JavaBeans, whose caches would show a process the methods and annotations of an earlier
+          // one.
+          initialised("java/beans/ThreadGroupContext"),
+          initialised("com/sun/beans/introspect/ClassInfo"),
+          initialised("com/sun/beans/finder/MethodFinder"),
+          initialised("com/sun/beans/finder/ConstructorFinder"),
+
           // JDBC, JNDI, JMX and RMI.
           initialised("java/sql/DriverManager"),
           empty("javax/naming/spi/NamingManager", "initctx_factory_builder"),

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.programs;
 
+import java.beans.Introspector;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
@@ -8,6 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -210,7 +212,7 @@ public final class Statics {
     new ObjectInputStream(new ByteArrayInputStream(hex.parseHex(stream))).readObject();
   }
 
-  private static void enums() throws NoSuchMethodException {
+  private static void enums() throws Exception {
     Service service =
         (Service)
             Proxy.newProxyInstance(
@@ -226,6 +228,9 @@ public final class Statics {
                 Service.class.getAnnotation(Painted.class).value() == Colour.RED,
                 Service.class.getMethod("isRed").getAnnotation(Painted.class).value() == Colour.RED,
                 service.isRed()));
+    Method getter =
+        Introspector.getBeanInfo(Service.class).getPropertyDescriptors()[0].getReadMethod();
+    say("bean " + (getter.getAnnotation(Painted.class).value() == Colour.RED));
   }
 
   private static synchronized void hold() {
