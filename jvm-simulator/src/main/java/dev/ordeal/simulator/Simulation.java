@@ -207,7 +207,7 @@ public final class Simulation implements AutoCloseable {
     loop.budget().limit(steps);
   }
 
-  /** Slows threads that poll, as a loaded machine would, so that idle time takes fewer steps. */
+  /** Saves processor time: slows threads and connections that poll, and reuses RSA keys. */
   public void takeShortcuts() {
     loop.takeShortcuts();
   }

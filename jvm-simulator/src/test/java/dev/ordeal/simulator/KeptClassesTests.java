@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 
@@ -101,7 +103,8 @@ class KeptClassesTests {
 
     assertThat(parts.get(0)).isEqualTo(parts.get(1));
     assertThat(parts.get(2)).isEqualTo(parts.get(1));
-    for (String end : List.of("start 1", "red [true, true, true, true, true]", "old 1", "holds")) {
+    for (String end :
+        List.of("start 1", "red [true, true, true, true, true]", "bean true", "old 1", "holds")) {
       assertThat(parts.get(2)).filteredOn(line -> line.endsWith(" " + end)).hasSize(STARTS);
     }
     List<Integer> loaded = parts.get(4).stream().map(Integer::valueOf).toList();
@@ -118,9 +121,18 @@ class KeptClassesTests {
   }
 
   @Test
-  void classes_of_a_loader_of_the_program_initialise_the_kept_ones_that_they_use()
+  void a_program_that_generates_a_class_differently_gets_new_ones() throws Exception {
+    List<List<String>> parts = run("Generates", "varying");
+
+    assertThat(parts.get(0).get(0)).endsWith("Generates$Elsewhere differently each time");
+    assertThat(parts.get(0)).endsWith(parts.get(1).toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"loader", "beside"})
+  void generated_classes_are_new_to_each_process_while_the_others_are_kept(String way)
       throws Exception {
-    List<List<String>> parts = run("Generates", "loader");
+    List<List<String>> parts = run("Generates", way);
 
     assertThat(parts.get(0)).isEqualTo(parts.get(1)).isEqualTo(parts.get(2));
     for (String end : List.of("parent", "generated", "named", "count 1")) {

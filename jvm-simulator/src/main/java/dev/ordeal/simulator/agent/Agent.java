@@ -165,7 +165,15 @@ public final class Agent {
               kept,
               name,
               rewritten == null ? original : rewritten,
-              file -> UnkeptRewriter.rewrite(kept.shapes(), file));
+              file -> UnkeptRewriter.rewrite(kept.generated().shapes(), file));
+        }
+        if (name != null && kept.shapes().find(name).isEmpty()) {
+          kept.generated().defining(original);
+          return orGiveUp(
+              kept,
+              name,
+              rewritten,
+              file -> StaticsRewriter.rewrite(kept.generated().shapes(), file));
         }
         if (name == null || !kept.shapes().has(name, original)) {
           Keeping.giveUp(kept, KeptClasses.DEFINES);

@@ -600,6 +600,14 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               REPLACE,
               "ClassHooks.identityHashCode"),
 
+          // Servers make certificates when they start.
+          at(
+              "sun/security/rsa/RSAKeyPairGenerator",
+              "generateKeyPair",
+              "probablePrime",
+              REPLACE,
+              "PrimeHooks.probablePrime"),
+
           // The JVM lists methods in the order of their addresses.
           at(
               "java/lang/Class",
@@ -615,6 +623,19 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "ClassHooks.sortedConstructors"),
 
           // Kept classes are initialised in each process, and look like new ones.
+          at(CLASS, "forName", "forName0", PASS_RESULT, "KeptHooks.named"),
+          first(LOADER, "findLoadedClass", PASS_RETURN, "KeptHooks.loaded"),
+          first(
+              LOADER,
+              "defineClass(Ljava/lang/String;[BIILjava/security/ProtectionDomain;)Ljava/lang/Class;",
+              RETURN_UNLESS_NULL,
+              "KeptHooks.defineAgain"),
+          first(
+              "java/lang/System$1",
+              "defineClass(Ljava/lang/ClassLoader;Ljava/lang/Class;Ljava/lang/String;[B"
+                  + "Ljava/security/ProtectionDomain;ZILjava/lang/Object;)Ljava/lang/Class;",
+              RETURN_UNLESS_NULL,
+              "KeptHooks.defineAgainBeside"),
           first(
               CLASS,
               FOR_NAME + "Ljava/lang/Class;)Ljava/lang/Class;",

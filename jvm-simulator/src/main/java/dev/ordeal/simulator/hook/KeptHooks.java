@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
+import java.security.ProtectionDomain;
 import java.util.Arrays;
 
 /**
@@ -14,6 +15,9 @@ import java.util.Arrays;
  * while it links lambdas, so they have none.
  */
 public final class KeptHooks {
+  /** The flag with which the JDK defines a hidden class. */
+  private static final int HIDDEN_CLASS = 2;
+
   private KeptHooks() {}
 
   /** Initialises a class where the JDK has the JVM do so. */
@@ -64,6 +68,44 @@ public final class KeptHooks {
   /** The end of {@link Class#forName(String, boolean, ClassLoader)}. */
   public static Class<?> foundIn(Class<?> type, String name, boolean initialise) {
     return initialise ? found(type) : type;
+  }
+
+  /** Returns a class that a loader has; null if only earlier processes have generated it. */
+  public static Class<?> loaded(Class<?> type) {
+    KeptClasses kept = type == null ? null : Keeping.of(type.getClassLoader());
+    return kept != null && kept.generated().isOfEarlierProcess(type) ? null : type;
+  }
+
+  /** The same for {@link Class#forName}, which throws instead. */
+  public static Class<?> named(Class<?> type) throws ClassNotFoundException {
+    if (loaded(type) == null) {
+      throw new ClassNotFoundException(type.getName());
+    }
+    return type;
+  }
+
+  /**
+   * Returns the class that an earlier process has generated in the same way; null if there is none.
+   */
+  public static Class<?> defineAgain(
+      ClassLoader loader, String name, byte[] data, int from, int length) {
+    KeptClasses kept = name == null ? null : Keeping.of(loader);
+    return kept == null
+        ? null
+        : kept.generated().defineAgain(name.replace('/', '.'), data, from, length);
+  }
+
+  /** The same for {@link MethodHandles.Lookup#defineClass}. */
+  public static Class<?> defineAgainBeside(
+      Object caller,
+      ClassLoader loader,
+      Class<?> beside,
+      String name,
+      byte[] file,
+      ProtectionDomain domain,
+      boolean initialise,
+      int flags) {
+    return (flags & HIDDEN_CLASS) == 0 ? defineAgain(loader, name, file, 0, file.length) : null;
   }
 
   /** Called with each proxy class that was just defined. */

@@ -11,10 +11,22 @@ import java.util.function.Function;
 /** The classes of a class path, as far as they are known without loading them. */
 public final class ClassShapes {
   private final Function<String, Optional<byte[]>> files;
-  private final Map<String, Optional<ClassShape>> shapes = new ConcurrentHashMap<>();
+  private final Map<String, Optional<ClassShape>> shapes;
+  private final Map<String, ClassShape> added = new ConcurrentHashMap<>();
 
   ClassShapes(Function<String, Optional<byte[]>> files) {
     this.files = files;
+    this.shapes = new ConcurrentHashMap<>();
+  }
+
+  /** Creates a view to which classes can be added. */
+  ClassShapes(ClassShapes others) {
+    this.files = others.files;
+    this.shapes = others.shapes;
+  }
+
+  void add(ClassShape shape) {
+    added.put(shape.name(), shape);
   }
 
   /** Returns whether this is the file that the class path has for a class. */
@@ -29,7 +41,7 @@ public final class ClassShapes {
       shape = name.startsWith("java/") ? Optional.empty() : files.apply(name).map(ClassShape::read);
       shapes.put(name, shape);
     }
-    return shape;
+    return shape.isPresent() ? shape : Optional.ofNullable(added.get(name));
   }
 
   /** Returns whether a process must initialise the class, for its own sake or for another one's. */

@@ -37,6 +37,7 @@ public final class KeptClasses {
   private final ClassLoader loader;
   private final Object source;
   private final ClassShapes shapes;
+  private final GeneratedClasses generated;
   private final List<Class<?>> classes = new ArrayList<>();
   private final List<Class<?>> proxies = new ArrayList<>();
   private final Map<String, ClassState> states = new HashMap<>();
@@ -45,6 +46,7 @@ public final class KeptClasses {
     this.loader = loader;
     this.source = source;
     this.shapes = shapes;
+    this.generated = new GeneratedClasses(this, shapes);
   }
 
   ClassLoader loader() {
@@ -60,10 +62,16 @@ public final class KeptClasses {
     return shapes;
   }
 
+  /** Returns those of its classes that are not on the class path. */
+  public GeneratedClasses generated() {
+    return generated;
+  }
+
   /** Takes in a class that its loader has just defined. */
   public synchronized void defined(Class<?> type) {
     if (!type.isHidden()) {
       classes.add(type);
+      generated.defined(type);
     } else if (!type.getName().contains("$$")) {
       // The JDK's own, such as lambdas, have no state and use no static fields.
       Keeping.giveUp(this, DEFINES);
@@ -77,7 +85,7 @@ public final class KeptClasses {
 
   /** Initialises one of its classes for the present process. */
   public void initialise(Class<?> type) {
-    if (!type.isHidden() && shapes.find(nameInFiles(type)).isPresent()) {
+    if (!type.isHidden() && generated.shapes().find(nameInFiles(type)).isPresent()) {
       state(type).ensure();
     }
   }
@@ -89,7 +97,7 @@ public final class KeptClasses {
 
   /** Initialises what the JVM does before a class that implements one of its interfaces. */
   public void initialiseDefaults(Class<?> implemented) {
-    for (ClassShape each : shapes.withDefaults(nameInFiles(implemented))) {
+    for (ClassShape each : generated.shapes().withDefaults(nameInFiles(implemented))) {
       state(each.name().replace('/', '.')).ensure();
     }
   }
@@ -101,9 +109,9 @@ public final class KeptClasses {
   synchronized ClassState state(Class<?> type) {
     ClassState state = states.get(type.getName());
     if (state == null) {
-      ClassShape shape = shapes.find(nameInFiles(type)).orElseThrow();
+      ClassShape shape = generated.shapes().find(nameInFiles(type)).orElseThrow();
       List<ClassState> before = new ArrayList<>();
-      for (ClassShape each : shapes.before(shape)) {
+      for (ClassShape each : generated.shapes().before(shape)) {
         before.add(state(each.name().replace('/', '.')));
       }
       state = new ClassState(type, shape, before);
@@ -124,6 +132,7 @@ public final class KeptClasses {
   /** Makes all classes as if they were loaded just now. No thread of a process may use them. */
   public synchronized void reset() {
     states.values().forEach(ClassState::reset);
+    generated.reset();
     for (Class<?> type : classes) {
       ClassHeaders.renew(type, loader.hashCode());
       for (long cache : CACHES) {

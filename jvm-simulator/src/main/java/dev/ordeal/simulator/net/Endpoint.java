@@ -301,6 +301,7 @@ final class Endpoint extends Waiters implements Awaited {
     if (watched) {
       Events.send(false, threadName(), remoteHost.toString());
     }
+    sender.writing(length);
     int written = block ? writeAlone(data, from, length) : put(data, from, length, false);
     if (watched && written > 0) {
       Events.send(true, threadName(), remoteHost.toString());

@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.net;
 
+import dev.ordeal.simulator.thread.CurrentLoop;
+import dev.ordeal.simulator.thread.ThreadLoop;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +20,7 @@ final class Sender {
 
   private final Endpoint endpoint;
   private final Link link;
+  private final Repetition repetition = new Repetition();
   private final SocketTimer timer = new SocketTimer(this::retry);
 
   /** The packets that wait for the next retry. Without back-off, the link holds them instead. */
@@ -34,9 +37,18 @@ final class Sender {
     this.link = link;
   }
 
+  /** Counts a write of the program, before its packets are sent. */
+  void writing(int bytes) {
+    ThreadLoop loop = CurrentLoop.get();
+    if (loop.takesShortcuts()) {
+      repetition.wrote(bytes, loop.now());
+    }
+  }
+
   void send(Runnable packet) {
     int before = discards;
-    lastArrival = link.send(lastArrival, () -> arrived(packet, before));
+    lastArrival =
+        link.send(Math.max(lastArrival, repetition.heldUntil()), () -> arrived(packet, before));
   }
 
   /** Sends a packet that no later fault can stop. */

@@ -41,6 +41,9 @@ public final class HostClock {
   /** Returns the monotonic time that the host sees at a virtual time, in nanoseconds. */
   public long nanoTime(long now) {
     long elapsed = now - shownAt;
+    if (skewPerMillion == 0) {
+      return shown + elapsed;
+    }
     return shown
         + elapsed
         + elapsed / MILLION * skewPerMillion

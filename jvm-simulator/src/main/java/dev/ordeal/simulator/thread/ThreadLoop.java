@@ -2,8 +2,10 @@ package dev.ordeal.simulator.thread;
 
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -58,6 +60,7 @@ public final class ThreadLoop {
   private final Interleaving interleaving;
   private final long seed;
   private final SplittableRandom draws;
+  private final Map<Long, Integer> indexByDraw = new HashMap<>();
   private final Timers timers = new Timers();
   private final List<SimulatedThread> ready = new ArrayList<>();
 
@@ -130,9 +133,14 @@ public final class ThreadLoop {
     now += nanos;
   }
 
-  /** Slows threads that poll from now on; see {@link Polling}. */
+  /** Allows what saves processor time but changes the trace, such as {@link Polling}. */
   public void takeShortcuts() {
     shortcuts = true;
+  }
+
+  /** Returns whether {@link #takeShortcuts} was called. */
+  public boolean takesShortcuts() {
+    return shortcuts;
   }
 
   /** Counts a look of the running thread at the clock, which may end its turn. */
@@ -276,6 +284,11 @@ public final class ThreadLoop {
     long own = (seed * 31 + current.number()) * 1_000_003L + current.nextDraw(purpose);
     return new SplittableRandom(own ^ ((long) purpose.name().hashCode() << Integer.SIZE))
         .nextLong();
+  }
+
+  /** Numbers the distinct values that it is given, from 0. */
+  public int indexOfDraw(long value) {
+    return indexByDraw.computeIfAbsent(value, any -> indexByDraw.size());
   }
 
   /** Tells what makes the simulation wrong or not repeatable. */

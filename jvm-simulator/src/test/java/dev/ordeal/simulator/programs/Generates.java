@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.programs;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
@@ -44,18 +46,41 @@ public final class Generates {
     System.out.println(line);
   }
 
-  /** Defines it as a hidden class, or in a class loader of its own. */
+  /** Defines it as a hidden class, beside this one, or in a class loader of its own. */
   public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
     byte[] file;
     try (InputStream in = Generates.class.getResourceAsStream("Generates$Generated.class")) {
       file = in.readAllBytes();
     }
     Class<?> type =
-        arguments[0].equals("hidden")
-            ? MethodHandles.lookup().defineHiddenClass(file, true).lookupClass()
-            : new ClassLoader(Generates.class.getClassLoader()) {
-              private final Class<?> defined = defineClass(null, file, 0, file.length);
-            }.defined;
+        switch (arguments[0]) {
+          case "hidden" -> MethodHandles.lookup().defineHiddenClass(file, true).lookupClass();
+          case "beside" -> beside(file, "count ");
+          case "varying" -> beside(file, "count" + System.nanoTime() / 1_000_000_000);
+          default ->
+              new ClassLoader(Generates.class.getClassLoader()) {
+                private final Class<?> defined = defineClass(null, file, 0, file.length);
+              }.defined;
+        };
     System.out.println(type.getConstructor().newInstance());
+  }
+
+  /** Defines it under a name that the class path lacks, and with another word of six letters. */
+  private static Class<?> beside(byte[] file, String word) throws ReflectiveOperationException {
+    String name = Generates.class.getName() + "$Elsewhere";
+    try {
+      say("found " + Class.forName(name));
+    } catch (ClassNotFoundException e) {
+      say("not found");
+    }
+    try {
+      say("loaded " + Generates.class.getClassLoader().loadClass(name));
+    } catch (ClassNotFoundException e) {
+      say("not loaded");
+    }
+    String text =
+        new String(file, ISO_8859_1).replace("$Generated", "$Elsewhere").replace("count ", word);
+    MethodHandles.lookup().defineClass(text.getBytes(ISO_8859_1));
+    return Class.forName(name);
   }
 }

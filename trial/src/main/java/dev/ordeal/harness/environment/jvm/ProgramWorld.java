@@ -24,7 +24,7 @@ import java.util.SplittableRandom;
  * @param steps the budget, after which a trial is given up
  * @param date the day on which the simulation starts, at midnight UTC
  * @param backOff whether a connection waits for its next retry after a heal, instead of 200 ms
- * @param shortcuts whether threads that poll are slowed, so that idle time takes fewer steps
+ * @param shortcuts whether polling is slowed and RSA keys are reused, to save processor time
  */
 public record ProgramWorld(
     InterleavingKind interleaving,
