@@ -1,5 +1,5 @@
 name: Ordeal
-description: Runs a trial, or checks a history that tests have recorded, and keeps the report.
+description: Runs a trial or a night, or checks a history that tests have recorded, and keeps the report.
 
 inputs:
   test:
@@ -7,6 +7,9 @@ inputs:
     required: false
   check:
     description: Options of "ordeal check" and a history, to check it instead
+    required: false
+  nightly:
+    description: A file and options of "ordeal nightly", to run its trials and searches instead
     required: false
   artifact:
     description: Name of the artifact with the report; it must be unique in a run of the workflow
@@ -29,22 +32,27 @@ runs:
         JAVA_HOME: ${{ steps.jdk.outputs.path }}
         TEST: ${{ inputs.test }}
         CHECK: ${{ inputs.check }}
+        NIGHTLY: ${{ inputs.nightly }}
         RESULTS: ${{ runner.temp }}/ordeal/${{ inputs.artifact }}
       run: |
         mkdir -p "$RESULTS"
         command=(test --store "$RESULTS")
         if [ -n "$CHECK" ]; then
           command=(report --output "$RESULTS/report.html")
+        elif [ -n "$NIGHTLY" ]; then
+          command=(nightly --store "$RESULTS")
         fi
         # Splits the options at blanks and heeds quotes, but runs nothing that is in them.
-        words=$(xargs -r printf '%s\n' <<<"${CHECK:-$TEST}")
+        words=$(xargs -r printf '%s\n' <<<"${CHECK:-${NIGHTLY:-$TEST}}")
         if [ -n "$words" ]; then
           # No mapfile: macOS has bash 3.2.
           while IFS= read -r word; do command+=("$word"); done <<<"$words"
         fi
         status=0
         "$GITHUB_ACTION_PATH/ordeal" "${command[@]}" | tee "$RESULTS/output.txt" || status=${PIPESTATUS[0]}
-        { echo '```text'; cat "$RESULTS/output.txt"; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
+        # A night writes its own summary.
+        [ "${command[0]}" = nightly ] && [ "$status" != 254 ] ||
+          { echo '```text'; cat "$RESULTS/output.txt"; echo '```'; } >>"$GITHUB_STEP_SUMMARY"
         exit "$status"
     - name: Keep the report
       if: always()

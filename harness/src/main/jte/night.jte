@@ -9,14 +9,22 @@
     @template.nighttrials(trials = night.failures())
     </section>
 @endif
-<section>
-<h2>Performance regressions</h2>
-@if(night.regressions().isEmpty())
-    <p class="note">${night.noRegressions()}</p>
-@else
-    @template.list(lines = night.regressions())
+@if(!night.searches().isEmpty())
+    <section>
+    <h2>Searches</h2>
+    @template.searchtable(searches = night.searches())
+    </section>
 @endif
-</section>
+@if(!night.configurations().isEmpty())
+    <section>
+    <h2>Performance regressions</h2>
+    @if(night.regressions().isEmpty())
+        <p class="note">${night.noRegressions()}</p>
+    @else
+        @template.list(lines = night.regressions())
+    @endif
+    </section>
+@endif
 @for(var list : night.lists())
     @if(!list.lines().isEmpty())
         <section>

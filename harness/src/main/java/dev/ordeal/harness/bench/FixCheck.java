@@ -1,6 +1,7 @@
 package dev.ordeal.harness.bench;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.search.Recheck;
 
 /**
  * Decides whether a version fixes the failure of a scenario. A scenario may fail with only some
@@ -8,7 +9,6 @@ import dev.ordeal.harness.TrialException;
  * fail equally often, it wrongly reports a fix in fewer than 1 of 128 cases.
  */
 final class FixCheck {
-  private static final int FAILURES = 7;
 
   /**
    * Gives up after this many passes in a row. A bug that needs one particular leader of five rarely
@@ -46,7 +46,7 @@ final class FixCheck {
     // Start at offset 1: shrinking picked the original seed for failing, so it would bias the test.
     int seeds = 0;
     int lastFailed = 0;
-    for (int failures = 0; failures < FAILURES; ) {
+    for (int failures = 0; failures < Recheck.FAILURES; ) {
       if (seeds - lastFailed == MOST_PASSES_IN_A_ROW) {
         return false;
       }

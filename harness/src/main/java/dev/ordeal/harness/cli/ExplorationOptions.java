@@ -2,11 +2,8 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.search.SpaceOptions;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.stdio.StdioTarget;
-import dev.ordeal.workload.TransactionWorkloads;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,9 +53,17 @@ final class ExplorationOptions {
 
   /** Returns the system under test without a planted bug. */
   Target target(Registry registry) {
-    return node == null
-        ? registry.target(target)
-        : registry.target(StdioTarget.NAME).with(Map.of("node", node));
+    return chosen(null).system(registry);
+  }
+
+  private SpaceOptions chosen(String bug) {
+    return new SpaceOptions(
+        target,
+        Optional.ofNullable(node),
+        Optional.ofNullable(workload)
+            .map(name -> node == null ? name : TrialArguments.workload(name)),
+        nemesis,
+        Optional.ofNullable(bug));
   }
 
   /**
@@ -68,24 +73,7 @@ final class ExplorationOptions {
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   ExplorationSpace space(Registry registry, String bug) {
-    Target clean = target(registry);
-    String name = workload == null ? ExplorationSpace.usualWorkload(clean, bug) : workload;
-    ExplorationSpace usual =
-        ExplorationSpace.of(
-            bug == null ? clean : clean.planted(bug),
-            registry.workload(node == null ? name : TrialArguments.workload(name)),
-            registry.faults(),
-            nemesis);
-    boolean strict = node != null && TransactionWorkloads.contains(usual.workload().name());
-    ExplorationSpace space =
-        settings.apply(strict ? usual.set("level", MaelstromOptions.LEVEL) : usual);
-    if (ChosenImage.name(space.target().settings()).isPresent()) {
-      throw new IllegalArgumentException("an image cannot be simulated: use --set version");
-    }
-    Optional<String> refusal = space.target().refusal(space.workload().name());
-    if (refusal.isPresent()) {
-      throw new IllegalArgumentException(refusal.get());
-    }
+    ExplorationSpace space = chosen(bug).space(registry, settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
   }
 }

@@ -5,7 +5,6 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.BugMatrix;
-import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -13,30 +12,29 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.ScenarioResult;
 import dev.ordeal.harness.explore.SeedFile;
-import dev.ordeal.harness.explore.SeedPath;
-import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.harness.search.Commands;
+import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
-import dev.ordeal.workload.settings.Durations;
+import dev.ordeal.report.search.SearchRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,9 +60,6 @@ import picocli.CommandLine.Option;
     })
 final class ExploreCommand implements Callable<Integer> {
   private static final Duration EXPLAIN_LIMIT = Duration.ofSeconds(20);
-
-  private static final Duration SHRINK = Duration.ofMinutes(1);
-  private static final Duration SHRINK_PROGRAM = Duration.ofMinutes(5);
 
   @Mixin private ExplorationOptions options;
 
@@ -108,6 +103,13 @@ final class ExploreCommand implements Callable<Integer> {
           "Begin with the trials that a file in DIR names, and add those that reach new states.")
   private Path corpus;
 
+  @Option(
+      names = "--known",
+      paramLabel = "DIR",
+      description =
+          "Scenarios of accepted failures. They run first, and only other failures count.")
+  private Path known;
+
   @Option(names = "--threads", description = "Number of concurrent trials (default: one per core).")
   private Integer threads;
 
@@ -132,9 +134,9 @@ final class ExploreCommand implements Callable<Integer> {
           return one(out, simulator);
         }
       }
-      if (shard != null || corpus != null) {
+      if (shard != null || corpus != null || known != null) {
         throw new IllegalArgumentException(
-            "--shard and --corpus cannot be combined with several planted bugs");
+            "--known, --shard and --corpus cannot be combined with several planted bugs");
       }
       return matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
     } catch (IllegalArgumentException | LaterVersionException e) {
@@ -155,7 +157,7 @@ final class ExploreCommand implements Callable<Integer> {
             first,
             seeds == null ? Long.MAX_VALUE : seeds,
             timeLimit == null ? Duration.ofMinutes(ofPrograms ? 5 : 1) : timeLimit,
-            stopAfter != null ? stopAfter : ofPrograms ? Integer.MAX_VALUE : 1,
+            stopAfter != null ? stopAfter : ofPrograms || known != null ? Integer.MAX_VALUE : 1,
             threads == null ? Runtime.getRuntime().availableProcessors() : threads);
     if (!json) {
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());
@@ -164,95 +166,80 @@ final class ExploreCommand implements Callable<Integer> {
     return bounds;
   }
 
-  private int one(PrintWriter out, TrialSimulator simulator)
-      throws TrialException, EnvironmentException, IOException, InterruptedException {
-    ExplorationSpace given = options.space(options.registry(), plant);
-    new SimEnvironment().check(given.target());
-    SeedFile file = corpus == null ? null : SeedFile.in(corpus, given);
-    List<SeedPath> earlier = file == null ? List.of() : file.read();
+  private SearchPlan plan(PrintWriter out) throws EnvironmentException, IOException {
+    Registry registry = options.registry();
+    ExplorationSpace space = options.space(registry, plant);
+    new SimEnvironment().check(space.target());
+    Optional<Path> folder = Optional.ofNullable(known).map(SearchPlan::checkedFolder);
+    Optional<SeedFile> file = Optional.ofNullable(corpus).map(each -> SeedFile.in(each, space));
+    if (file.isPresent()) {
+      file.get().read(); // Refuses it before anything is printed.
+    }
     Shard share = shard == null ? Shard.WHOLE : shard;
     // A node that cannot start is found early, and must not hide a lost write.
-    boolean ofPrograms = plant == null && given.isOfJavaPrograms();
-    Explorer.Bounds bounds = bounds(out, ofPrograms);
-    ExploreOutput output = new ExploreOutput(out, json);
-    Optional<SystemProbe> probe = Optional.empty();
-    if (SystemProbe.fits(given)) {
-      output.say("probing " + given.target().name() + ", with each node out in turn");
-      probe = Optional.of(SystemProbe.run(given, simulator));
+    boolean ofPrograms = plant == null && space.isOfJavaPrograms();
+    Explorer.Bounds all = bounds(out, ofPrograms);
+    List<String> again = new ArrayList<>(List.of("--seed", Long.toString(all.firstSeed())));
+    for (String name :
+        List.of("--seeds", "--time-limit", "--stop-after", "--shard", "--corpus", "--known")) {
+      spec.findOption(name)
+          .originalStringValues()
+          .forEach(value -> again.addAll(List.of(name, value)));
     }
-    ExplorationSpace space =
-        probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
-    probe.ifPresent(done -> output.learned(done, space));
-    List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
-    first.addAll(share.of(earlier));
-    Corpus trials = new Corpus(bounds.firstSeed() + share.number() - 1, share.count(), first);
-    FailureStore failures = new FailureStore(space, store.path(), Shrinker.Limits.RUNS);
-    Explorer explorer =
-        new Explorer(space, bounds, trials, simulator)
-            .telling(output.listener(space, failures, simulator));
-    ExplorationProgress progress =
-        (ofPrograms && stopAfter == null ? explorer.untilBothKinds() : explorer)
-            .run(each -> output.progress(each, failures));
-    output.progress(progress, failures);
-    if (file != null) {
-      keep(
-          output,
-          new SeedFile(file.path(), SeedFile.in(corpus, space).command()),
-          earlier,
-          share,
-          trials);
-    }
+    return new SearchPlan(
+        SearchPlan.nameOf(space),
+        space,
+        registry,
+        new Explorer.Bounds(
+            all.firstSeed() + share.number() - 1,
+            all.seeds(),
+            all.time(),
+            all.stopAfter(),
+            all.threads()),
+        ofPrograms && stopAfter == null && known == null
+            ? SearchPlan.Ending.LOST_WRITE
+            : SearchPlan.Ending.TRIALS,
+        share.count(),
+        file.map(each -> new SearchPlan.CorpusFile(each.path(), share::of)),
+        folder,
+        Set.of(),
+        store.path(),
+        Commands.of(space, again));
+  }
 
-    Function<Finding, Duration> most =
-        finding ->
-            shrinkLimit(
-                bounds.time(), space.target().simulated().isEmpty() && !finding.path().walks());
-    for (Finding finding : progress.findings()) {
-      output.say(
-          "%s at seed %s; shrinking it for up to %s"
-              .formatted(
-                  finding.failure().name(), finding.path(), Durations.text(most.apply(finding))));
-    }
-    List<FailureStore.Kept> kept =
-        failures.keep(
-            progress.findings(),
-            most,
-            bounds.threads(),
-            simulator,
-            (finding, stored) ->
-                output.shrunk(finding, stored, space, failures.command(finding.path())));
+  private int one(PrintWriter out, TrialSimulator simulator)
+      throws TrialException, EnvironmentException, IOException, InterruptedException {
+    ExploreOutput output = new ExploreOutput(out, json);
+    ClusterSearch.Result result = ClusterSearch.run(plan(out), simulator, output, () -> false);
+    ExplorationProgress progress = result.trials();
+    SearchRecord search = result.page().search();
+    List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
     for (FailureStore.Kept each : kept) {
       each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }
-
-    String bug = plant == null ? "none" : plant;
     output.say(ExploreLine.words(progress));
     if (json) {
-      Map<String, Object> result = ExploreTable.json(bug, progress, kept);
-      result.put("world", space.world());
-      out.print(JsonLine.of(result));
-    } else if (progress.findings().isEmpty()) {
-      out.println(nothingFound(progress));
-    } else {
-      found(out, bug, space.workload().name(), progress, kept);
+      Map<String, Object> all =
+          ExploreTable.json(
+              plant == null ? "none" : plant, progress, List.copyOf(result.fresh().keySet()), kept);
+      all.put("world", result.space().world());
+      all.put("failures", search.failures());
+      all.put("page", result.page().path().toString());
+      out.print(JsonLine.of(all));
+    } else if (search.outcome() != SearchRecord.Outcome.FAILED) {
+      out.println(
+          search.failures().isEmpty()
+              ? nothingFound(progress)
+              : search.title() + ": " + search.summary());
     }
     output.caveats(progress);
+    output.say(FailureTable.of(result.page()));
     out.flush();
-    if (!progress.findings().isEmpty()) {
-      return ExitCode.INVALID;
-    }
-    return progress.isDecided() ? ExitCode.VALID : ExitCode.UNKNOWN;
-  }
-
-  /** Keeps what this exploration learned; other machines decide about their share. */
-  private static void keep(
-      ExploreOutput output, SeedFile file, List<SeedPath> earlier, Shard share, Corpus trials)
-      throws IOException {
-    List<SeedPath> all = new ArrayList<>(earlier);
-    all.removeAll(share.of(earlier));
-    all.addAll(trials.fruitful());
-    file.write(all);
-    output.say("%d trials in %s, before %d".formatted(all.size(), file.path(), earlier.size()));
+    return switch (search.outcome()) {
+      case FAILED -> ExitCode.INVALID;
+      case PASSED -> ExitCode.VALID;
+      case ERROR, UNFINISHED, UNKNOWN -> ExitCode.UNKNOWN;
+    };
   }
 
   private String nothingFound(ExplorationProgress progress) {
@@ -268,26 +255,6 @@ final class ExploreCommand implements Callable<Integer> {
         "nothing found in %,d trials: too few to say anything; %s",
         progress.seeds(),
         seedsUsedUp ? "run more with --seeds" : "give it more time with --time-limit");
-  }
-
-  private static void found(
-      PrintWriter out,
-      String bug,
-      String workload,
-      ExplorationProgress progress,
-      List<FailureStore.Kept> kept) {
-    out.println();
-    out.print(ExploreTable.HEAD);
-    for (int i = 0; i < kept.size(); i++) {
-      out.print(
-          ExploreTable.row(bug, workload, progress.findings().get(i), Optional.of(kept.get(i))));
-    }
-  }
-
-  /** The trials of a large system are slow, so a long search also gets more time for shrinking. */
-  static Duration shrinkLimit(Duration search, boolean isScheduleOfProgram) {
-    Duration least = isScheduleOfProgram ? SHRINK_PROGRAM : SHRINK;
-    return Collections.max(List.of(least, search.dividedBy(5).truncatedTo(ChronoUnit.SECONDS)));
   }
 
   /** Adds suspects to a run. An error is only printed, since the failure counts without them. */

@@ -1,35 +1,27 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.harness.TrialException;
-import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
-import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.UserClassPath;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
-import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.shell.Shell;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Prints a search as it happens, since it may go on for hours or be interrupted. Thread-safe. */
-final class ExploreOutput {
-  private static final int GLANCE_EVENTS = 20;
+final class ExploreOutput implements SearchProgress {
 
   /** What helps if the reason for a missing verdict has these words. */
   private record Advice(String words, String text) {}
@@ -58,7 +50,8 @@ final class ExploreOutput {
     this.line = ExploreLine.on(out);
   }
 
-  synchronized void say(String words) {
+  @Override
+  public synchronized void say(String words) {
     if (!silent) {
       line.clear();
       out.println(words);
@@ -66,7 +59,8 @@ final class ExploreOutput {
     }
   }
 
-  void learned(SystemProbe probe, ExplorationSpace space) {
+  @Override
+  public void learned(SystemProbe probe, ExplorationSpace space) {
     probe
         .profile()
         .ifPresentOrElse(
@@ -89,29 +83,9 @@ final class ExploreOutput {
     }
   }
 
-  /** Returns the listener that prints and stores each failure when it is seen. */
-  SearchListener listener(ExplorationSpace space, FailureStore failures, TrialSimulator simulator) {
-    return new SearchListener() {
-      @Override
-      public void note(SeedPath path, String words) {
-        say("seed " + path + ": " + words);
-      }
-
-      @Override
-      public Optional<TrialResult> seen(SeedPath path, RunOutcome failed) throws TrialException {
-        return failures.store(
-            path,
-            failed,
-            simulator,
-            directory ->
-                failure(
-                    failed.failure().orElseThrow(),
-                    "drawn:  ",
-                    space.drawnSettings(failed.plan()),
-                    directory,
-                    failures.command(path)));
-      }
-    };
+  @Override
+  public void seen(Failure failure, List<String> drawn, Path directory, String command) {
+    failure(failure, "drawn:  ", drawn, directory, command);
   }
 
   private synchronized void failure(
@@ -128,7 +102,8 @@ final class ExploreOutput {
   }
 
   /** Shows the progress, and each new reason for a missing verdict. */
-  synchronized void progress(ExplorationProgress progress, FailureStore failures) {
+  @Override
+  public synchronized void progress(ExplorationProgress progress, FailureStore failures) {
     for (Coverage.Reason reason : progress.coverage().reasons()) {
       if (told.add(reason.first())) {
         say("no verdict: " + failures.command(reason.first()));
@@ -145,8 +120,9 @@ final class ExploreOutput {
   }
 
   /** Prints a finding as soon as it is shrunk, since the others may take minutes more. */
-  void shrunk(Finding finding, FailureStore.Kept kept, ExplorationSpace space, String command)
-      throws IOException {
+  @Override
+  public void shrunk(
+      Finding finding, FailureStore.Kept kept, ExplorationSpace space, String command) {
     say("");
     if (kept.shrunk().isEmpty()) {
       failure(finding.failure(), "", List.of(), kept.directory(), command);
@@ -168,12 +144,6 @@ final class ExploreOutput {
         .settings()
         .equals(shrunk.scenario().plan().environment().settings())) {
       say("there was no time to wait out the stall of this shorter scenario; its replay does");
-    }
-    if (shrunk.scenario().length() <= GLANCE_EVENTS) {
-      say(
-          Files.readString(kept.directory().resolve(FailureStore.SCENARIO))
-              .indent(2)
-              .stripTrailing());
     }
   }
 

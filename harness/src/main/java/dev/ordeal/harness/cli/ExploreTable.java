@@ -107,6 +107,7 @@ final class ExploreTable {
         json(
             row.bug().map(each -> each.id()).orElse("none"),
             row.progress(),
+            row.progress().findings(),
             row.kept().stream().toList());
     row.scripted()
         .ifPresent(
@@ -123,7 +124,10 @@ final class ExploreTable {
 
   /** Returns a row as JSON. */
   static Map<String, Object> json(
-      String bug, ExplorationProgress progress, List<FailureStore.Kept> kept) {
+      String bug,
+      ExplorationProgress progress,
+      List<Finding> findings,
+      List<FailureStore.Kept> kept) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("bug", bug);
     json.put("seeds", progress.seeds());
@@ -157,7 +161,7 @@ final class ExploreTable {
     progress.newClassesSince().ifPresent(path -> json.put("newClassesSince", path.toString()));
     json.put(
         "findings",
-        progress.findings().stream()
+        findings.stream()
             .map(
                 each -> {
                   Map<String, Object> finding = new LinkedHashMap<>();

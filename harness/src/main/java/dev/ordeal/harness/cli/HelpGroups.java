@@ -23,7 +23,15 @@ final class HelpGroups {
 
   private static final List<Group> COMMANDS =
       List.of(
-          new Group("Test a system", "test", "explore", "replay", "explain", "findings", "init"),
+          new Group(
+              "Test a system",
+              "test",
+              "explore",
+              "replay",
+              "recheck",
+              "explain",
+              "findings",
+              "init"),
           new Group("Judge a recorded history", "check", "report", "verify", "generate"),
           new Group("Run and compare many trials", "nightly", "experiment", "serve", "bench"),
           new Group("Other commands"));

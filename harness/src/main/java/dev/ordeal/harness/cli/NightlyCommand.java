@@ -8,6 +8,7 @@ import dev.ordeal.harness.nightly.NightResult;
 import dev.ordeal.harness.nightly.NightTrial;
 import dev.ordeal.harness.nightly.Nightly;
 import dev.ordeal.harness.nightly.PerformanceRegression;
+import dev.ordeal.harness.nightly.SearchOutcome;
 import dev.ordeal.harness.nightly.Shard;
 import dev.ordeal.harness.nightly.ShardVariables;
 import dev.ordeal.harness.nightly.TrialOutcome;
@@ -38,7 +39,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "nightly",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Run a matrix of trials within a time budget, earlier failures first.",
+    description = "Run trials and searches within a time budget, earlier failures first.",
     footer = {
       "",
       "docs/nightly.md describes FILE, the results and the exit codes.",
@@ -48,7 +49,10 @@ import picocli.CommandLine.TypeConversionException;
       "  ordeal nightly nightly.yml --merge shards"
     })
 final class NightlyCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FILE", description = "The trials to run, as YAML.")
+  @Parameters(
+      index = "0",
+      paramLabel = "FILE",
+      description = "The trials and searches to run, as YAML.")
   private Path file;
 
   @Option(
@@ -70,7 +74,7 @@ final class NightlyCommand implements Callable<Integer> {
   @Option(
       names = "--budget",
       converter = DurationConverter.class,
-      description = "Time limit for all trials together (default: the budget in FILE).")
+      description = "Time limit for all trials and searches (default: the budget in FILE).")
   private Duration budget;
 
   @Option(
@@ -113,7 +117,9 @@ final class NightlyCommand implements Callable<Integer> {
         return exitCode(merge(night, registry, out));
       }
       if (dryRun) {
-        show(Nightly.plan(night, registry, options), out);
+        NightPlan plan = Nightly.plan(night, registry, options);
+        Nightly.searches(night, registry, options).forEach(each -> out.println("search " + each));
+        show(plan, out);
         return ExitCode.VALID;
       }
       NightResult result = Nightly.run(night, registry, options, new Lines(out, json));
@@ -198,11 +204,21 @@ final class NightlyCommand implements Callable<Integer> {
           "nightly run %s: %s in shard %s, budget %s, seed %d"
               .formatted(
                   plan.file().name(),
-                  Quantities.count(plan.trials().size(), "trial"),
+                  work(plan),
                   plan.shard(),
                   Quantities.duration(plan.file().budget().toNanos()),
                   plan.seed()));
       text("in " + directory);
+    }
+
+    private static String work(NightPlan plan) {
+      String trials = Quantities.count(plan.trials().size(), "trial");
+      int searches = plan.file().searches().size();
+      return searches == 0
+          ? trials
+          : (plan.trials().isEmpty() ? "" : trials + " and ")
+              + searches
+              + (searches == 1 ? " search" : " searches");
     }
 
     @Override
@@ -252,6 +268,10 @@ final class NightlyCommand implements Callable<Integer> {
         out.flush();
         return;
       }
+      result
+          .searches()
+          .forEach(
+              each -> each.page(result.directory()).map(FailureTable::of).ifPresent(this::text));
       text("");
       result.of(TrialOutcome.Kind.NOT_REACHED).stream()
           .map(each -> "not reached: " + each.trial().words() + " (" + each.reason() + ")")
@@ -278,6 +298,7 @@ final class NightlyCommand implements Callable<Integer> {
       json.put(
           "worse",
           result.performanceRegressions().stream().map(PerformanceRegression::words).toList());
+      json.put("searches", result.searches().stream().map(SearchOutcome::search).toList());
       json.put("notes", result.notes());
       json.put("directory", result.directory().path().toString());
       return json;

@@ -47,6 +47,7 @@ public final class Ordeal implements Runnable {
           "test",
           "explore",
           "replay",
+          "recheck",
           "explain",
           "nightly",
           "experiment",
@@ -148,6 +149,7 @@ public final class Ordeal implements Runnable {
       case "test" -> TestCommand.commandLine();
       case "explore" -> new ExploreCommand();
       case "replay" -> new ReplayCommand();
+      case "recheck" -> new RecheckCommand();
       case "explain" -> new ExplainCommand();
       case "nightly" -> new NightlyCommand();
       case "experiment" -> new ExperimentCommand();

@@ -32,4 +32,8 @@ final class SettingsOption {
     }
     return changed;
   }
+
+  boolean isEmpty() {
+    return settings.isEmpty();
+  }
 }

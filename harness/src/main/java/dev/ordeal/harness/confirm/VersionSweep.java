@@ -1,5 +1,7 @@
 package dev.ordeal.harness.confirm;
 
+import static dev.ordeal.harness.scenario.ScenarioVariants.seeded;
+
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -62,10 +64,6 @@ public final class VersionSweep {
       sweep.seeds.add(shows ? sweep.failing++ : sweep.seeds.size(), seed);
     }
     return Optional.of(sweep);
-  }
-
-  private static Scenario seeded(Scenario scenario, long seed) {
-    return scenario.with(scenario.plan().change().seed(seed).plan());
   }
 
   private boolean shows(SimulatedTrial run) {

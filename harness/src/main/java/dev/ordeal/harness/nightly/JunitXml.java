@@ -1,5 +1,8 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.SearchRecord;
 import java.io.StringWriter;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -27,6 +30,9 @@ final class JunitXml {
       xml.writeCharacters("\n");
       xml.writeStartElement("testsuites");
       suite(xml, night);
+      for (int i = 0; i < night.searches().size(); i++) {
+        search(xml, night, i);
+      }
       xml.writeEndElement();
       xml.writeCharacters("\n");
       xml.writeEndDocument();
@@ -40,13 +46,7 @@ final class JunitXml {
   private static void suite(XMLStreamWriter xml, NightResult night) throws XMLStreamException {
     String name = night.plan().file().name();
     boolean drifts = night.failsOnPerformance();
-    xml.writeStartElement("testsuite");
-    attribute(xml, "name", name);
-    attribute(xml, "package", name);
-    attribute(xml, "id", 0);
-    attribute(xml, "hostname", "localhost");
-    attribute(xml, "timestamp", TIMESTAMP.format(night.started()));
-    attribute(xml, "time", seconds(night.wallNanos()));
+    beginSuite(xml, night, name, 0, night.wallNanos());
     attribute(
         xml,
         "tests",
@@ -78,6 +78,65 @@ final class JunitXml {
         problem(xml, "failure", "drift", drift.words(), drift.words());
         xml.writeEndElement();
       }
+    }
+    xml.writeEmptyElement("system-out");
+    xml.writeEmptyElement("system-err");
+    xml.writeEndElement();
+  }
+
+  private static void beginSuite(
+      XMLStreamWriter xml, NightResult night, String name, int id, long nanos)
+      throws XMLStreamException {
+    xml.writeStartElement("testsuite");
+    attribute(xml, "name", name);
+    attribute(xml, "package", name);
+    attribute(xml, "id", id);
+    attribute(xml, "hostname", "localhost");
+    attribute(xml, "timestamp", TIMESTAMP.format(night.started()));
+    attribute(xml, "time", seconds(nanos));
+  }
+
+  /**
+   * A search is a suite with a case for its trials, and one for each failure. Known ones are
+   * skipped.
+   */
+  private static void search(XMLStreamWriter xml, NightResult night, int index)
+      throws XMLStreamException {
+    SearchRecord search = night.searches().get(index).search();
+    String name = night.plan().file().name() + ".search " + search.name();
+    long nanos = search.millis() * 1_000_000;
+    boolean isError = !search.errors().isEmpty() || !search.ended() || search.lacksVerdicts();
+    beginSuite(xml, night, name, index + 1, nanos);
+    attribute(xml, "tests", search.failures().size() + 1);
+    attribute(xml, "failures", search.count(State.NEW) + search.count(State.BACK_AGAIN));
+    attribute(xml, "errors", search.count(State.NOT_CHECKED) + (isError ? 1 : 0));
+    attribute(xml, "skipped", search.count(State.KNOWN));
+    xml.writeStartElement("properties");
+    property(xml, "command", search.command());
+    xml.writeEndElement();
+    begin(xml, name, "trials", nanos);
+    if (isError) {
+      problem(
+          xml,
+          "error",
+          search.errors().isEmpty() ? "unknown" : "harness error",
+          search.summary(),
+          search.summary());
+    }
+    xml.writeEndElement();
+    for (FailureEntry each : search.failures()) {
+      begin(xml, name, each.file().isEmpty() ? each.fileName() : each.file(), 0);
+      String detail = each.line() + "\n" + each.scenario() + "\nto run it again: " + each.command();
+      switch (each.state()) {
+        case NEW, BACK_AGAIN -> problem(xml, "failure", each.state().word(), each.words(), detail);
+        case NOT_CHECKED -> problem(xml, "error", each.state().word(), each.words(), detail);
+        case KNOWN -> {
+          xml.writeEmptyElement("skipped");
+          attribute(xml, "message", "known: " + each.words());
+        }
+        case NO_LONGER_SEEN -> {}
+      }
+      xml.writeEndElement();
     }
     xml.writeEmptyElement("system-out");
     xml.writeEmptyElement("system-err");

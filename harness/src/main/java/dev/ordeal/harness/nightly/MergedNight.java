@@ -4,6 +4,8 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.SearchRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +91,15 @@ public final class MergedNight {
     int count = shards.get(0).record().shard().count();
     Set<Integer> missing = missing(shards, seed, count);
     Map<String, ShardOutcome> found = outcomes(shards);
+    List<String> searches = Nightly.searches(file, registry, options);
+    for (ShardRun each : shards) {
+      List<String> ran = each.record().searches().stream().map(one -> one.search().name()).toList();
+      if (!ran.equals(searches)) {
+        throw new IllegalArgumentException(
+            "%s ran the searches %s, not %s: use the file that the shards ran"
+                .formatted(each.night(), ran, searches));
+      }
+    }
     List<Regression> regressions = regressions(shards);
     List<Regression> repeated =
         regressions.stream()
@@ -125,13 +136,37 @@ public final class MergedNight {
             notes,
             comparison.configurations(),
             !unfinished.isEmpty()
-                || outcomes.stream()
-                    .anyMatch(each -> each.kind() == TrialOutcome.Kind.INTERRUPTED));
+                || outcomes.stream().anyMatch(each -> each.kind() == TrialOutcome.Kind.INTERRUPTED),
+            searches(searches, shards, missing, directory));
     Nightly.write(result, true);
     merged.change(before -> regressions);
     Nightly.appendSummary(result, options.stepSummary(), listener);
     listener.finished(result);
     return result;
+  }
+
+  /** Gives each search one page for all shards. */
+  private List<SearchOutcome> searches(
+      List<String> names, List<ShardRun> shards, Set<Integer> missing, RunDirectory night)
+      throws IOException {
+    List<SearchOutcome> merged = new ArrayList<>();
+    for (String name : names) {
+      RunDirectory directory = SearchRecord.createDirectory(options.store(), name);
+      List<SearchRecord> parts = new ArrayList<>();
+      for (ShardRun shard : shards) {
+        SearchOutcome part = shard.record().searches().get(names.indexOf(name));
+        parts.add(
+            part.search().seenFrom(directory.pathTo(shard.night().resolve(part.directory()))));
+      }
+      missing.forEach(
+          each ->
+              parts.add(SearchRecord.notRun(name, List.of("shard " + each + " has no results"))));
+      SearchPage page =
+          new SearchPage(parts.stream().reduce(SearchRecord::plus).orElseThrow(), directory);
+      page.write();
+      merged.add(SearchOutcome.of(page, night));
+    }
+    return merged;
   }
 
   /** Compares each shard with its own earlier runs. */
@@ -340,7 +375,10 @@ public final class MergedNight {
     return shards.stream()
             .mapToLong(
                 shard ->
-                    shard.record().trials().stream().mapToLong(NightRecord.Entry::tookMillis).sum())
+                    shard.record().trials().stream().mapToLong(NightRecord.Entry::tookMillis).sum()
+                        + shard.record().searches().stream()
+                            .mapToLong(each -> each.search().millis())
+                            .sum())
             .max()
             .orElse(0)
         * MILLI;

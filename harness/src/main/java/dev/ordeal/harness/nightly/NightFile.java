@@ -18,15 +18,20 @@ import java.util.Optional;
  * The file that describes a nightly run; {@code docs/schema/nightly.schema.json} is its schema.
  *
  * @param name the name of the nightly run and of its trials in the run store
- * @param budget the time limit for all trials of a shard together
+ * @param budget the time limit for all trials and searches of a shard together
  * @param matrix the blocks of configurations
  * @param comparison the thresholds for performance regressions
  * @param keepNights the number of consecutive passes after which a regression is removed
  */
 public record NightFile(
-    String name, Duration budget, List<Block> matrix, ComparisonRule comparison, int keepNights) {
+    String name,
+    Duration budget,
+    List<Block> matrix,
+    ComparisonRule comparison,
+    int keepNights,
+    List<NightSearch> searches) {
   private static final List<String> KEYS =
-      List.of("name", "budget", "trial", "matrix", "compare", "regressions");
+      List.of("name", "budget", "trial", "matrix", "searches", "compare", "regressions");
   private static final List<String> BLOCK_KEYS =
       List.of("targets", "workloads", "nemeses", "environments", "seeds", "trial");
   private static final int SEEDS_MAX = 1_000_000;
@@ -35,6 +40,13 @@ public record NightFile(
   /** Copies the blocks. */
   public NightFile {
     matrix = List.copyOf(matrix);
+    searches = List.copyOf(searches);
+  }
+
+  /** Creates a file without searches. */
+  public NightFile(
+      String name, Duration budget, List<Block> matrix, ComparisonRule comparison, int keepNights) {
+    this(name, budget, matrix, comparison, keepNights, List.of());
   }
 
   /**
@@ -81,14 +93,25 @@ public record NightFile(
 
   /** Returns the same file with another budget. */
   public NightFile within(Duration other) {
-    return new NightFile(name, other, matrix, comparison, keepNights);
+    return new NightFile(name, other, matrix, comparison, keepNights, searches);
   }
 
   static NightFile of(Value root) {
     Fields fields = root.document(StoredFormat.NIGHT, KEYS);
     TrialDetails flags = flags(fields.optional("trial"));
     List<Block> matrix = new ArrayList<>();
-    fields.required("matrix").list().forEach(block -> matrix.add(block(block, flags)));
+    List<NightSearch> searches =
+        fields.optional("searches").map(Value::list).orElse(List.of()).stream()
+            .map(NightSearch::read)
+            .toList();
+    if (searches.isEmpty() && fields.optional("matrix").isEmpty()) {
+      throw fields.wrong("a night needs 'matrix' or 'searches'");
+    }
+    fields
+        .optional("matrix")
+        .map(Value::list)
+        .orElse(List.of())
+        .forEach(block -> matrix.add(block(block, flags)));
     return new NightFile(
         fields.optional("name").map(NightFile::name).orElse("nightly"),
         fields.required("budget").length(),
@@ -98,7 +121,8 @@ public record NightFile(
             .optional("regressions")
             .flatMap(value -> value.fields(List.of("keep-nights")).optional("keep-nights"))
             .map(value -> (int) value.whole(1, NIGHTS_MAX))
-            .orElse(5));
+            .orElse(5),
+        searches);
   }
 
   private static TrialDetails flags(Optional<Value> value) {
@@ -107,7 +131,7 @@ public record NightFile(
         .orElse(TrialDetails.NONE);
   }
 
-  private static String name(Value value) {
+  static String name(Value value) {
     try {
       return RunStore.checkedName(value.text());
     } catch (IllegalArgumentException e) {

@@ -4,6 +4,7 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.pages.Badge;
 import dev.ordeal.harness.pages.NightView;
 import dev.ordeal.harness.pages.Pages;
+import dev.ordeal.harness.pages.SearchEntry;
 import dev.ordeal.harness.pages.Tile;
 import dev.ordeal.harness.pages.VerdictView;
 import dev.ordeal.report.Quantities;
@@ -23,7 +24,7 @@ final class NightPage {
     return Pages.night(
         new NightView(
             verdict(night),
-            tiles(night),
+            night.outcomes().isEmpty() && !night.searches().isEmpty() ? List.of() : tiles(night),
             night.notes(),
             trials(night, night.failures()),
             night.performanceRegressions().stream().map(PerformanceRegression::words).toList(),
@@ -39,7 +40,15 @@ final class NightPage {
                 night.outcomes().stream()
                     .filter(each -> each.kind() != TrialOutcome.Kind.NOT_REACHED)
                     .toList()),
-            night.command()));
+            night.command(),
+            night.searches().stream()
+                .map(
+                    each ->
+                        SearchEntry.of(
+                            each.search(),
+                            each.directory().isEmpty() ? null : each.directory() + "/index.html",
+                            ""))
+                .toList()));
   }
 
   private static VerdictView verdict(NightResult night) {
@@ -62,7 +71,9 @@ final class NightPage {
     return new VerdictView(
         night.plan().file().name(),
         Quantities.date(night.started()),
-        night.kind().title(),
+        night.kind() == TrialOutcome.Kind.VALID && !night.searches().isEmpty()
+            ? "nothing new"
+            : night.kind().title(),
         tone,
         night.summary() + (night.interrupted() ? "; interrupted" : ""),
         details);

@@ -21,7 +21,13 @@ import java.util.List;
  * @param ended whether the run finished; files without this field are of runs that did
  * @param trials the trials in order
  */
-record NightRecord(Integer version, long seed, Shard shard, Boolean ended, List<Entry> trials) {
+record NightRecord(
+    Integer version,
+    long seed,
+    Shard shard,
+    Boolean ended,
+    List<Entry> trials,
+    List<SearchOutcome> searches) {
   private static final int VERSION = StoredFormat.NIGHT.version();
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -80,10 +86,15 @@ record NightRecord(Integer version, long seed, Shard shard, Boolean ended, List<
     version = version == null ? 1 : version;
     ended = ended == null || ended;
     trials = trials == null ? List.of() : List.copyOf(trials);
+    searches = searches == null ? List.of() : List.copyOf(searches);
   }
 
   NightRecord(long seed, Shard shard, boolean ended, List<Entry> trials) {
-    this(VERSION, seed, shard, ended, trials);
+    this(VERSION, seed, shard, ended, trials, List.of());
+  }
+
+  NightRecord with(List<SearchOutcome> outcomes) {
+    return new NightRecord(version, seed, shard, ended, trials, outcomes);
   }
 
   String json() {

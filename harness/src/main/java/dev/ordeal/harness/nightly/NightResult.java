@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a nightly run, finished or so far.
@@ -38,7 +39,8 @@ public record NightResult(
     List<String> otherShardRegressions,
     List<String> notes,
     Set<String> comparedConfigurations,
-    boolean interrupted) {
+    boolean interrupted,
+    List<SearchOutcome> searches) {
 
   /** Copies the lists. */
   public NightResult {
@@ -48,6 +50,41 @@ public record NightResult(
     otherShardRegressions = List.copyOf(otherShardRegressions);
     notes = List.copyOf(notes);
     comparedConfigurations = Set.copyOf(comparedConfigurations);
+    searches = List.copyOf(searches);
+  }
+
+  /** Creates the result of a night without searches. */
+  public NightResult(
+      NightPlan plan,
+      String command,
+      RunDirectory directory,
+      Instant started,
+      long wallNanos,
+      List<TrialOutcome> outcomes,
+      List<PerformanceRegression> performanceRegressions,
+      List<String> fixedRegressions,
+      List<String> otherShardRegressions,
+      List<String> notes,
+      Set<String> comparedConfigurations,
+      boolean interrupted) {
+    this(
+        plan,
+        command,
+        directory,
+        started,
+        wallNanos,
+        outcomes,
+        performanceRegressions,
+        fixedRegressions,
+        otherShardRegressions,
+        notes,
+        comparedConfigurations,
+        interrupted,
+        List.of());
+  }
+
+  private boolean hasSearch(TrialOutcome.Kind kind) {
+    return searches.stream().anyMatch(each -> each.kind() == kind);
   }
 
   /** Returns the number of trials with this outcome. */
@@ -55,18 +92,20 @@ public record NightResult(
     return outcomes.stream().filter(outcome -> outcome.kind() == kind).count();
   }
 
-  /** Returns the overall outcome: that of the worst trial, or unknown if none ran. */
+  /** Returns the overall outcome: that of the worst trial or search, or unknown if none ran. */
   public TrialOutcome.Kind kind() {
     for (TrialOutcome.Kind kind :
         List.of(TrialOutcome.Kind.INVALID, TrialOutcome.Kind.ERROR, TrialOutcome.Kind.UNKNOWN)) {
-      if (count(kind) > 0) {
+      if (count(kind) > 0 || hasSearch(kind)) {
         return kind;
       }
     }
-    if (interrupted) {
+    if (interrupted || hasSearch(TrialOutcome.Kind.INTERRUPTED)) {
       return TrialOutcome.Kind.INTERRUPTED;
     }
-    return count(TrialOutcome.Kind.VALID) > 0 ? TrialOutcome.Kind.VALID : TrialOutcome.Kind.UNKNOWN;
+    return count(TrialOutcome.Kind.VALID) > 0 || hasSearch(TrialOutcome.Kind.VALID)
+        ? TrialOutcome.Kind.VALID
+        : TrialOutcome.Kind.UNKNOWN;
   }
 
   /** Returns whether there are performance regressions and the file makes them failures. */
@@ -89,6 +128,13 @@ public record NightResult(
 
   /** Counts the trials by outcome: {@code 1 invalid, 22 valid of 23 trials}. */
   public String summary() {
+    Stream<String> trials =
+        outcomes.isEmpty() && !searches.isEmpty() ? Stream.empty() : Stream.of(trialSummary());
+    return Stream.concat(trials, searches.stream().map(SearchOutcome::words))
+        .collect(Collectors.joining("; "));
+  }
+
+  private String trialSummary() {
     if (outcomes.isEmpty()) {
       return "no trials in this shard, so nothing was tested: use fewer shards or more seeds";
     }
@@ -146,7 +192,8 @@ public record NightResult(
         otherShardRegressions,
         notes,
         comparison.configurations(),
-        interrupted);
+        interrupted,
+        searches);
   }
 
   /**
@@ -156,9 +203,10 @@ public record NightResult(
    */
   NightRecord record(boolean ended) {
     return new NightRecord(
-        plan.seed(),
-        plan.shard(),
-        ended && !interrupted,
-        outcomes.stream().map(each -> NightRecord.Entry.of(each, directory)).toList());
+            plan.seed(),
+            plan.shard(),
+            ended && !interrupted,
+            outcomes.stream().map(each -> NightRecord.Entry.of(each, directory)).toList())
+        .with(searches);
   }
 }

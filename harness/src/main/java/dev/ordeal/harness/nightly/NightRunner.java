@@ -68,7 +68,10 @@ final class NightRunner {
 
   /** Runs the trials and returns the outcome of each, in order. */
   List<TrialOutcome> run() {
-    long end = nanoTime.getAsLong() + plan.file().budget().toNanos();
+    // Searches take any time that they get, so they come last and have at least half.
+    long end =
+        nanoTime.getAsLong()
+            + plan.file().budget().toNanos() / (plan.file().searches().isEmpty() ? 1 : 2);
     List<TrialOutcome> outcomes = new ArrayList<>();
     boolean ended = false;
     for (NightTrial trial : plan.trials()) {

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.report.Quantities;
+import dev.ordeal.report.search.SearchRecord;
 import java.util.List;
 import java.util.Map;
 
@@ -23,6 +24,7 @@ final class NightSummary {
     out.append(Quantities.duration(night.wallNanos())).append(" of a time budget of ");
     out.append(Quantities.duration(night.plan().file().budget().toNanos())).append(".\n");
     failures(out, night);
+    night.searches().forEach(each -> search(out, each, night));
     list(
         out,
         "Performance regressions",
@@ -65,6 +67,36 @@ final class NightSummary {
         .limit(ROWS_MAX)
         .forEach(each -> out.append(each.trial().plan().command()).append('\n'));
     out.append("```\n");
+  }
+
+  private static void search(StringBuilder out, SearchOutcome outcome, NightResult night) {
+    SearchRecord search = outcome.search();
+    out.append("\n### Search ").append(text(search.name() + ": " + search.title())).append('\n');
+    if (!search.failures().isEmpty()) {
+      out.append("\n| State | Failure | Needs | Trials | Details |\n|---|---|---|--:|---|\n");
+    }
+    search.failures().stream()
+        .limit(ROWS_MAX)
+        .forEach(
+            each ->
+                out.append(
+                    "| **%s** | %s | %s | %s | %s |\n"
+                        .formatted(
+                            each.state().word(),
+                            text(each.title()),
+                            text(each.needs()),
+                            each.trials(),
+                            text(each.words()))));
+    more(out, search.failures().size());
+    search.notes().forEach(note -> out.append('\n').append(text(note)).append('\n'));
+    outcome
+        .page(night.directory())
+        .flatMap(page -> search.acceptCommand(page.directory()))
+        .ifPresent(
+            command ->
+                out.append("\nTo accept the new failures:\n\n```\n")
+                    .append(command)
+                    .append("\n```\n"));
   }
 
   private static void list(StringBuilder out, String title, List<String> lines) {

@@ -78,6 +78,7 @@ public final class Nightly {
   private final Listener listener;
   private final Regressions regressions;
   private final RunStore nights;
+  private final NightSearches searches;
   private final AtomicBoolean interrupted = new AtomicBoolean();
   private final CountDownLatch done = new CountDownLatch(1);
   private final List<TrialOutcome> outcomes = new ArrayList<>();
@@ -93,6 +94,7 @@ public final class Nightly {
     this.listener = listener;
     nights = new RunStore(options.store().resolve(NIGHTS));
     regressions = regressions(file, registry, options);
+    searches = new NightSearches(file, registry, options);
   }
 
   static Regressions regressions(NightFile file, Registry registry, Options options) {
@@ -113,6 +115,11 @@ public final class Nightly {
    */
   public static NightPlan plan(NightFile file, Registry registry, Options options) {
     return plan(file, registry, options, regressions(file, registry, options).read());
+  }
+
+  /** Returns the names of a night's searches, or throws as {@link #plan} does. */
+  public static List<String> searches(NightFile file, Registry registry, Options options) {
+    return new NightSearches(file, registry, options).names();
   }
 
   private static NightPlan plan(
@@ -174,6 +181,13 @@ public final class Nightly {
                 }
               })
           .run();
+      searches.run(
+          directory,
+          startNanos + file.budget().toNanos(),
+          earlier,
+          () -> interrupted.get() || Thread.currentThread().isInterrupted(),
+          listener,
+          () -> writeSoFar(result(plan, directory, otherShards, earlier)));
       try {
         copyRegressions(directory);
       } catch (IOException | FileException e) {
@@ -221,6 +235,15 @@ public final class Nightly {
       note("cannot record the outcome of " + outcome.trial().words() + ": " + e.getMessage());
     }
     listener.ended(outcome);
+  }
+
+  private void writeSoFar(NightResult result) {
+    try {
+      copyRegressions(result.directory());
+      write(result, false);
+    } catch (IOException | FileException e) {
+      listener.said("cannot update the pages: " + e.getMessage());
+    }
   }
 
   private void note(String note) {
@@ -297,7 +320,8 @@ public final class Nightly {
             otherShards,
             notes,
             Set.of(),
-            early);
+            early,
+            searches.outcomes());
     return result.with(Comparison.of(file.comparison(), result.record(true), earlier));
   }
 

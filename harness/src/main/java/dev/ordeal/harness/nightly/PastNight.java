@@ -23,7 +23,7 @@ import java.util.function.Function;
  *
  * @param directory its directory, whose trial name is the name of the nightly run
  * @param shard the shard, or an empty text if the file cannot be read
- * @param counts the number of trials by outcome, without zeros
+ * @param counts the number of trials and searches by outcome, without zeros
  * @param configurations the medians of each configuration by its label
  * @param worst the worst trial of each configuration by its label
  * @param trouble the reason why the file cannot be read, in a sentence
@@ -98,6 +98,7 @@ public record PastNight(
             .add(trial.metrics());
       }
     }
+    record.searches().forEach(each -> counts.merge(each.kind(), 1, Integer::sum));
     SortedMap<String, Medians> medians = new TreeMap<>();
     metrics.forEach((label, trials) -> medians.put(label, medians(trials)));
     return new PastNight(
@@ -125,6 +126,13 @@ public record PastNight(
                   : Optional.of(directory.path().resolve(first.run()).normalize());
           worst.put(label, new WorstTrial(first.kind(), first.reason(), all.size(), run));
         });
+    record
+        .searches()
+        .forEach(
+            each ->
+                worst.put(
+                    "search " + each.search().name(),
+                    new WorstTrial(each.kind(), each.search().summary(), 1, Optional.empty())));
     return worst;
   }
 

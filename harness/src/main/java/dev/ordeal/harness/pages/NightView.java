@@ -24,7 +24,33 @@ public record NightView(
     List<TextList> lists,
     List<ConfigurationRow> configurations,
     List<Trial> trials,
-    String command) {
+    String command,
+    List<SearchEntry> searches) {
+  /** Creates the view of a night without searches. */
+  public NightView(
+      VerdictView verdict,
+      List<Tile> tiles,
+      List<String> notes,
+      List<Trial> failures,
+      List<String> regressions,
+      String noRegressions,
+      List<TextList> lists,
+      List<ConfigurationRow> configurations,
+      List<Trial> trials,
+      String command) {
+    this(
+        verdict,
+        tiles,
+        notes,
+        failures,
+        regressions,
+        noRegressions,
+        lists,
+        configurations,
+        trials,
+        command,
+        List.of());
+  }
 
   /** A list under a heading; an empty one is left out. */
   public record TextList(String title, List<String> lines) {}

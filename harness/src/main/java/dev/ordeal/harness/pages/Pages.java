@@ -30,7 +30,9 @@ public final class Pages {
     String footer =
         "The figures of a configuration are medians over its new trials. Recovery is the longest"
             + " time from the end of a healing to the first successful operation.";
-    return PageLayout.of(view.verdict().word() + " · " + view.verdict().name(), footer)
+    return PageLayout.of(
+            view.verdict().word() + " · " + view.verdict().name(),
+            view.configurations().isEmpty() ? "Times are in UTC." : footer)
         .render(content(JtenightGenerated::render, view));
   }
 
@@ -65,6 +67,11 @@ public final class Pages {
     return view.plots() == null
         ? layout.render(main)
         : layout.plotting(view.plots(), resource("trends.js")).render(main);
+  }
+
+  /** Returns the list of searches. */
+  public static String searches(List<SearchEntry> searches) throws IOException {
+    return served("Searches").render(content(JtesearchesGenerated::render, searches));
   }
 
   /** Returns the list of experiments. */

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Answers requests: {@code /} lists runs, {@code /api/runs} does the same as JSON, {@code
  * /run/NAME/TIME} shows one run, {@code /report/NAME/TIME} draws a report that the store lacks,
  * {@code /compare?run=A&run=B} compares two, {@code /nights} shows trends over nightly runs, {@code
- * /experiments} lists experiments, {@code /metrics} and {@code /metrics/nodes} are for Prometheus,
- * {@code /zip/NAME/TIME.zip} is a whole run, and {@code /store/…} is any file of the store, so that
- * links between its pages work.
+ * /experiments} and {@code /searches} list those, {@code /metrics} and {@code /metrics/nodes} are
+ * for Prometheus, {@code /zip/NAME/TIME.zip} is a whole run, and {@code /store/…} is any file of
+ * the store, so that links between its pages work.
  */
 final class Routes implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
@@ -99,6 +99,7 @@ final class Routes implements HttpHandler {
           Response.json(RunsJson.of(RunFilter.of(query).of(index.contents().runs())));
       case "compare" -> compare(query);
       case "nights" -> Response.page(200, NightlyTrendsPage.of(query, PastNight.list(root)));
+      case "searches" -> Response.page(200, SearchListPage.of(root));
       case "experiments" -> Response.page(200, ExperimentListPage.of(PastExperiment.list(root)));
       case "metrics" -> PrometheusPages.faults(index.contents().runs());
       case "metrics/nodes" -> PrometheusPages.nodes(index.contents().runs());

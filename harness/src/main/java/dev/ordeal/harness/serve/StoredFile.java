@@ -1,6 +1,7 @@
 package dev.ordeal.harness.serve;
 
 import dev.ordeal.report.RunStore;
+import dev.ordeal.report.search.SearchRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A file of a run, a nightly run or an experiment. Its path may contain links such as {@code
@@ -62,7 +64,7 @@ record StoredFile(Path path) {
     int names = inside.getNameCount();
     return (names > 2 && isIn(root, inside.subpath(0, 2)))
         || (names > 3
-            && (inside.startsWith("nights") || inside.startsWith("experiments"))
+            && Stream.of("nights", "experiments", SearchRecord.FOLDER).anyMatch(inside::startsWith)
             && isIn(root.resolve(inside.getName(0)), inside.subpath(1, 3)));
   }
 

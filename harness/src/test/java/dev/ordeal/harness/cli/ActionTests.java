@@ -47,6 +47,10 @@ class ActionTests {
   }
 
   private int run(String test, String check) throws Exception {
+    return run(test, check, "");
+  }
+
+  private int run(String test, String check, String nightly) throws Exception {
     String script =
         steps().stream()
             .filter(step -> step.containsKey("run"))
@@ -61,11 +65,18 @@ class ActionTests {
         .environment()
         .putAll(
             Map.of(
-                "TEST", test,
-                "CHECK", check,
-                "RESULTS", directory.resolve("results").toString(),
-                "GITHUB_ACTION_PATH", directory.toString(),
-                "GITHUB_STEP_SUMMARY", directory.resolve("summary.md").toString()));
+                "TEST",
+                test,
+                "CHECK",
+                check,
+                "NIGHTLY",
+                nightly,
+                "RESULTS",
+                directory.resolve("results").toString(),
+                "GITHUB_ACTION_PATH",
+                directory.toString(),
+                "GITHUB_STEP_SUMMARY",
+                directory.resolve("summary.md").toString()));
     Process process = shell.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
@@ -97,6 +108,17 @@ class ActionTests {
 
     assertThat(directory.resolve("results/ci/latest/report.html")).exists();
     assertThat(directory.resolve("summary.md")).content().contains("valid: Linearizable");
+  }
+
+  @Test
+  void a_night_searches_and_writes_its_summary_once() throws Exception {
+    Files.writeString(
+        directory.resolve("n.yml"),
+        "budget: 1h\nsearches: [{nodes: 3, nemesis: walk, seeds: 1}]\n");
+
+    assertThat(run("", "", "n.yml --seed 1")).isZero();
+    assertThat(directory.resolve("results/searches/latest/index.html")).exists();
+    assertThat(directory.resolve("summary.md")).content().containsOnlyOnce("no failure in 1 trial");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.search.SearchPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,20 +72,20 @@ class ExploreCommandTests {
 
     assertThat(result.out())
         .contains("40 seeds, ")
-        .endsWith(
+        .contains(
             """
              0 failed
             nothing found in 40 trials: too few to say anything; run more with --seeds
             """);
     assertThat(result.exitCode()).isZero();
-    assertThat(store).isEmptyDirectory();
+    assertThat(store.toFile().list()).containsExactly("searches");
   }
 
   @Test
   void a_long_search_gets_more_time_for_shrinking() {
-    assertThat(ExploreCommand.shrinkLimit(Duration.ofSeconds(20), false)).hasMinutes(1);
-    assertThat(ExploreCommand.shrinkLimit(Duration.ofMinutes(10), true)).hasMinutes(5);
-    assertThat(ExploreCommand.shrinkLimit(Duration.ofHours(1), false)).hasMinutes(12);
+    assertThat(SearchPlan.shrinkLimit(Duration.ofSeconds(20), false)).hasMinutes(1);
+    assertThat(SearchPlan.shrinkLimit(Duration.ofMinutes(10), true)).hasMinutes(5);
+    assertThat(SearchPlan.shrinkLimit(Duration.ofHours(1), false)).hasMinutes(12);
   }
 
   @Test
@@ -118,7 +119,9 @@ class ExploreCommandTests {
         run("explore", "--plant", "M09", "--seed", "1", "--threads", "1", "--time-limit", "5m");
 
     assertThat(found.exitCode()).isEqualTo(1);
-    assertThat(found.out()).contains("| M09 | register | ");
+    assertThat(found.out())
+        .containsPattern("state +failure +trials +needs +scenario\\Rnew ")
+        .doesNotContain("expect ");
     assertThat(found.out().substring(0, found.out().indexOf("; shrinking")))
         .as("output before shrinking")
         .contains("\nagain:  ./ordeal ");

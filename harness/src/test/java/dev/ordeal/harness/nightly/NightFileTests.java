@@ -8,7 +8,9 @@ import dev.ordeal.harness.file.SchemaCase;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.registry.Registry;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class NightFileTests {
@@ -27,11 +29,29 @@ class NightFileTests {
   private static final String LEAST =
       "{\"budget\": \"1m\", \"matrix\": [{\"environments\": [\"sim\"]}]}";
 
+  private static final String SEARCH =
+      """
+      {"budget": "1m",
+       "searches": [{"name": "s", "target": "paxos", "workload": "set", "nemesis": "kill", "plant": "M09",
+                     "known": "k", "set": {"keys": 2}, "nodes": 3, "seeds": 9, "time-limit": "9s",
+                     "stop-after": 2, "threads": 1}, {"node": "./n"}]}
+      """;
+
+  @Test
+  void searches_share_the_time_that_is_left() {
+    Optional<Duration> ten = Optional.of(Duration.ofMinutes(10));
+    Optional<Duration> open = Optional.empty();
+
+    assertThat(NightSearches.time(List.of(ten, open), Duration.ofHours(1))).hasMinutes(10);
+    assertThat(NightSearches.time(List.of(open, ten, open), Duration.ofHours(1))).hasMinutes(25);
+    assertThat(NightSearches.time(List.of(ten, ten), Duration.ofMinutes(4))).hasMinutes(2);
+  }
+
   @Test
   void the_schema_says_what_the_reader_does() throws Exception {
     SchemaCase schema = new SchemaCase("nightly.schema.json", NightFile::of, 1);
 
-    int taken = schema.agreeOnChangesOf(List.of(ALL, LEAST), 3_000);
+    int taken = schema.agreeOnChangesOf(List.of(ALL, LEAST, SEARCH), 3_000);
 
     assertThat(taken).isBetween(150, 2_500);
   }

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunLock;
 import dev.ordeal.report.RunStore;
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.SearchRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +74,21 @@ class RunStoreServerTests {
 
   private List<String> values(String query, String field) throws IOException {
     return runs(query).stream().map(run -> run.path(field).asText()).toList();
+  }
+
+  @Test
+  void lists_searches_and_serves_their_pages() throws IOException {
+    RunDirectory search = SearchRecord.createDirectory(sample.store().root(), "mine");
+    new SearchPage(SearchRecord.notRun("mine", List.of("no <JDK>")), search).write();
+    Files.writeString(
+        SearchRecord.createDirectory(sample.store().root(), "later").path().resolve("search.json"),
+        "{\"format\": 2}");
+    String link = "/store/searches/mine/" + search.path().getFileName() + "/index.html";
+
+    assertThat(page("/searches"))
+        .contains(link, "harness error", "search version 2 is from a later Ordeal");
+    assertThat(page(link)).contains("no &lt;JDK&gt;");
+    assertThat(runs("")).isEmpty();
   }
 
   @Test

@@ -42,7 +42,9 @@ public enum StoredFormat {
   /** The log lines and steps that distinguish a failing scenario from passing ones. */
   SUSPECTS("list of suspects", 1),
   /** The trials that an exploration begins with. */
-  SEARCH_CORPUS("search corpus", 1);
+  SEARCH_CORPUS("search corpus", 1),
+  /** The failures of a search, and what it tried. */
+  SEARCH("search", 1);
 
   private static final String VERSION = "version";
 

@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param command the command that writes it
  */
-record RecordFile<T>(String name, String command, StoredFormat format, Class<T> type) {
+public record RecordFile<T>(String name, String command, StoredFormat format, Class<T> type) {
   private static final String FORMAT = "format";
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -29,7 +29,7 @@ record RecordFile<T>(String name, String command, StoredFormat format, Class<T> 
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .build();
 
-  void write(RunDirectory run, T value) throws IOException {
+  public void write(RunDirectory run, T value) throws IOException {
     ObjectNode json = JSON.createObjectNode().put(FORMAT, format.version());
     json.setAll((ObjectNode) JSON.valueToTree(value));
     run.write(run.path().resolve(name), masked("", json).toPrettyString() + "\n");
@@ -51,7 +51,7 @@ record RecordFile<T>(String name, String command, StoredFormat format, Class<T> 
     return json;
   }
 
-  Optional<T> read(Path run) throws IOException {
+  public Optional<T> read(Path run) throws IOException {
     Path file = run.resolve(name);
     if (!Files.isRegularFile(file)) {
       return Optional.empty();

@@ -27,10 +27,12 @@ final class Registers {
 
   private final Map<String, Change> latest = new HashMap<>();
   private final FileChannel log;
+  private final boolean forces;
   private long number;
 
   /** Reads what earlier processes left; a last line that was cut off was never answered. */
-  Registers(Path file) throws IOException {
+  Registers(Path file, boolean forces) throws IOException {
+    this.forces = forces;
     String text = Files.exists(file) ? Files.readString(file) : "";
     int whole = text.lastIndexOf('\n') + 1;
     for (String line : text.substring(0, whole).lines().toList()) {
@@ -82,7 +84,9 @@ final class Registers {
     while (bytes.hasRemaining()) {
       log.write(bytes);
     }
-    log.force(false);
+    if (forces) {
+      log.force(false);
+    }
     keep(change);
     notifyAll();
   }

@@ -11,7 +11,8 @@ import java.util.Map;
  * in one order, and writes it to disk before it answers. The others are backups: they pass requests
  * on to the primary, and keep a copy that an operator can start a new primary from.
  *
- * <p>With {@code --reads=anywhere} a backup answers reads from its copy, which is faster.
+ * <p>With {@code --reads=anywhere} a backup answers reads from its copy, and with {@code
+ * --fsync=never} no node waits for its disk. Both are faster, and wrong.
  */
 public final class StoreNode {
   private StoreNode() {}
@@ -33,7 +34,10 @@ public final class StoreNode {
       }
     }
     String primary = nodes.keySet().iterator().next();
-    Registers registers = new Registers(Path.of(options.get("--data"), "registers.log"));
+    Registers registers =
+        new Registers(
+            Path.of(options.get("--data"), "registers.log"),
+            !"never".equals(options.get("--fsync")));
     Service service;
     if (self.equals(primary)) {
       service = new Primary(registers);

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * How a node of the store is started, asked whether it serves, and spoken to.
  *
- * @param settings which nodes answer reads
+ * @param settings which nodes answer reads, and whether they wait for their disks
  */
 public record StoreTarget(Settings settings) implements Target {
   private static final String CLIENT = "client";
@@ -35,9 +35,16 @@ public record StoreTarget(Settings settings) implements Target {
           "primary",
           "Which nodes answer reads: the primary only, or all, which is faster");
 
+  private static final Setting<String> FSYNC =
+      new Setting<>(
+          "fsync",
+          ValueType.oneOf("always", "never"),
+          "always",
+          "Whether a change is forced to disk before it is confirmed");
+
   /** The store as it should be run. */
   public StoreTarget() {
-    this(Settings.of(READS));
+    this(Settings.of(READS, FSYNC));
   }
 
   @Override
@@ -83,6 +90,7 @@ public record StoreTarget(Settings settings) implements Target {
     }
     command.add("--data=" + view.dataDirectory());
     command.add("--reads=" + settings.get(READS));
+    command.add("--fsync=" + settings.get(FSYNC));
     return Launch.of(command);
   }
 

@@ -284,7 +284,7 @@ public record ExplorationSpace(
   }
 
   /** Returns the faults that walks draw from; none if none of them takes a node out. */
-  List<String> walkFaults() {
+  public List<String> walkFaults() {
     List<String> usable =
         WalkText.FAULTS.stream()
             .filter(
@@ -373,7 +373,7 @@ public record ExplorationSpace(
   }
 
   /** Returns the command that replays a trial, without its seed. */
-  String replayCommand() {
+  public String replayCommand() {
     StringBuilder command = new StringBuilder(Shell.ordeal("replay", "--target", target.name()));
     bug().ifPresent(bug -> command.append(" --plant ").append(bug));
     boolean isUsual = usualWorkload(target, bug().orElse(null)).equals(RegisterWorkload.NAME);

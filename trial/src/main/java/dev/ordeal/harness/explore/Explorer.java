@@ -216,7 +216,9 @@ public final class Explorer {
     SeedPath path = trial.path();
     try {
       RunOutcome seen = runner.run(trial, failure -> isNew(path, failure), trialListener);
-      if (seen.failure().isPresent() && claim(path, seen.failure().get())) {
+      if (seen.failure().isPresent()
+          && !trialListener.isKnown(seen)
+          && claim(path, seen.failure().get())) {
         try {
           done(path, runner.repeat(trial, seen, trialListener), /* isRepeated= */ true);
         } finally {
@@ -249,6 +251,7 @@ public final class Explorer {
 
   private synchronized void done(SeedPath path, RunOutcome outcome, boolean isRepeated) {
     finished++;
+    trialListener.ended(path, outcome);
     outcome
         .run()
         .ifPresent(

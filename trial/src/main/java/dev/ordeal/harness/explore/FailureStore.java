@@ -43,11 +43,13 @@ public final class FailureStore {
   /** The name of the file with the shrunk scenario in the run directory. */
   public static final String SCENARIO = "shrunk.scenario";
 
+  private static final String SHRUNK = "Found by exploration and shrunk.";
   private static final String UNFINISHED = "Found by exploration; shrinking has not ended.";
 
   private final ExplorationSpace space;
   private final Path store;
   private final int attempts;
+  private final Optional<Function<SeedPath, String>> ownCommand;
   private final Map<SeedPath, Stored> stored = new ConcurrentHashMap<>();
 
   /**
@@ -81,6 +83,16 @@ public final class FailureStore {
    * @param attempts the maximum number of scenarios to run for shrinking one
    */
   public FailureStore(ExplorationSpace space, Path store, int attempts) {
+    this(space, store, attempts, Optional.empty());
+  }
+
+  /** Creates a store whose trials may be repeated by another command than {@code replay}. */
+  public FailureStore(
+      ExplorationSpace space,
+      Path store,
+      int attempts,
+      Optional<Function<SeedPath, String>> ownCommand) {
+    this.ownCommand = ownCommand;
     this.space = space;
     this.store = store;
     this.attempts = attempts;
@@ -103,13 +115,19 @@ public final class FailureStore {
   public String command(SeedPath path) {
     return stored.containsKey(path)
         ? command(path, stored.get(path).outcome().plan())
-        : space.replayCommand() + " " + path;
+        : command(path, "");
   }
 
   private String command(SeedPath path, TrialPlan plan) {
     OnStall onStall = Liveness.of(plan.environment()).onStall();
     String setting = " --set onStall=" + onStall.name().toLowerCase(Locale.ROOT);
-    return space.replayCommand() + (onStall == OnStall.WAIT ? "" : setting) + " " + path;
+    return command(path, onStall == OnStall.WAIT ? "" : setting);
+  }
+
+  private String command(SeedPath path, String options) {
+    return ownCommand
+        .map(own -> own.apply(path))
+        .orElseGet(() -> space.replayCommand() + options + " " + path);
   }
 
   /**
@@ -188,8 +206,12 @@ public final class FailureStore {
       for (Finding finding : findings.stream().sorted(worstFirst).toList()) {
         Callable<Kept> task =
             () -> {
-              long until = System.nanoTime() + limit.apply(finding).toNanos();
-              Kept done = keep(finding, () -> System.nanoTime() > until, simulator);
+              long begun = System.nanoTime();
+              Kept done =
+                  keep(
+                      finding,
+                      () -> System.nanoTime() - begun > limit.apply(finding).toNanos(),
+                      simulator);
               synchronized (this) {
                 listener.kept(finding, done);
               }
@@ -242,7 +264,7 @@ public final class FailureStore {
                   simulator,
                   each -> write(path, each, UNFINISHED));
       if (shrunk.isPresent()) {
-        write(path, shrunk.get(), "Found by exploration and shrunk.");
+        write(path, shrunk.get(), SHRUNK);
       } else if (space.isOfPrograms()) {
         Files.delete(whole.run().path().resolve(SCENARIO));
       } else {
@@ -254,6 +276,24 @@ public final class FailureStore {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
+  }
+
+  /** Shrinks a stored finding on from a simpler run; empty if that does not repeat. */
+  public Optional<Kept> keepSimpler(
+      Finding finding, RunOutcome simpler, BooleanSupplier enough, TrialSimulator simulator)
+      throws TrialException {
+    Optional<Shrinker.Shrunk> shrunk =
+        Shrinker.shrink(
+            simpler,
+            new Shrinker.Limits(attempts, enough, 1),
+            finding.quickest(simulator),
+            simulator,
+            each -> {});
+    shrunk.ifPresent(each -> write(finding.path(), each, SHRUNK));
+    return shrunk.map(
+        each ->
+            new Kept(
+                stored.get(finding.path()).run().path(), Optional.of(each.scenario()), shrunk));
   }
 
   private void write(SeedPath path, Shrinker.Shrunk shrunk, String state) {

@@ -23,4 +23,12 @@ public interface SearchListener {
       throws TrialException, IOException {
     return Optional.empty();
   }
+
+  /** Returns whether a failed trial is to be only counted, and neither repeated nor reported. */
+  default boolean isKnown(RunOutcome failed) {
+    return false;
+  }
+
+  /** Hears how each trial ended, after any repetition. Calls never overlap. */
+  default void ended(SeedPath path, RunOutcome outcome) {}
 }

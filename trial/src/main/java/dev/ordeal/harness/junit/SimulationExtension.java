@@ -84,7 +84,7 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
   }
 
   /** All tests share the JVMs that simulate, which are much faster once they are warm. */
-  private static synchronized TrialSimulator simulator(ExtensionContext test) {
+  static synchronized TrialSimulator simulator(ExtensionContext test) {
     ExtensionContext.Store store =
         test.getRoot().getStore(ExtensionContext.Namespace.create(SimulationExtension.class));
     if (store.get(TrialSimulator.class) == null) { // JUnit 5 and 6 share no method for this.
@@ -112,7 +112,7 @@ final class SimulationExtension implements InvocationInterceptor, ParameterResol
         run::command);
   }
 
-  private static <T> T setting(
+  static <T> T setting(
       ExtensionContext test, String name, String otherwise, Function<String, T> reader) {
     try {
       return reader.apply(

@@ -88,14 +88,14 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
   }
 
   /** Returns these properties as {@code -D} options, except those with a secret. */
-  String options() {
+  public String options() {
     return shownProperties().stream()
         .map(each -> " " + Shell.quoted("-D" + each))
         .collect(Collectors.joining());
   }
 
   /** Returns a shell comment that names the properties that {@link #options} leaves out, if any. */
-  String omitted() {
+  public String omitted() {
     List<String> names =
         properties.entrySet().stream()
             .filter(TestMethod::hasSecret)

@@ -1,0 +1,45 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.SearchRecord;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The lines with which a search ends on the terminal. */
+final class FailureTable {
+  private FailureTable() {}
+
+  static String of(SearchPage page) {
+    SearchRecord search = page.search();
+    List<String> lines = new ArrayList<>();
+    if (!search.failures().isEmpty()) {
+      TextTable table = new TextTable("<state", "<failure", ">trials", "<needs", "<scenario");
+      for (FailureEntry each : search.failures()) {
+        table.row(
+            each.state().word(),
+            each.name(),
+            Long.toString(each.trials()),
+            each.needs(),
+            each.state() != State.NEW
+                ? each.file()
+                : each.scenario().isEmpty() ? "none" : each.fileName());
+      }
+      lines.add("\n" + table);
+    }
+    search.failures().stream()
+        .filter(each -> each.state() != State.NEW && each.state() != State.KNOWN)
+        .forEach(each -> lines.add(each.file() + ": " + each.words()));
+    search.notes().forEach(each -> lines.add("note: " + each));
+    if (search.count(State.NEW) > 0) {
+      lines.add(
+          search
+              .acceptCommand(page.directory())
+              .map(command -> "to accept: " + command)
+              .orElse("scenarios: " + page.directory().path().resolve(SearchRecord.NEW)));
+    }
+    lines.add("page: " + page.path());
+    return String.join("\n", lines);
+  }
+}

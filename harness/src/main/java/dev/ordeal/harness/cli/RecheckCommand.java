@@ -1,0 +1,174 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.search.Deadline;
+import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.harness.search.ScenarioFile;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordeal recheck}: says whether the failure of a scenario is fixed. */
+@Command(
+    name = "recheck",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Is it fixed? Run a scenario with other seeds, timing and parts of the nodes.",
+    footer = {
+      "",
+      "Exit codes: 0 fixed, 1 a run fails, 2 the runs do not tell, 254 bad arguments, 255 harness error.",
+      "",
+      "Examples:",
+      "  ordeal recheck known/lost-write.scenario",
+      "  ordeal recheck known/lost-write.scenario --set version=3.9.4"
+    })
+final class RecheckCommand implements Callable<Integer> {
+  private static final int RUNS_MAX = 100_000;
+
+  @Parameters(index = "0", paramLabel = "FILE", description = "The scenario.")
+  private Path path;
+
+  @Option(
+      names = "--runs",
+      paramLabel = "N",
+      description = "Number of runs (default: as when it was saved, and at least 40).")
+  private Integer runs;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "Seed from which the runs are drawn (default: 1).")
+  private long seed = 1;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      description = "Number of concurrent runs (default: one per core).")
+  private int threads = Runtime.getRuntime().availableProcessors();
+
+  @Option(
+      names = "--save",
+      description = "If it fails, write the count into FILE for later comparisons.")
+  private boolean save;
+
+  @Mixin private SettingsOption settings;
+  @Mixin private ClassPathOption classPath;
+  @Mixin private StoreOption store;
+
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
+  private boolean json;
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      if (threads < 1 || (runs != null && (runs < 1 || runs > RUNS_MAX))) {
+        throw new IllegalArgumentException(
+            "--threads must be at least 1, and --runs from 1 to " + RUNS_MAX);
+      }
+      if (save && !settings.isEmpty()) {
+        throw new IllegalArgumentException("--save counts for the file as it is: leave out --set");
+      }
+      Recheck result =
+          recheck(
+              read(),
+              new Recheck.Runner(
+                  seed, threads, Deadline.after(Durations.LONGEST, () -> false), simulator));
+      if (save && !result.same().isEmpty()) {
+        ScenarioFile.save(path, result.count());
+      }
+      print(result, simulator);
+      return switch (result.answer()) {
+        case STILL_FAILS, FAILS_IN_ANOTHER_WAY -> ExitCode.INVALID;
+        case CANNOT_TELL, NOT_SEEN -> ExitCode.UNKNOWN;
+        case FIXED -> ExitCode.VALID;
+      };
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
+    } catch (TrialException e) {
+      throw new CommandFailure(ExitCode.of(e.kind()), e.getMessage(), e);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.HARNESS_FAILED, Reason.of(e), e);
+    }
+  }
+
+  private ScenarioFile read() {
+    try {
+      return ScenarioFile.read(path, classPath.registry());
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
+    }
+  }
+
+  private Recheck recheck(ScenarioFile file, Recheck.Runner runner)
+      throws TrialException, InterruptedException {
+    Scenario saved = file.scenario();
+    if (save && runs == null) {
+      return runner.toSave(saved);
+    }
+    Scenario now =
+        settings.isEmpty() ? saved : saved.with(settings.apply(Trial.of(saved.plan())).plan());
+    Optional<Recheck.Count> before = file.saved();
+    int count = runs == null ? Recheck.runsAfter(before) : runs;
+    if (before.isEmpty() && !settings.isEmpty()) {
+      Recheck unchanged = runner.all(saved, count, before);
+      before = Optional.of(unchanged.count());
+      if (saved.expected().isEmpty() && !unchanged.same().isEmpty()) {
+        now = now.expecting(unchanged.same().get(0).failure());
+      }
+    }
+    return runner.all(now, count, before);
+  }
+
+  private void print(Recheck result, TrialSimulator simulator) throws TrialException, IOException {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("answer", result.answer().word());
+    fields.put("now", result.count());
+    result.before().ifPresent(count -> fields.put("saved", count));
+    fields.put("otherFailures", result.others().size());
+    fields.put("undecided", result.doubts().size());
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        result.answer().word()
+            + ": "
+            + (save
+                ? result.count().words()
+                    + " runs fail now; "
+                    + (result.same().isEmpty() ? "nothing was saved" : "saved in " + path)
+                : result.words()));
+    if (result.example().isPresent()) {
+      Function<Path, String> replay = file -> Shell.ordeal("replay", file) + UserClassPath.option();
+      RunDirectory run = result.example().get().store(store.path(), simulator, replay);
+      fields.put("report", run.report().toString());
+      lines.addAll(
+          List.of(
+              result.example().get().words(),
+              "again:  " + replay.apply(run.path().resolve(ScenarioTrial.STEPS)),
+              "report: " + run.report()));
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(json ? JsonLine.of(fields) : String.join("\n", lines) + "\n");
+    out.flush();
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordeal.harness.nightly;
+
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.FileException;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.search.SearchPlan;
+import dev.ordeal.harness.search.SpaceOptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** An entry of {@code searches} in the file of a night. Its keys are options of {@code explore}. */
+record NightSearch(
+    Optional<String> name,
+    Fields fields,
+    long seeds,
+    Optional<Duration> timeLimit,
+    int stopAfter,
+    int threads) {
+  private static final List<String> WORDS =
+      List.of("target", "node", "workload", "nemesis", "plant", "known");
+  private static final List<String> KEYS =
+      Stream.concat(
+              WORDS.stream(),
+              Stream.of("name", "set", "nodes", "seeds", "time-limit", "stop-after", "threads"))
+          .toList();
+  private static final int COUNT_MAX = 1_000;
+
+  static NightSearch read(Value value) {
+    Fields fields = value.fields(KEYS);
+    WORDS.forEach(key -> fields.optional(key).ifPresent(Value::text));
+    fields
+        .optional("set")
+        .ifPresent(set -> set.entries().values().forEach(NightSearch::checkSetting));
+    fields.optional("nodes").ifPresent(NightSearch::count);
+    return new NightSearch(
+        fields.optional("name").map(NightFile::name),
+        fields,
+        fields
+            .optional("seeds")
+            .map(each -> each.whole(1, Integer.MAX_VALUE))
+            .orElse(Long.MAX_VALUE),
+        fields.optional("time-limit").map(Value::length),
+        fields.optional("stop-after").map(NightSearch::count).orElse(Integer.MAX_VALUE),
+        fields
+            .optional("threads")
+            .map(NightSearch::count)
+            .orElse(Runtime.getRuntime().availableProcessors()));
+  }
+
+  private static void checkSetting(Value value) {
+    if (value.isList() || value.isMapping() || value.plain() == null) {
+      throw value.wrong("expected a text, a number, true or false");
+    }
+  }
+
+  private static int count(Value value) {
+    return (int) value.whole(1, COUNT_MAX);
+  }
+
+  private Optional<String> word(String key) {
+    return fields.optional(key).map(Value::text);
+  }
+
+  Optional<Path> known() {
+    return fields
+        .optional("known")
+        .map(value -> at(value, () -> SearchPlan.checkedFolder(Path.of(value.text()))));
+  }
+
+  /**
+   * Returns its space.
+   *
+   * @throws FileException with the place of a name or value that is wrong
+   */
+  ExplorationSpace space(Registry registry) {
+    SpaceOptions options =
+        new SpaceOptions(
+            word("target").orElse("paxos"),
+            word("node"),
+            word("workload"),
+            word("nemesis").orElse("all"),
+            word("plant"));
+    fields.optional("target").ifPresent(value -> at(value, () -> registry.target(value.text())));
+    fields
+        .optional("workload")
+        .ifPresent(value -> at(value, () -> registry.workload(value.text())));
+    try {
+      ExplorationSpace space = options.space(registry, this::withSettings);
+      return fields
+          .optional("nodes")
+          .map(value -> at(value, () -> space.withNodes(count(value))))
+          .orElse(space);
+    } catch (FileException e) {
+      throw e;
+    } catch (IllegalArgumentException e) {
+      throw fields.wrong(e.getMessage());
+    }
+  }
+
+  private ExplorationSpace withSettings(ExplorationSpace usual) {
+    ExplorationSpace space = usual;
+    for (Map.Entry<String, Value> each :
+        fields.optional("set").map(Value::entries).orElse(Map.of()).entrySet()) {
+      ExplorationSpace before = space;
+      space = at(each.getValue(), () -> before.set(each.getKey(), each.getValue().scalar()));
+    }
+    return space;
+  }
+
+  private static <T> T at(Value place, Supplier<T> choice) {
+    try {
+      return choice.get();
+    } catch (IllegalArgumentException e) {
+      throw place.wrong(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package dev.ordeal.report.search;
+
+import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.report.Quantities;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.RunStore;
+import dev.ordeal.report.confirmed.RecordFile;
+import dev.ordeal.report.search.FailureEntry.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The result of a search, finished or so far: {@code search.json}.
+ *
+ * @param command searches again
+ * @param known the folder of known failures; empty if the search has none
+ * @param ended false while it runs, and if it was interrupted
+ * @param errors why the harness could not search
+ */
+public record SearchRecord(
+    String name,
+    String command,
+    String known,
+    boolean ended,
+    long millis,
+    List<FailureEntry> failures,
+    Tried tried,
+    List<String> errors,
+    List<String> notes) {
+  /** The folder of searches in a run store. */
+  public static final String FOLDER = "searches";
+
+  /** The folder of a search with the scenarios of its new failures. */
+  public static final String NEW = "new";
+
+  private static final RecordFile<SearchRecord> FILE =
+      new RecordFile<>("search.json", "explore", StoredFormat.SEARCH, SearchRecord.class);
+
+  /** How a search ended; the first that applies. */
+  public enum Outcome {
+    FAILED,
+    ERROR,
+    UNFINISHED,
+    UNKNOWN,
+    PASSED
+  }
+
+  /** Sorts the failures by their state. */
+  public SearchRecord {
+    failures = failures.stream().sorted(Comparator.comparing(FailureEntry::state)).toList();
+    errors = List.copyOf(errors);
+    notes = List.copyOf(notes);
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(tried, "tried");
+  }
+
+  /** Returns the record of a search that has not run. */
+  public static SearchRecord notRun(String name, List<String> errors) {
+    return new SearchRecord(
+        name, "", "", !errors.isEmpty(), 0, List.of(), Tried.NOTHING, errors, List.of());
+  }
+
+  /** Claims the directory of a search that begins now. */
+  public static RunDirectory createDirectory(Path store, String name) throws IOException {
+    return new RunStore(store.resolve(FOLDER)).create(name, Instant.now());
+  }
+
+  public Outcome outcome() {
+    if (count(State.NEW) + count(State.BACK_AGAIN) > 0) {
+      return Outcome.FAILED;
+    }
+    if (!errors.isEmpty()) {
+      return Outcome.ERROR;
+    }
+    if (!ended) {
+      return Outcome.UNFINISHED;
+    }
+    return count(State.NOT_CHECKED) > 0 || lacksVerdicts() ? Outcome.UNKNOWN : Outcome.PASSED;
+  }
+
+  /** Returns whether it ran no trial, or most trials had no verdict. */
+  public boolean lacksVerdicts() {
+    return tried.trials() == 0 || 2 * tried.undecided() > tried.trials();
+  }
+
+  public long count(State state) {
+    return failures.stream().filter(each -> each.state() == state).count();
+  }
+
+  /** Returns the outcome in a few words. */
+  public String title() {
+    return switch (outcome()) {
+      case FAILED ->
+          count(State.NEW) == 0 ? "back again" : Quantities.count(count(State.NEW), "new failure");
+      case ERROR -> "harness error";
+      case UNFINISHED -> "not finished";
+      case UNKNOWN -> "unknown";
+      case PASSED -> failures.isEmpty() ? "nothing found" : "nothing new";
+    };
+  }
+
+  /** Returns one line such as {@code 1 new, 2 known in 512 trials}. */
+  public String summary() {
+    String states =
+        Stream.of(State.values())
+            .filter(state -> count(state) > 0)
+            .map(state -> count(state) + " " + state.word())
+            .collect(Collectors.joining(", "));
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        (states.isEmpty() ? "no failure" : states)
+            + " in "
+            + Quantities.count(tried.trials(), "trial"));
+    if (tried.trials() > 0 && lacksVerdicts()) {
+      parts.add("most had no verdict");
+    }
+    parts.addAll(errors);
+    if (!ended) {
+      parts.add("the search has not finished");
+    }
+    return String.join("; ", parts);
+  }
+
+  /** Returns the same for another directory, from which the given path leads to its own. */
+  public SearchRecord seenFrom(String path) {
+    List<FailureEntry> moved =
+        failures.stream()
+            .map(
+                each ->
+                    each.run().isEmpty()
+                        ? each
+                        : each.with(
+                            each.trials(), Path.of(path, each.run()).normalize().toString()))
+            .toList();
+    return new SearchRecord(name, command, known, ended, millis, moved, tried, errors, notes);
+  }
+
+  /**
+   * Adds the result of another shard. Of a failure that both have, the more urgent state counts.
+   */
+  public SearchRecord plus(SearchRecord other) {
+    Map<String, FailureEntry> all = new LinkedHashMap<>();
+    for (FailureEntry each : Tried.both(failures, other.failures)) {
+      all.merge(
+          each.file().isEmpty() ? each.expectation() + "\n" + each.needs() : each.file(),
+          each,
+          (one, two) -> {
+            FailureEntry worse = one.state().compareTo(two.state()) <= 0 ? one : two;
+            return worse.with(one.trials() + two.trials(), worse.run());
+          });
+    }
+    return new SearchRecord(
+        name,
+        (command + "\n" + other.command).strip(),
+        known.isEmpty() ? other.known : known,
+        ended && other.ended,
+        Math.max(millis, other.millis),
+        List.copyOf(all.values()),
+        tried.plus(other.tried),
+        Tried.both(errors, other.errors),
+        Tried.both(notes, other.notes).stream().distinct().toList());
+  }
+
+  private List<FailureEntry> acceptable() {
+    return failures.stream()
+        .filter(each -> each.state() == State.NEW && !each.scenario().isEmpty())
+        .toList();
+  }
+
+  /** Returns the command that makes its new failures known ones. */
+  public Optional<String> acceptCommand(RunDirectory directory) {
+    return known.isEmpty() || acceptable().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "mkdir -p %s && cp %s/* %1$s"
+                .formatted(quoted(known), quoted(directory.path().resolve(NEW).toString())));
+  }
+
+  private static String quoted(String path) {
+    return path.matches("[\\w./-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
+  }
+
+  /** Writes it, and makes the folder {@code new} hold the scenarios of the new failures. */
+  public void write(RunDirectory directory) throws IOException {
+    Path folder = Files.createDirectories(directory.path().resolve(NEW));
+    Set<String> stale = new HashSet<>();
+    read(directory.path())
+        .ifPresent(before -> before.acceptable().forEach(each -> stale.add(each.fileName())));
+    for (FailureEntry each : acceptable()) {
+      directory.write(folder.resolve(each.fileName()), each.scenario());
+      stale.remove(each.fileName());
+    }
+    FILE.write(directory, this);
+    for (String each : stale) {
+      Files.deleteIfExists(folder.resolve(each));
+    }
+  }
+
+  /**
+   * Reads the record in a directory, if it has one.
+   *
+   * @throws IOException if the file is damaged, or of a later version
+   */
+  public static Optional<SearchRecord> read(Path directory) throws IOException {
+    return FILE.read(directory);
+  }
+}

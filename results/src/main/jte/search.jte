@@ -1,0 +1,95 @@
+@import dev.ordeal.check.explain.Phrases
+@import dev.ordeal.report.Quantities
+@param SearchPage page
+!{var search = page.search();}
+<header class="verdict ${page.tone()}">
+<p class="kicker">Search of ${search.name()} <span>${Quantities.date(page.directory().started())}</span></p>
+<h1 id="verdict">${Phrases.capitalized(search.title())}</h1>
+<p class="reason">${Phrases.capitalized(search.summary())}</p>
+</header>
+<section id="glance">
+<dl class="tiles">
+@template.tile(name = "Trials", figure = Quantities.count(search.tried().trials()))
+@template.tile(name = "Failed", figure = Quantities.count(search.tried().failed()))
+@template.tile(name = "Without a verdict", figure = Quantities.count(search.tried().undecided()))
+@template.tile(name = "Duration", figure = Quantities.duration(search.millis() * 1_000_000))
+</dl>
+</section>
+@for(var note : search.notes())
+    <p class="note">${note}</p>
+@endfor
+@if(!search.failures().isEmpty())
+    <section id="failures">
+    <h2>Failures</h2>
+    @for(var failure : search.failures())
+        <article class="failure">
+        <h3><span class="badge ${failure.state().tone()}">${failure.state().word()}</span> ${failure.title()}</h3>
+        <p>${failure.words()}</p>
+        @if(!failure.needs().isEmpty())
+            <dl class="facts">
+            <div><dt>Needs</dt><dd>${failure.needs()}</dd></div>
+            <div><dt>Trials that failed like it</dt><dd>${Quantities.count(failure.trials())} of ${Quantities.count(search.tried().trials())}</dd></div>
+            @if(!failure.run().isEmpty())
+                <div><dt>A failing run</dt><dd><a href="${failure.run()}/report.html">Report</a></dd></div>
+            @endif
+            </dl>
+        @endif
+        @if(!failure.scenario().isEmpty())
+            <details open="${failure.state().failsBuild() && failure.scenario().lines().count() < 40}">
+            <summary>Steps</summary>
+            <pre class="command"><code>${failure.steps()}</code></pre>
+            </details>
+        @endif
+        <p class="note">Is it fixed? <code>${failure.command()}</code></p>
+        </article>
+    @endfor
+    @if(search.acceptCommand(page.directory()).isPresent())
+        <h3>To accept the new failures</h3>
+        <pre class="command"><code>${search.acceptCommand(page.directory()).get()}</code></pre>
+    @endif
+    </section>
+@endif
+@if(search.tried().trials() > 0)
+    <section id="behaviour">
+    <h2>New behaviour over time</h2>
+    <p>${page.advice()}</p>
+    <figure class="growth">
+    <small>${Quantities.count(page.most())} behaviours</small>
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" role="img" aria-label="Behaviours seen so far, over the time of the search">
+    @for(var line : page.lines())
+        <path d="${line}"/>
+    @endfor
+    </svg>
+    <figcaption><small>0</small><small>${page.length()}</small></figcaption>
+    </figure>
+    <p class="note">A behaviour is a state of the system, a kind of event, or a fault at such an event. Each shard has a line.</p>
+    </section>
+    <section id="tried">
+    <h2>Faults and events</h2>
+    @if(search.tried().faults().isEmpty())
+        <p>No fault was injected.</p>
+    @else
+        <p>How often each fault was injected:</p>
+        <dl class="tiles">
+        @for(var fault : search.tried().faults().entrySet())
+            @template.tile(name = fault.getKey(), figure = Quantities.count(fault.getValue()))
+        @endfor
+        </dl>
+    @endif
+    @template.eventkinds(title = "Kinds of events at which a fault landed", kinds = search.tried().struck())
+    @template.eventkinds(title = "Kinds of events that never got a fault", kinds = search.tried().spared())
+    </section>
+@endif
+@if(!search.tried().reasons().isEmpty())
+    <section id="undecided">
+    <h2>Trials without a verdict</h2>
+    @for(var reason : search.tried().reasons())
+        <p><strong>${Quantities.count(reason.trials(), "trial")}.</strong> ${reason.words()}</p>
+        <pre class="command"><code>${reason.command()}</code></pre>
+    @endfor
+    </section>
+@endif
+<section>
+<h2>Command to search again</h2>
+<pre class="command"><code>${search.command()}</code></pre>
+</section>

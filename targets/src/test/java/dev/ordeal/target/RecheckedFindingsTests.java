@@ -1,0 +1,61 @@
+package dev.ordeal.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.search.Deadline;
+import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.harness.search.ScenarioFile;
+import dev.ordeal.testing.Rounds;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Asks "is it fixed?" of ZooKeeper's published bugs, and prints the counts. */
+@Tag("slow")
+@Tag("nightly")
+class RecheckedFindingsTests {
+  @ParameterizedTest
+  @CsvSource({
+    "2845, 3.4.12",
+    "3911, 3.6.3",
+    "4643, 3.9.2",
+    "4646, 3.9.2",
+    "4712, 3.9.3",
+    "4925, 3.9.4"
+  })
+  void it_still_fails_on_the_broken_version_and_never_on_the_fixed_one(String bug, String fix)
+      throws Exception {
+    Path file = Path.of("../systems/src/main/resources/findings/ZOOKEEPER-" + bug + ".scenario");
+    Scenario broken = ScenarioFile.read(file, Registry.load()).scenario();
+    Scenario fixed =
+        broken.with(broken.plan().with(broken.plan().target().with(Map.of("version", fix))));
+
+    assertThat(answers(bug, broken)).containsOnly(Recheck.Answer.STILL_FAILS);
+    assertThat(answers(bug, fixed)).containsOnly(Recheck.Answer.NOT_SEEN);
+  }
+
+  private static List<Recheck.Answer> answers(String bug, Scenario scenario) throws Exception {
+    List<Recheck.Answer> answers = new ArrayList<>();
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      for (int seed = 1; seed <= Rounds.of(1, 5); seed++) {
+        Recheck runs =
+            new Recheck.Runner(seed, 1, Deadline.after(Duration.ofHours(1), () -> false), simulator)
+                .all(scenario, Recheck.RUNS, Optional.empty());
+        System.out.printf(
+            "%s on %s from seed %d: %s fail, %d valid%n",
+            bug, scenario.plan().target().version(), seed, runs.count().words(), runs.valid());
+        answers.add(runs.answer());
+      }
+    }
+    return answers;
+  }
+}

@@ -1,0 +1,314 @@
+package dev.ordeal.harness.junit;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.FittingWorkloads;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.harness.search.Commands;
+import dev.ordeal.harness.search.Deadline;
+import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.harness.search.ScenarioFile;
+import dev.ordeal.harness.search.SearchPlan;
+import dev.ordeal.harness.search.SearchProgress;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.world.run.TestMethod;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.workload.WorkloadPlan;
+import dev.ordeal.workload.settings.Durations;
+import dev.ordeal.workload.settings.ValueType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.opentest4j.AssertionFailedError;
+
+/**
+ * The search of an {@link OrdealSearch} or of {@link OrdealScenarios}. It has the options of {@code
+ * ordeal explore}, of which only the target is required. JUnit's parameters {@code ordeal.seed},
+ * {@code ordeal.seeds} and {@code ordeal.budget} override the methods of those names, and {@code
+ * ordeal.replay} names the only trial or scenario file to run.
+ *
+ * <p>This type is API.
+ */
+public final class Search {
+  private static final String REPLAY = "ordeal.replay";
+
+  private final ExtensionContext test;
+  private final TestRun run;
+  private Optional<Target> target = Optional.empty();
+  private Optional<WorkloadPlan> workload = Optional.empty();
+  private String nemesis = "all";
+  private Function<ExplorationSpace, ExplorationSpace> settings = Function.identity();
+  private Optional<Path> known = Optional.empty();
+  private Duration budget = Duration.ofMinutes(1);
+  private Optional<Long> seed = Optional.empty();
+  private int seeds = Integer.MAX_VALUE;
+  private volatile boolean hasRun;
+
+  Search(ExtensionContext test) {
+    this.test = test;
+    run = new TestRun(test);
+  }
+
+  /** Chooses the system under test. */
+  public Search target(Target chosen) {
+    target = Optional.of(chosen);
+    return this;
+  }
+
+  /** Chooses what the clients do; by default what suits the target. */
+  public Search workload(WorkloadPlan chosen) {
+    workload = Optional.of(chosen);
+    return this;
+  }
+
+  /** Chooses the faults that trials draw from, as after {@code --nemesis}. */
+  public Search nemesis(String faults) {
+    nemesis = faults;
+    return this;
+  }
+
+  /** Fixes the size of the cluster. */
+  public Search nodes(int count) {
+    settings = settings.andThen(space -> space.withNodes(count));
+    return this;
+  }
+
+  /** Fixes a setting of the target, the workload or the world, as {@code --set} does. */
+  public Search set(String name, String value) {
+    settings = settings.andThen(space -> space.set(name, value));
+    return this;
+  }
+
+  /** Names the folder with the scenarios of accepted failures. */
+  public Search known(Path folder) {
+    known = Optional.of(folder);
+    return this;
+  }
+
+  /**
+   * Limits the real time of the search with its shrinking, or of each scenario; by default a
+   * minute.
+   */
+  public Search budget(Duration time) {
+    budget = time;
+    return this;
+  }
+
+  /** Chooses the first seed; by default a random one, and 1 around scenarios. */
+  public Search seed(long first) {
+    seed = Optional.of(first);
+    return this;
+  }
+
+  /** Limits the number of trials of {@link #run}. */
+  public Search seeds(int most) {
+    seeds = most;
+    return this;
+  }
+
+  boolean hasRun() {
+    return hasRun;
+  }
+
+  /**
+   * Searches. The test fails if a failure is new or back again, if a known scenario cannot be
+   * checked, or if most trials have no verdict.
+   *
+   * @throws TrialException if the harness failed
+   */
+  public void run() throws TrialException, IOException, InterruptedException {
+    hasRun = true;
+    Optional<String> replay = test.getConfigurationParameter(REPLAY);
+    if (replay.filter(SeedPath::isOne).isPresent()) {
+      repeat(SeedPath.parse(replay.get()));
+    } else if (replay.isPresent()) {
+      recheck(Path.of(replay.get()));
+    } else {
+      search();
+    }
+  }
+
+  /**
+   * Returns a test for each scenario file in a folder. It runs the scenario on this target with
+   * other seeds, timing and parts of the nodes. It fails if a run fails, or if too few take all
+   * steps.
+   *
+   * @throws IOException if the folder has no scenario
+   */
+  public Stream<DynamicTest> around(Path folder) throws IOException {
+    List<Path> all = Files.isDirectory(folder) ? ScenarioFile.list(folder) : List.of();
+    if (all.isEmpty()) {
+      throw new IOException(
+          "expected a folder with files named *.scenario: " + folder.toAbsolutePath());
+    }
+    return test
+        .getConfigurationParameter(REPLAY)
+        .map(one -> List.of(Path.of(one)))
+        .orElse(all)
+        .stream()
+        .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> recheck(file)));
+  }
+
+  private void search() throws TrialException, IOException, InterruptedException {
+    long first = firstSeed(new SplittableRandom().nextInt(1, 1_000_000));
+    int most =
+        SimulationExtension.setting(
+            test, "seeds", "" + seeds, ValueType.whole(1, Integer.MAX_VALUE)::parse);
+    Commands commands =
+        new Commands(
+            command(first, ""), Optional.of(this::command), (file, changed) -> command(file));
+    SearchPlan plan =
+        new SearchPlan(
+            run.trialName(),
+            space(),
+            registry(),
+            new Explorer.Bounds(first, most, time(), Integer.MAX_VALUE, threads()),
+            SearchPlan.Ending.BUDGET,
+            1,
+            Optional.empty(),
+            known,
+            Set.of(),
+            run.store(),
+            commands);
+    SearchPage page =
+        ClusterSearch.run(
+                plan, SimulationExtension.simulator(test), new SearchProgress() {}, () -> false)
+            .page();
+    SearchRecord search = page.search();
+    List<String> lines = new ArrayList<>(List.of(search.summary()));
+    for (FailureEntry each : search.failures()) {
+      lines.addAll(List.of(each.line(), "  " + each.words(), "  Is it fixed? " + each.command()));
+    }
+    search
+        .tried()
+        .reasons()
+        .forEach(each -> lines.add("No verdict: " + each.words() + "\n  " + each.command()));
+    search.notes().forEach(each -> lines.add("Note: " + each));
+    search.acceptCommand(page.directory()).ifPresent(each -> lines.add("To accept: " + each));
+    lines.addAll(List.of("To search again: " + search.command(), "Page: " + page.path()));
+    end(search.outcome() == SearchRecord.Outcome.PASSED, String.join("\n", lines));
+  }
+
+  private void repeat(SeedPath path) throws TrialException {
+    TrialSimulator simulator = SimulationExtension.simulator(test);
+    ExplorationSpace given = space();
+    ExplorationSpace space =
+        SystemProbe.fits(given)
+            ? SystemProbe.run(given, simulator)
+                .profile()
+                .map(profile -> profile.applyTo(given))
+                .orElse(given)
+            : given;
+    TrialResult result =
+        simulator.store(
+            new FailureStore(space, run.store(), 0, Optional.of(this::command)).plan(path), run);
+    end(result.verdict().status() == Verdict.Status.VALID, result.account());
+  }
+
+  private void recheck(Path path) throws TrialException, IOException, InterruptedException {
+    hasRun = true;
+    TrialSimulator simulator = SimulationExtension.simulator(test);
+    ScenarioFile file = ScenarioFile.read(path, registry());
+    Recheck runs =
+        new Recheck.Runner(firstSeed(1), threads(), Deadline.after(time(), () -> false), simulator)
+            .all(file.on(space()), Recheck.runsAfter(file.saved()), file.saved());
+    String words = path + ": " + runs.answer().word() + ": " + runs.words();
+    if (runs.example().isPresent()) {
+      Recheck.Failed failed = runs.example().get();
+      words +=
+          "\n%s\nTo run it again: %s\nReport: %s"
+              .formatted(
+                  failed.words(),
+                  command(path),
+                  failed.store(run.store(), simulator, this::command).report());
+    }
+    end(runs.answer() == Recheck.Answer.FIXED || runs.answer() == Recheck.Answer.NOT_SEEN, words);
+  }
+
+  private void end(boolean passed, String words) {
+    if (!passed) {
+      throw new AssertionFailedError(words);
+    }
+    test.publishReportEntry("search", words);
+    System.out.println(run.trialName() + ": " + words);
+  }
+
+  private String command(Object replayed) {
+    return command(firstSeed(1), " -D" + REPLAY + "=" + Shell.quoted(replayed.toString()));
+  }
+
+  /** The test's own system properties may choose its target, so a command repeats them. */
+  private String command(long first, String more) {
+    TestMethod method =
+        TestMethod.of(test.getRequiredTestClass(), test.getRequiredTestMethod().getName());
+    return run.command(first) + method.options() + more + method.omitted();
+  }
+
+  private long firstSeed(long otherwise) {
+    return SimulationExtension.setting(
+        test, "seed", seed.orElse(otherwise).toString(), ValueType.seed()::parse);
+  }
+
+  private Duration time() {
+    return SimulationExtension.setting(test, "budget", Durations.text(budget), Durations::parse);
+  }
+
+  private static int threads() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
+  private Target system() {
+    return target.orElseThrow(
+        () -> new IllegalStateException("the search needs a target: call target(...) first"));
+  }
+
+  /** Scenarios name the target and the workload, which need not be registered. */
+  private Registry registry() {
+    Registry all = Registry.load();
+    return new Registry(
+        all.environments(),
+        Stream.concat(all.targets().stream(), Stream.of(system())).toList(),
+        Stream.concat(all.workloads().stream(), workload.stream()).toList(),
+        all.faults());
+  }
+
+  private ExplorationSpace space() throws TrialException {
+    ExplorationSpace space =
+        settings.apply(
+            ExplorationSpace.of(
+                system(),
+                workload.orElseGet(() -> FittingWorkloads.usual(system())),
+                Faults.load(),
+                nemesis));
+    try {
+      new SimEnvironment().check(space.target());
+    } catch (EnvironmentException e) {
+      throw e.ofTrial();
+    }
+    return space;
+  }
+}

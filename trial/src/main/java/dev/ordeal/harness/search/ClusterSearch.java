@@ -1,0 +1,260 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.explore.Corpus;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SearchListener;
+import dev.ordeal.harness.explore.SeedFile;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * A search of a cluster from start to end: the known failures, the probe, the trials and shrinking.
+ * Its page and its corpus are kept up to date, so a killed search loses no failure.
+ */
+public final class ClusterSearch {
+  private static final long SAVE_EVERY_NANOS = 5_000_000_000L;
+
+  /**
+   * A search that has ended.
+   *
+   * @param space with what the probe has learned
+   * @param fresh the new failures that its trials found
+   */
+  public record Result(
+      SearchPage page,
+      ExplorationSpace space,
+      ExplorationProgress trials,
+      Map<Finding, FailureStore.Kept> fresh) {}
+
+  private final SearchPlan plan;
+  private final TrialSimulator simulator;
+  private final SearchProgress progress;
+  private final RunDirectory directory;
+  private final Deadline end;
+  private final FailureList list = new FailureList();
+  private final TrialCounts counts = new TrialCounts();
+  private final List<String> notes = new CopyOnWriteArrayList<>();
+  private final long startNanos = System.nanoTime();
+  private long savedNanos = startNanos;
+
+  private ClusterSearch(
+      SearchPlan plan,
+      TrialSimulator simulator,
+      SearchProgress progress,
+      BooleanSupplier interrupted)
+      throws IOException {
+    this.plan = plan;
+    this.simulator = simulator;
+    this.progress = progress;
+    directory = SearchRecord.createDirectory(plan.store(), plan.name());
+    end = Deadline.after(hasBudget() ? plan.bounds().time() : Durations.LONGEST, interrupted);
+  }
+
+  /**
+   * Searches.
+   *
+   * @throws TrialException if the harness failed; the page then says so, and has what was found
+   */
+  public static Result run(
+      SearchPlan plan,
+      TrialSimulator simulator,
+      SearchProgress progress,
+      BooleanSupplier interrupted)
+      throws TrialException, IOException, InterruptedException {
+    List<SeedPath> earlier =
+        plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").read();
+    ClusterSearch search = new ClusterSearch(plan, simulator, progress, interrupted);
+    try {
+      return search.run(earlier);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } catch (TrialException | IOException | RuntimeException e) {
+      boolean isStopped =
+          interrupted.getAsBoolean()
+              || (e instanceof TrialException trial
+                  && trial.kind() == TrialException.Kind.INTERRUPTED);
+      search.save(
+          !isStopped,
+          isStopped ? List.of() : List.of(Secrets.masked(String.valueOf(e.getMessage()))));
+      throw e;
+    }
+  }
+
+  private boolean hasBudget() {
+    return plan.ending() == SearchPlan.Ending.BUDGET;
+  }
+
+  private Result run(List<SeedPath> earlier)
+      throws TrialException, IOException, InterruptedException {
+    changed();
+    if (plan.known().isPresent()) {
+      progress.say("running the scenarios in " + plan.known().get());
+      new KnownFailures(plan, plan.known().get(), list, simulator, notes::add)
+          .check(end.share(0.5), this::changed);
+    }
+    ExplorationSpace given = plan.space();
+    Optional<SystemProbe> probe = Optional.empty();
+    if (SystemProbe.fits(given)) {
+      progress.say("probing " + given.target().name() + ", with each node out in turn");
+      probe = Optional.of(SystemProbe.run(given, simulator));
+    }
+    ExplorationSpace space =
+        probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
+    probe.ifPresent(done -> progress.learned(done, space));
+    List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
+    plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
+    Corpus corpus = new Corpus(plan.bounds().firstSeed(), plan.step(), first);
+    Triage triage = new Triage(plan, space, list, simulator, progress, this::changed);
+    Consumer<ExplorationProgress> tell =
+        now -> {
+          counts.update(now, triage.store());
+          progress.progress(now, triage.store());
+          if (System.nanoTime() - savedNanos > SAVE_EVERY_NANOS) {
+            savedNanos = System.nanoTime();
+            plan.corpus().ifPresent(file -> keep(file, space, earlier, corpus));
+            changed();
+          }
+        };
+    ExplorationProgress trials = explorer(space, corpus, triage).run(tell);
+    tell.accept(trials);
+    plan.corpus()
+        .ifPresent(
+            file ->
+                progress.say(
+                    "%d trials in %s, before %d"
+                        .formatted(
+                            keep(file, space, earlier, corpus), file.path(), earlier.size())));
+    changed();
+    if (!end.interrupted().getAsBoolean()) {
+      triage.settle(trials.findings(), end);
+    }
+    if (plan.known().isPresent()) {
+      long left =
+          triage.examineLookAlikes(
+              hasBudget() ? end : end.atMost(plan.bounds().time().dividedBy(4)));
+      if (left > 0) {
+        notes.add(
+            Phrases.count(left, "failed trial")
+                + " looked like a listed failure, and there was no time to make sure.");
+      }
+    }
+    return new Result(
+        save(!end.interrupted().getAsBoolean(), List.of()), space, trials, triage.fresh());
+  }
+
+  /** Of a budget, a fifth is left for failures, and half once there is a new one. */
+  private Explorer explorer(ExplorationSpace space, Corpus corpus, Triage triage) {
+    Explorer.Bounds given = plan.bounds();
+    Deadline half = end.share(0.5);
+    Explorer.Bounds bounds =
+        new Explorer.Bounds(
+            given.firstSeed(),
+            given.seeds(),
+            hasBudget() ? end.share(0.8).left() : given.time(),
+            given.stopAfter(),
+            given.threads());
+    List<Signature> known = list.known();
+    Explorer explorer =
+        new Explorer(space, bounds, corpus, simulator)
+            .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
+            // Waiting out a stall takes long, so one that looks known is examined later.
+            .onlyFor(
+                (path, failure) ->
+                    !failure.isStall()
+                        || known.stream().map(Signature::failure).noneMatch(failure::isShownBy))
+            .telling(
+                new SearchListener() {
+                  @Override
+                  public void note(SeedPath path, String words) {
+                    triage.note(path, words);
+                  }
+
+                  @Override
+                  public boolean isKnown(RunOutcome failed) {
+                    return known.stream().anyMatch(triage.signature(failed)::mayBe);
+                  }
+
+                  @Override
+                  public Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
+                      throws TrialException {
+                    return triage.seen(path, failed);
+                  }
+
+                  @Override
+                  public void ended(SeedPath path, RunOutcome outcome) {
+                    outcome.run().ifPresent(counts::add);
+                    if (outcome.failure().isPresent()) {
+                      list.count(path, triage.signature(outcome));
+                    }
+                  }
+                });
+    return plan.ending() == SearchPlan.Ending.LOST_WRITE ? explorer.untilBothKinds() : explorer;
+  }
+
+  /** Writes the corpus, and returns its size. Other machines decide about their share. */
+  private static int keep(
+      SearchPlan.CorpusFile file, ExplorationSpace space, List<SeedPath> earlier, Corpus corpus) {
+    Set<SeedPath> all = new HashSet<>(earlier);
+    file.share().apply(earlier).forEach(all::remove);
+    all.addAll(corpus.fruitful());
+    try {
+      new SeedFile(file.path(), space.replayCommand()).write(all);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return all.size();
+  }
+
+  private void changed() {
+    try {
+      save(false, List.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private synchronized SearchPage save(boolean ended, List<String> errors) throws IOException {
+    SearchPage page =
+        new SearchPage(
+            new SearchRecord(
+                plan.name(),
+                plan.commands().search(),
+                plan.known().map(Path::toString).orElse(""),
+                ended,
+                (System.nanoTime() - startNanos) / 1_000_000,
+                list.entries(plan, directory),
+                counts.tried(),
+                errors,
+                notes),
+            directory);
+    page.write();
+    progress.saved(page);
+    return page;
+  }
+}

@@ -1,0 +1,41 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.registry.UserClassPath;
+import dev.ordeal.harness.shell.Shell;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The commands that a search prints, as they work where it was started.
+ *
+ * @param search searches again
+ * @param trial repeats a trial; empty for {@code replay}
+ * @param recheck says whether a scenario file still fails, with some settings changed
+ */
+public record Commands(
+    String search,
+    Optional<Function<SeedPath, String>> trial,
+    BiFunction<Path, List<String>, String> recheck) {
+  /** Returns those of the command line, for a search with these further options. */
+  public static Commands of(ExplorationSpace space, List<String> options) {
+    String search =
+        Shell.ordeal("explore")
+            + space.replayCommand().substring(Shell.ordeal("replay").length())
+            + options.stream().map(each -> " " + Shell.quoted(each)).collect(Collectors.joining());
+    return new Commands(
+        search,
+        Optional.empty(),
+        (file, settings) ->
+            Shell.ordeal("recheck", file)
+                + settings.stream()
+                    .map(each -> " --set " + Shell.quoted(each))
+                    .collect(Collectors.joining())
+                + UserClassPath.option());
+  }
+}

@@ -1,0 +1,66 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.scenario.ScenarioNeeds;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.FailureEntry.State;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The distinct failures of a search, and its failed trials. Thread-safe. */
+final class FailureList {
+  /** The trials that failed in the same way and used the same faults and settings. */
+  record Group(SeedPath first, Signature signature, long trials) {}
+
+  private record Key(String expectation, ScenarioNeeds needs) {}
+
+  private final Map<Path, ListedFailure> listed = new LinkedHashMap<>();
+  private final Map<Key, Group> groups = new LinkedHashMap<>();
+
+  /** Adds a failure, or replaces the one with its file. */
+  synchronized void put(ListedFailure failure) {
+    listed.put(failure.scenario(), failure);
+  }
+
+  synchronized void remove(Path scenario) {
+    listed.remove(scenario);
+  }
+
+  synchronized void count(SeedPath path, Signature trial) {
+    groups.merge(
+        new Key(trial.failure().expectation(), trial.needs()),
+        new Group(path, trial, 1),
+        (before, one) -> new Group(before.first, before.signature, before.trials + 1));
+  }
+
+  synchronized List<Group> groups() {
+    return List.copyOf(groups.values());
+  }
+
+  /** Returns the signatures of those that fail today and pass a test. */
+  synchronized List<Signature> failing(Predicate<ListedFailure> test) {
+    return listed.values().stream().filter(test).flatMap(each -> each.failing().stream()).toList();
+  }
+
+  /** Returns the signatures of the known folder's scenarios that still fail. */
+  List<Signature> known() {
+    return failing(each -> each.state() != State.NEW);
+  }
+
+  synchronized List<FailureEntry> entries(SearchPlan plan, RunDirectory search) {
+    return listed.values().stream()
+        .map(each -> each.entry(plan, search, each.failing().map(this::trialsLike).orElse(0L)))
+        .toList();
+  }
+
+  private long trialsLike(Signature failure) {
+    return groups.values().stream()
+        .filter(each -> each.signature.mayBe(failure))
+        .mapToLong(Group::trials)
+        .sum();
+  }
+}

@@ -1,0 +1,112 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioException;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.TextFile;
+import dev.ordeal.report.secret.Secrets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A scenario on disk. A comment in it says how many runs around it failed when it was saved. */
+public record ScenarioFile(Path path, String text, Scenario scenario) {
+  private static final Pattern SAVED =
+      Pattern.compile(
+          "(?m)^# When saved, (\\d{1,6}) of ([1-9]\\d{0,5}) runs around it failed\\.\\R?");
+
+  /** The built-in store's layout is drawn too, although it is no variation. */
+  private static final List<String> LAYOUT = List.of("partitions", "replicas");
+
+  /**
+   * Reads one.
+   *
+   * @throws IOException with one line that names the file, also if it is no scenario
+   */
+  public static ScenarioFile read(Path path, Registry registry) throws IOException {
+    try {
+      if (!Files.isRegularFile(path)) {
+        throw new IOException("no such file");
+      }
+      String text = TextFile.readWhole(path, Limits.SCENARIO_BYTES);
+      Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
+      if (scenario.length() == 0 && scenario.expected().isEmpty()) {
+        throw new IOException("it has no steps");
+      }
+      return new ScenarioFile(path, text, scenario);
+    } catch (IOException | ScenarioException | IllegalArgumentException e) {
+      throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the scenario files in a folder and below it. */
+  public static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+      return files.filter(each -> each.toString().endsWith(".scenario")).sorted().toList();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  public Optional<Recheck.Count> saved() {
+    Matcher line = SAVED.matcher(text);
+    return line.find()
+        ? Optional.of(
+            new Recheck.Count(Integer.parseInt(line.group(1)), Integer.parseInt(line.group(2))))
+        : Optional.empty();
+  }
+
+  /** Writes the count into a file, in place of an earlier one. */
+  public static void save(Path path, Recheck.Count count) throws IOException {
+    Path file = path.toRealPath();
+    String rest = SAVED.matcher(Files.readString(file)).replaceAll("").stripTrailing();
+    Path draft = file.resolveSibling("." + file.getFileName() + ".draft");
+    Files.writeString(
+        draft, rest + "\n# When saved, " + count.words() + " runs around it failed.\n");
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /**
+   * Returns the scenario on the system of a search. Of its own target, only drawn settings stay.
+   */
+  public Scenario on(ExplorationSpace space) {
+    if (!scenario.plan().target().name().equals(space.target().name())) {
+      throw new IllegalArgumentException(
+          "%s is for the target %s, not %s"
+              .formatted(path, scenario.plan().target().name(), space.target().name()));
+    }
+    List<String> drawn =
+        space.drawnSettings(scenario.plan()).stream().map(each -> each.split("=", 2)[0]).toList();
+    Map<String, Object> kept = new LinkedHashMap<>(scenario.plan().target().settings().changes());
+    kept.keySet()
+        .removeIf(
+            name ->
+                !drawn.contains(name)
+                    && !(space.target().name().equals("paxos") && LAYOUT.contains(name)));
+    return scenario.with(scenario.plan().with(space.target().with(kept)));
+  }
+
+  /** Returns the settings in which another scenario's target differs, as {@code name=value}. */
+  List<String> differences(Scenario other) {
+    Map<String, Object> own = scenario.plan().target().settings().toJson();
+    return Secrets.masked(other.plan().target().settings().toJson()).entrySet().stream()
+        .filter(each -> !Objects.equals(each.getValue(), own.get(each.getKey())))
+        .map(Object::toString)
+        .toList();
+  }
+}

@@ -1,0 +1,98 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a {@link ClusterSearch} is to do.
+ *
+ * @param bounds the limits of its trials
+ * @param step the distance between its fresh seeds; other shards take those in between
+ * @param corpus where it keeps the trials that reach new states
+ * @param known its folder of known failures
+ * @param gone the files of that folder that an earlier search no longer saw fail
+ */
+public record SearchPlan(
+    String name,
+    ExplorationSpace space,
+    Registry registry,
+    Explorer.Bounds bounds,
+    Ending ending,
+    int step,
+    Optional<CorpusFile> corpus,
+    Optional<Path> known,
+    Set<String> gone,
+    Path store,
+    Commands commands) {
+  /** How the time of the bounds applies. */
+  public enum Ending {
+    /** It limits the trials, and shrinking comes on top. */
+    TRIALS,
+    /** The same, and the trials also end soon after a lost write. */
+    LOST_WRITE,
+    /** It is the budget of everything. */
+    BUDGET
+  }
+
+  /**
+   * A corpus on disk.
+   *
+   * @param share picks the trials that this shard runs; the others stay in the file
+   */
+  public record CorpusFile(Path path, UnaryOperator<List<SeedPath>> share) {}
+
+  /** Rejects a file in place of the known folder. */
+  public SearchPlan {
+    known.ifPresent(SearchPlan::checkedFolder);
+  }
+
+  /** Returns a folder of known failures, which need not exist yet. */
+  public static Path checkedFolder(Path known) {
+    if (Files.exists(known) && !Files.isDirectory(known)) {
+      throw new IllegalArgumentException(
+          known + " is a file: known failures are a folder of scenario files");
+    }
+    return known;
+  }
+
+  /** Returns the usual name of a search in the run store. */
+  public static String nameOf(ExplorationSpace space) {
+    String name =
+        space
+            .target()
+            .name()
+            .replaceAll(".*/", "")
+            .replaceAll("[^A-Za-z0-9_]+", "-")
+            .replaceFirst("^-", "");
+    return name.isEmpty() ? "search" : name;
+  }
+
+  /** The trials of a large system are slow, so a long search also gets more time for shrinking. */
+  public static Duration shrinkLimit(Duration search, boolean isScheduleOfProgram) {
+    Duration least = Duration.ofMinutes(isScheduleOfProgram ? 5 : 1);
+    return Collections.max(List.of(least, search.dividedBy(5).truncatedTo(ChronoUnit.SECONDS)));
+  }
+
+  Duration shrinkLimit(Finding finding) {
+    return shrinkLimit(
+        bounds.time(), space.target().simulated().isEmpty() && !finding.path().walks());
+  }
+
+  /** All nights and shards run the same variants, so that they agree on the state of a file. */
+  Recheck.Runner rechecks(Deadline deadline, TrialSimulator simulator) {
+    return new Recheck.Runner(1, bounds.threads(), deadline, simulator);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.report.page.SearchPage;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Hears of a {@link ClusterSearch} as it goes, from several threads. */
+public interface SearchProgress {
+  default void say(String words) {}
+
+  default void learned(SystemProbe probe, ExplorationSpace space) {}
+
+  /** Called about once a second while trials run. */
+  default void progress(ExplorationProgress progress, FailureStore failures) {}
+
+  /** Called as soon as a failure is on disk. */
+  default void seen(Failure failure, List<String> drawn, Path directory, String command) {}
+
+  /** Called when a failure is shrunk and still new. */
+  default void shrunk(
+      Finding finding, FailureStore.Kept kept, ExplorationSpace space, String command) {}
+
+  /** Called whenever the page has been written. Calls never overlap. */
+  default void saved(SearchPage page) {}
+}

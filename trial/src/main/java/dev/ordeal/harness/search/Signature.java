@@ -1,0 +1,32 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioNeeds;
+
+/** A failure with what its scenario uses. */
+record Signature(Failure failure, ScenarioNeeds needs) {
+  static Signature of(Failure failure, Scenario scenario, ExplorationSpace space) {
+    return new Signature(failure, ScenarioNeeds.of(scenario, space.drawnSettings(scenario.plan())));
+  }
+
+  /** An accepted lost write may also show as a stale read, but not the other way round. */
+  boolean looksLike(Signature accepted) {
+    return failure.isShownBy(accepted.failure);
+  }
+
+  /** Returns whether shrinking could turn it into the accepted one. */
+  boolean mayBe(Signature accepted) {
+    return looksLike(accepted) && (quotesProgram() || needs.includes(accepted.needs));
+  }
+
+  boolean is(Signature accepted) {
+    return looksLike(accepted) && (quotesProgram() || needs.equals(accepted.needs));
+  }
+
+  /** A quoted exception identifies its defect, whatever led to it. */
+  private boolean quotesProgram() {
+    return !failure.isWrongAnswer() && !failure.cause().isEmpty();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.check.transaction.IsolationLevel;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.stdio.StdioTarget;
+import dev.ordeal.workload.TransactionWorkloads;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The options of {@code explore} that choose a space, without settings and nodes. */
+public record SpaceOptions(
+    String target,
+    Optional<String> node,
+    Optional<String> workload,
+    String nemesis,
+    Optional<String> plant) {
+  /** Returns the system under test without a planted bug. */
+  public Target system(Registry registry) {
+    return node.map(program -> registry.target(StdioTarget.NAME).with(Map.of("node", program)))
+        .orElseGet(() -> registry.target(target));
+  }
+
+  /**
+   * Returns the space.
+   *
+   * @throws IllegalArgumentException with one line, if a name or value is invalid
+   */
+  public ExplorationSpace space(Registry registry, UnaryOperator<ExplorationSpace> settings) {
+    Target clean = system(registry);
+    String name =
+        workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));
+    ExplorationSpace usual =
+        ExplorationSpace.of(
+            plant.map(clean::planted).orElse(clean),
+            registry.workload(name),
+            registry.faults(),
+            nemesis);
+    boolean strict = node.isPresent() && TransactionWorkloads.contains(usual.workload().name());
+    ExplorationSpace space =
+        settings.apply(
+            strict ? usual.set("level", IsolationLevel.STRICT_SERIALIZABLE.word()) : usual);
+    if (ChosenImage.name(space.target().settings()).isPresent()) {
+      throw new IllegalArgumentException("an image cannot be simulated: use --set version");
+    }
+    Optional<String> refusal = space.target().refusal(space.workload().name());
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
+    return space;
+  }
+}

@@ -1,0 +1,351 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.explore.Corpus;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.SearchListener;
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioNeeds;
+import dev.ordeal.harness.scenario.ScenarioVariants;
+import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.workload.settings.Durations;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** Shrinks the failures of a search, and decides which of them are new. */
+final class Triage implements SearchListener {
+  /** A scenario needs what it cannot do without in so many variants. */
+  private static final int TRIES = 16;
+
+  /** A whole trial costs more than a shrunk scenario. */
+  private static final int TRIES_OF_TRIAL = 4;
+
+  /** Beyond so many new failures, those that look like one of them wait for the next search. */
+  private static final int NEW_MAX = 10;
+
+  private final SearchPlan plan;
+  private final ExplorationSpace space;
+  private final FailureStore store;
+  private final FailureList list;
+  private final TrialSimulator simulator;
+  private final SearchProgress progress;
+  private final Runnable changed;
+
+  /** The scenario files of the failures that are listed as new, but not shrunk yet. */
+  private final Map<SeedPath, Path> unsettled = new ConcurrentHashMap<>();
+
+  private final Set<SeedPath> examined = new HashSet<>();
+  private final Map<Finding, FailureStore.Kept> fresh = new LinkedHashMap<>();
+
+  Triage(
+      SearchPlan plan,
+      ExplorationSpace space,
+      FailureList list,
+      TrialSimulator simulator,
+      SearchProgress progress,
+      Runnable changed) {
+    this.plan = plan;
+    this.space = space;
+    this.list = list;
+    this.simulator = simulator;
+    this.progress = progress;
+    this.changed = changed;
+    store = new FailureStore(space, plan.store(), Shrinker.Limits.RUNS, plan.commands().trial());
+  }
+
+  FailureStore store() {
+    return store;
+  }
+
+  /** Returns the new failures. */
+  Map<Finding, FailureStore.Kept> fresh() {
+    return fresh;
+  }
+
+  @Override
+  public void note(SeedPath path, String words) {
+    progress.say("seed " + path + ": " + words);
+  }
+
+  /** Lists a failure as new at once, so that a killed search has it. */
+  @Override
+  public Optional<TrialResult> seen(SeedPath path, RunOutcome failed) throws TrialException {
+    return store.store(
+        path,
+        failed,
+        simulator,
+        directory -> {
+          forget(path);
+          unsettled.put(path, directory.resolve(FailureStore.SCENARIO));
+          listAsNew(path, signature(failed), directory, " Shrinking has not ended.");
+          progress.seen(
+              failed.failure().orElseThrow(),
+              space.drawnSettings(failed.plan()),
+              directory,
+              store.command(path));
+        });
+  }
+
+  private void forget(SeedPath path) {
+    Optional.ofNullable(unsettled.remove(path)).ifPresent(list::remove);
+  }
+
+  private void listAsNew(SeedPath path, Signature signature, Path directory, String remark) {
+    Path file = directory.resolve(FailureStore.SCENARIO);
+    String words = signature.failure().words().lines().findFirst().orElse("") + remark;
+    list.put(
+        new ListedFailure(
+            State.NEW,
+            Optional.of(signature),
+            words,
+            file,
+            Optional.of(directory),
+            Files.exists(file)
+                ? plan.commands().recheck().apply(file, List.of())
+                : store.command(path)));
+    changed.run();
+  }
+
+  Signature signature(RunOutcome failed) {
+    return Signature.of(failed.failure().orElseThrow(), failed.scenario(), space);
+  }
+
+  /** Shrinks the findings, and keeps those that are no duplicates. */
+  void settle(List<Finding> findings, Deadline deadline)
+      throws TrialException, IOException, InterruptedException {
+    // A stale read can be a duplicate of a lost write, so that must be listed first.
+    settle(
+        findings.stream().sorted(Comparator.comparing(each -> !each.failure().isLoss())).toList(),
+        deadline,
+        false);
+  }
+
+  private void settle(List<Finding> findings, Deadline deadline, boolean isOptional)
+      throws TrialException, IOException, InterruptedException {
+    // The others did not repeat with new classes.
+    unsettled.keySet().stream()
+        .filter(path -> findings.stream().noneMatch(each -> each.path().equals(path)))
+        .toList()
+        .forEach(this::forget);
+    Duration share = deadline.share(0.6 / Math.max(1, findings.size())).left();
+    Function<Finding, Duration> limit =
+        each ->
+            deadline.interrupted().getAsBoolean()
+                ? Duration.ZERO
+                : Collections.min(List.of(share, plan.shrinkLimit(each)));
+    for (Finding each : findings) {
+      progress.say(
+          "%s at seed %s; shrinking it for up to %s"
+              .formatted(
+                  each.failure().name(),
+                  each.path(),
+                  Durations.text(Duration.ofSeconds(Math.max(1, limit.apply(each).toSeconds())))));
+    }
+    List<FailureStore.Kept> kept =
+        store.keep(
+            findings,
+            limit,
+            plan.bounds().threads(),
+            simulator,
+            (finding, stored) -> changed.run());
+    for (int i = 0; i < findings.size(); i++) {
+      Finding finding = findings.get(i);
+      Deadline own =
+          deadline
+              .share(1.0 / (findings.size() - i))
+              .atMost(plan.shrinkLimit(finding).dividedBy(2));
+      boolean mayWait = isOptional && share.compareTo(plan.shrinkLimit(finding)) < 0;
+      settle(finding, kept.get(i), own, mayWait);
+    }
+  }
+
+  /**
+   * With {@code mayWait}, a failure stays unexamined if the budget ends before its shrinking does.
+   */
+  private void settle(Finding finding, FailureStore.Kept first, Deadline deadline, boolean mayWait)
+      throws TrialException, IOException, InterruptedException {
+    SeedPath path = finding.path();
+    // A run knows only its real path, and commands should name the store as the user did.
+    Path run = first.directory();
+    Path directory = plan.store().resolve(run.subpath(run.getNameCount() - 2, run.getNameCount()));
+    if (first.shrunk().isEmpty()) {
+      Signature whole = list.failing(each -> each.scenario().equals(unsettled.get(path))).get(0);
+      forget(path);
+      examined.add(path);
+      fresh.put(finding, first);
+      listAsNew(path, whole, directory, " No scenario shows it, only the trial as a whole.");
+      progress.shrunk(finding, first, space, store.command(path));
+      return;
+    }
+    Deadline reducing = deadline.share(0.7);
+    FailureStore.Kept kept = withFewestNeeds(finding, first, reducing);
+    Shrinker.Shrunk shrunk = kept.shrunk().orElseThrow();
+    Signature signature = Signature.of(shrunk.failure(), shrunk.scenario(), space);
+    boolean isDuplicate = settled().stream().anyMatch(signature::is);
+    boolean isCutShort = !shrunk.isMinimal() || reducing.hasPassed();
+    if (!isDuplicate && mayWait && isCutShort && canWait(signature)) {
+      note(path, "the time ended before it could be told from the listed failures");
+      forget(path);
+      return;
+    }
+    examined.add(path);
+    if (isDuplicate) {
+      note(path, "it is a failure that is listed already");
+      forget(path);
+      return;
+    }
+    forget(path);
+    fresh.put(finding, kept);
+    listAsNew(
+        path,
+        signature,
+        directory,
+        isCutShort ? " Shrinking ran out of time, so it may need less." : "");
+    progress.shrunk(finding, kept, space, store.command(path));
+    Recheck around = plan.rechecks(deadline, simulator).toSave(shrunk.scenario().failingAtStall());
+    if (!around.same().isEmpty()) {
+      ScenarioFile.save(directory.resolve(FailureStore.SCENARIO), around.count());
+    }
+  }
+
+  private List<Signature> settled() {
+    return list.failing(each -> !unsettled.containsValue(each.scenario()));
+  }
+
+  /** A shrunk scenario often keeps a fault or a setting only because it suits its seed. */
+  private FailureStore.Kept withFewestNeeds(
+      Finding finding, FailureStore.Kept kept, Deadline deadline) throws TrialException {
+    Shrinker.Shrunk shrunk = kept.shrunk().orElseThrow();
+    Signature signature = Signature.of(shrunk.failure(), shrunk.scenario(), space);
+    for (ScenarioNeeds fewer : signature.needs().fewer()) {
+      Optional<RunOutcome> failed =
+          failsWith(fewer, shrunk.scenario(), shrunk.failure(), TRIES, deadline);
+      Optional<FailureStore.Kept> simpler =
+          failed.isEmpty()
+              ? Optional.empty()
+              : store.keepSimpler(finding, failed.get(), deadline::hasPassed, simulator);
+      if (simpler.isPresent()) {
+        return withFewestNeeds(finding, simpler.get(), deadline);
+      }
+    }
+    return kept;
+  }
+
+  /** Returns a variant's run that shows the failure with no more than these needs. */
+  private Optional<RunOutcome> failsWith(
+      ScenarioNeeds needs, Scenario scenario, Failure failure, int tries, Deadline deadline)
+      throws TrialException {
+    for (int i = 0; i < tries && !deadline.hasPassed(); i++) {
+      try {
+        Scenario fewer =
+            needs.restrict(
+                ScenarioVariants.withSameTiming(scenario, i, 1),
+                space.drawnSettings(scenario.plan()),
+                space.target());
+        RunOutcome outcome =
+            RunOutcome.unconfirmed(
+                fewer.plan(), RunOutcome.Runner.of(fewer, simulator.keepingClasses()));
+        if (outcome.shows(failure) && needs.includes(signature(outcome).needs())) {
+          return Optional.of(outcome);
+        }
+      } catch (IllegalArgumentException noSuchTrial) {
+        break;
+      } catch (TrialException e) {
+        if (e.kind() == TrialException.Kind.INTERRUPTED) {
+          throw e;
+        }
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Examines one trial of each group that looks like a listed failure. A trial that lacks what each
+   * known failure needs is examined even after the deadline.
+   *
+   * @return how many failed trials are in groups that were left out
+   */
+  long examineLookAlikes(Deadline deadline)
+      throws TrialException, IOException, InterruptedException {
+    List<FailureList.Group> groups = new ArrayList<>(list.groups());
+    groups.sort(
+        Comparator.comparing(
+                (FailureList.Group each) -> settled().stream().anyMatch(each.signature()::mayBe))
+            .thenComparing(each -> !each.first().walks()));
+    long left = 0;
+    for (FailureList.Group group : groups) {
+      Signature trial = group.signature();
+      if (examined.contains(group.first()) || settled().stream().anyMatch(trial::is)) {
+        continue;
+      }
+      boolean isOptional = canWait(trial);
+      if (!deadline.interrupted().getAsBoolean()
+          && (!isOptional || (!deadline.hasPassed() && fresh.size() < NEW_MAX))) {
+        examine(group.first(), deadline, isOptional);
+      }
+      left += examined.contains(group.first()) ? 0 : group.trials();
+    }
+    return left;
+  }
+
+  private boolean canWait(Signature failure) {
+    return settled().stream().anyMatch(failure::mayBe)
+        || list
+            .failing(each -> each.state() == State.NEW && !unsettled.containsValue(each.scenario()))
+            .stream()
+            .anyMatch(failure::looksLike);
+  }
+
+  private void examine(SeedPath path, Deadline deadline, boolean isOptional)
+      throws TrialException, IOException, InterruptedException {
+    RunOutcome trial = RunOutcome.unconfirmed(store.plan(path), simulator.keepingClasses()::run);
+    for (Signature listed : settled()) {
+      if (trial.failure().isPresent()
+          && signature(trial).mayBe(listed)
+          && failsWith(
+                  listed.needs(), trial.scenario(), trial.failure().get(), TRIES_OF_TRIAL, deadline)
+              .isPresent()) {
+        examined.add(path);
+        return;
+      }
+    }
+    if (isOptional && deadline.hasPassed()) {
+      return;
+    }
+    Deadline confirming = deadline.atLeast(Duration.ofSeconds(isOptional ? 1 : 60));
+    ExplorationProgress again =
+        new Explorer(
+                space,
+                new Explorer.Bounds(1, 1, Durations.LONGEST, 1, 1),
+                new Corpus(1, 1, List.of(path)),
+                simulator)
+            .telling(this)
+            .until(any -> confirming.hasPassed())
+            .run(any -> {});
+    settle(again.findings(), deadline, isOptional);
+  }
+}

@@ -1,0 +1,75 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.Coverage;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
+import dev.ordeal.report.search.Tried;
+import dev.ordeal.report.secret.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Sums up what the trials of a search try. Thread-safe. */
+final class TrialCounts {
+  private final SortedMap<String, Long> faults = new TreeMap<>();
+  private final List<Tried.Point> curve = new ArrayList<>();
+  private Tried tried = Tried.NOTHING;
+
+  synchronized void add(SimulatedTrial run) {
+    for (Event event : run.history().events()) {
+      if (event.isNemesis()
+          && event.type() == EventType.INVOKE
+          && event.operation().f().startsWith("start-")
+          && event.operation().value() instanceof Map<?, ?> value) {
+        faults.merge(
+            value.get("fault") + (value.get("kind") instanceof String kind ? ":" + kind : ""),
+            1L,
+            Long::sum);
+      }
+    }
+  }
+
+  synchronized void update(ExplorationProgress progress, FailureStore store) {
+    Coverage coverage = progress.coverage();
+    // A struck kind counts as an event, and as a fault at it.
+    int behaviours = progress.states() + 2 * coverage.struck().size() + coverage.spared().size();
+    int last = curve.size() - 1;
+    if (last > 0 && curve.get(last).behaviours() == curve.get(last - 1).behaviours()) {
+      curve.remove(last);
+    }
+    curve.add(new Tried.Point(progress.nanos() / 1_000_000, behaviours));
+    tried =
+        new Tried(
+            progress.seeds(),
+            progress.failed(),
+            new TreeMap<>(faults),
+            masked(coverage.struck()),
+            masked(coverage.spared()),
+            coverage.reasons().stream()
+                .map(
+                    each ->
+                        new Tried.Reason(
+                            Secrets.masked(each.words()),
+                            each.trials(),
+                            store.command(each.first())))
+                .toList(),
+            List.of(List.copyOf(curve)));
+  }
+
+  private static SortedSet<String> masked(Set<String> kinds) {
+    return kinds.stream().map(Secrets::masked).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  synchronized Tried tried() {
+    return tried;
+  }
+}

@@ -1,0 +1,49 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.Strategy;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioVariants;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Searches around one scenario. The seed of a path is the number of its variant. */
+final class VariantStrategy implements Strategy {
+  private final Scenario scenario;
+  private final long firstSeed;
+  private final AtomicInteger next = new AtomicInteger();
+
+  VariantStrategy(Scenario scenario, long firstSeed) {
+    this.scenario = scenario;
+    this.firstSeed = firstSeed;
+  }
+
+  Scenario variant(SeedPath path) {
+    return ScenarioVariants.of(scenario, (int) path.seed(), firstSeed);
+  }
+
+  @Override
+  public SeedPath next() {
+    return SeedPath.of(next.getAndIncrement());
+  }
+
+  @Override
+  public Choice trial(SeedPath path) {
+    Scenario variant = variant(path);
+    return new Choice(path, variant.plan(), simulator -> RunOutcome.Runner.of(variant, simulator));
+  }
+
+  @Override
+  public void learn(SeedPath path, SimulatedTrial run) {}
+
+  @Override
+  public int states() {
+    return 0;
+  }
+
+  @Override
+  public boolean isFixed(String setting) {
+    return true;
+  }
+}
