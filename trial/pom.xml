@@ -83,6 +83,13 @@
       <scope>provided</scope>
       <optional>true</optional>
     </dependency>
+    <!-- Runs a test inside the simulation; build tools bring it. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
   </dependencies>
 
   <build>

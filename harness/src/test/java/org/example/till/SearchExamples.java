@@ -17,7 +17,11 @@ import dev.ordeal.harness.world.World;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /** Simulation tests that need one ability of the search each. Another test runs them. */
 public class SearchExamples {
@@ -103,5 +107,72 @@ public class SearchExamples {
     }
     world.heal();
     assertEquals("a", Lines.ask(ledger.address(), "list"));
+  }
+
+  /** Says in the ledger when it begins to shut down, and when it has. */
+  public static final class Draining {
+    private Draining() {}
+
+    /** Takes the ledger's address and how many milliseconds its hook needs. */
+    public static void main(String[] arguments) throws Exception {
+      Runtime.getRuntime()
+          .addShutdownHook(
+              new Thread(
+                  new FutureTask<>(
+                      () -> {
+                        Lines.ask(arguments[0], "add draining");
+                        Thread.sleep(Long.parseLong(arguments[1]));
+                        return Lines.ask(arguments[0], "add drained");
+                      })));
+      Lines.ask(arguments[0], "add started");
+      Ledger.main(new String[] {"0.0.0.0", "80"});
+    }
+  }
+
+  @SimulationTest
+  void drains(World world) throws Exception {
+    Service ledger = world.start("ledger", LEDGER);
+    world.faults(
+        world.start("quick", program(Draining.class, ledger.address(), "5000").port(80)),
+        world.start("slow", program(Draining.class, ledger.address(), "31000").port(80)));
+    Thread.sleep(20_000);
+    world.heal();
+    assertEquals(
+        "started started draining drained started draining started",
+        Lines.ask(ledger.address(), "list"));
+  }
+
+  @SimulationTest(timeLimit = "2m")
+  void reads_without_a_time_out(World world) throws Exception {
+    Service ledger = world.start("ledger", LEDGER);
+    try (Socket socket = new Socket(InetAddress.getAllByName("ledger")[0], 7000)) {
+      world.faults(ledger);
+      assertEquals(-1, socket.getInputStream().read());
+    } catch (SocketException e) {
+      System.out.println("the ledger is gone: " + e);
+    }
+  }
+
+  /** A ledger with one more thread, which ends after a line. */
+  public static final class Greeting {
+    private Greeting() {}
+
+    public static void main(String[] arguments) throws Exception {
+      new Thread(
+              new FutureTask<>(
+                  () -> {
+                    Thread.sleep(1000);
+                    return System.out.append("hello\n");
+                  }))
+          .start();
+      Ledger.main(new String[] {"0.0.0.0", "80"});
+    }
+  }
+
+  @SimulationTest
+  void greets(World world) throws Exception {
+    world.faults(world.start("app", program(Greeting.class).port(80)));
+    Thread.sleep(2000);
+    world.heal();
   }
 }

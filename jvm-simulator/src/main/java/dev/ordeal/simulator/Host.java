@@ -31,6 +31,8 @@ import java.util.function.IntConsumer;
  * A simulated machine: it runs one program at a time, which can be killed, paused and restarted.
  */
 public final class Host {
+  private static final int TERMINATED = 143;
+
   private final ThreadLoop loop;
   private final HostNetwork network;
   private final HostClock clock = new HostClock();
@@ -365,13 +367,7 @@ public final class Host {
    * @return the files that lost something
    */
   public List<String> powerOff() {
-    if (isRunning()) {
-      defects.addAll(StuckThreads.of(loop, process));
-      process.loseHost();
-    } else {
-      network.powerOff();
-    }
-    poweredOff = true;
+    vanish();
     if (disk.nativeStorage() != null) {
       loop.report(
           name()
@@ -380,6 +376,25 @@ public final class Host {
               + " has forced to the disk");
     }
     return disk.losePower();
+  }
+
+  /** Ends the program without a word to other hosts. Unlike in a power failure, its files stay. */
+  public void vanish() {
+    if (isRunning()) {
+      defects.addAll(StuckThreads.of(loop, process));
+      process.loseHost();
+    } else {
+      network.powerOff();
+    }
+    poweredOff = true;
+  }
+
+  /** Asks the program to end, as SIGTERM does: its shutdown hooks run first. */
+  public void terminate() {
+    if (isRunning()) {
+      SimulatedProcess ending = process;
+      loop.start(ending, "SIGTERM handler", () -> ending.exit(TERMINATED));
+    }
   }
 
   /** Stops all threads of the program where they are. */

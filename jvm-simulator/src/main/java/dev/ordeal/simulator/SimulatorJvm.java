@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -7,11 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +28,9 @@ public record SimulatorJvm(Path java) {
 
   /** The environment variable that names it, if the property is not set. */
   public static final String VARIABLE = "ORDEAL_JDK25";
+
+  /** The system property with jars that come before this JVM's class path there. */
+  public static final String LIBRARIES = "ordeal.libraries";
 
   private static final int VERSION = 25;
 
@@ -176,7 +182,12 @@ public record SimulatorJvm(Path java) {
     command.addAll(OPTIONS);
     command.add("-javaagent:" + agent + "=" + agent);
     command.addAll(options);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    String classPath =
+        Stream.of(LIBRARIES, "java.class.path")
+            .map(System::getProperty)
+            .filter(Objects::nonNull)
+            .collect(Collectors.joining(File.pathSeparator));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(arguments);
     Process process = streams.apply(new ProcessBuilder(command)).start();
     // The agent deletes its jar itself, unless the JVM does not start.

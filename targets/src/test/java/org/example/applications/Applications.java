@@ -16,6 +16,7 @@ import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Assumptions;
 
@@ -128,5 +129,18 @@ final class Applications {
       }
     }
     world.heal();
+  }
+
+  void commits_of_h2(World world) throws SQLException {
+    Service db = world.start("db", H2.server());
+    Statement before = DriverManager.getConnection(db.url()).createStatement();
+    before.execute("create table notes (id int); insert into notes values (7)");
+    db.powerOff();
+    world.heal();
+    try (Connection again = DriverManager.getConnection(db.url())) {
+      if (!again.createStatement().executeQuery("select * from notes").next()) {
+        throw new AssertionError("the commit is lost");
+      }
+    }
   }
 }

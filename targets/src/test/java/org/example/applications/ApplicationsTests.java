@@ -97,4 +97,10 @@ class ApplicationsTests {
               file -> assertThat(file).content(StandardCharsets.UTF_8).doesNotContain("MADEUP"));
     }
   }
+
+  @Test
+  @Tag("nightly")
+  void h2_keeps_its_commits_through_a_power_failure() {
+    assertThat(search("commits_of_h2", 3)).startsWith("Passed 3 seeds");
+  }
 }

@@ -188,4 +188,47 @@ class SimulationExtensionTests {
         .containsPattern(
             "At the end, app \"main\" is in .*sleep at .*Migrating.main\\(SearchExamples.java:");
   }
+
+  @Test
+  void a_shutdown_runs_the_hooks_for_thirty_seconds_at_most() {
+    assertThat(
+            run(
+                    selectMethod(SearchExamples.class, "drains", World.class),
+                    Map.of(
+                        "ordeal.seed",
+                        "1",
+                        "ordeal.faults",
+                        "at 1s: shutdown quick for 0.2s; at 15s: shutdown slow for 0.2s"))
+                .get("drains"))
+        .startsWith("SUCCESSFUL");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_peer_that_vanishes_leaves_a_reader_waiting() {
+    assertThat(
+            run(
+                    selectMethod(SearchExamples.class, "reads_without_a_time_out", World.class),
+                    Map.of("ordeal.seed", "1"))
+                .get("reads_without_a_time_out"))
+        .startsWith("FAILED The test has not ended")
+        .contains(
+            ": vanish ledger for ",
+            "test \"test\" waits for its connection to ledger at org.example.till.SearchExamples");
+  }
+
+  /** A second turn for the thread would count its end twice, and so end the process. */
+  @Test
+  void reading_where_a_thread_stands_gives_it_no_second_turn() {
+    assertThat(
+            run(
+                    selectMethod(SearchExamples.class, "greets", World.class),
+                    Map.of(
+                        "ordeal.seed",
+                        "1",
+                        "ordeal.faults",
+                        "after app log \"hello\" #1: pause app for 0.2s"))
+                .get("greets"))
+        .startsWith("SUCCESSFUL");
+  }
 }

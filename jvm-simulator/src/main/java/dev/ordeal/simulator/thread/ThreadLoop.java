@@ -57,6 +57,10 @@ public final class ThreadLoop {
   }
 
   private final Carrier carrier = new Carrier();
+
+  /** The JDK submits a thread that is ready once more after it has read its stack. */
+  private boolean isDumping;
+
   private final Interleaving interleaving;
   private final long seed;
   private final SplittableRandom draws;
@@ -317,6 +321,9 @@ public final class ThreadLoop {
   }
 
   private void submitted(SimulatedThread thread) {
+    if (isDumping && isInside()) {
+      return;
+    }
     if (isInside()) {
       if (thread != current) {
         thread.load().woke(now);
@@ -440,7 +447,12 @@ public final class ThreadLoop {
 
   /** Returns what each thread of an owner does, as {@code jstack} shows it. */
   public String dump(ThreadOwner owner) {
-    return ThreadDump.of(threads(owner));
+    isDumping = true;
+    try {
+      return ThreadDump.of(threads(owner));
+    } finally {
+      isDumping = false;
+    }
   }
 
   /** Returns the threads of an owner that have not ended. */

@@ -22,6 +22,7 @@ final class FaultWords {
           case "restarts" -> (details.containsKey("kind") ? "Stop, " : "Kill ") + what;
           case "shutdown" -> "Shut down " + what;
           case "power" -> "Cut the power of " + what;
+          case "vanish" -> "Let " + what + " vanish, without a word to its peers";
           case "wipe" -> "Kill and wipe " + what;
           case "pause" -> "Pause " + what;
           case "reset" -> "Reset the connections of " + what;

@@ -15,7 +15,8 @@ import java.util.Set;
  * soon as one of its kills ends, so the state of each process is tracked apart from the faults.
  */
 final class NodeStates {
-  private static final Set<String> KILLS = Set.of("kill", "shutdown", "power", "wipe", "restarts");
+  private static final Set<String> KILLS =
+      Set.of("kill", "vanish", "shutdown", "power", "wipe", "restarts");
   private static final String PAUSE = "pause";
 
   private final List<String> nodes;

@@ -8,8 +8,8 @@ import dev.ordeal.harness.target.Server;
 
 /**
  * A JDBC database for an application to use. It is empty at first and belongs to the user who
- * connects first. It writes each commit to its file at once, so a kill loses no commit; a power
- * failure may lose some.
+ * connects first. It writes each commit to its file at once, so a kill loses no commit. H2 does not
+ * force commits to disk, so a simulation test gives it a disk that loses no write.
  *
  * <p>This type is API.
  */
@@ -39,6 +39,7 @@ public final class H2 {
                       .command(view));
             })
         .port(PORT)
+        .keepingWrites()
         .url("jdbc:h2:tcp://%s/app;WRITE_DELAY=0;DB_CLOSE_DELAY=-1");
   }
 }

@@ -176,7 +176,7 @@ public final class Search {
   private void search() throws TrialException, IOException, InterruptedException {
     long first = firstSeed(new SplittableRandom().nextInt(1, 1_000_000));
     int most =
-        SimulationExtension.setting(
+        SimulationSearch.setting(
             test, "seeds", "" + seeds, ValueType.whole(1, Integer.MAX_VALUE)::parse);
     Commands commands =
         new Commands(
@@ -196,7 +196,10 @@ public final class Search {
             commands);
     SearchPage page =
         ClusterSearch.run(
-                plan, SimulationExtension.simulator(test), new SearchProgress() {}, () -> false)
+                plan,
+                SimulationSearch.simulator(test, List.of()),
+                new SearchProgress() {},
+                () -> false)
             .page();
     SearchRecord search = page.search();
     List<String> lines = new ArrayList<>(List.of(search.summary()));
@@ -214,7 +217,7 @@ public final class Search {
   }
 
   private void repeat(SeedPath path) throws TrialException {
-    TrialSimulator simulator = SimulationExtension.simulator(test);
+    TrialSimulator simulator = SimulationSearch.simulator(test, List.of());
     ExplorationSpace given = space();
     ExplorationSpace space =
         SystemProbe.fits(given)
@@ -231,7 +234,7 @@ public final class Search {
 
   private void recheck(Path path) throws TrialException, IOException, InterruptedException {
     hasRun = true;
-    TrialSimulator simulator = SimulationExtension.simulator(test);
+    TrialSimulator simulator = SimulationSearch.simulator(test, List.of());
     ScenarioFile file = ScenarioFile.read(path, registry());
     Recheck runs =
         new Recheck.Runner(firstSeed(1), threads(), Deadline.after(time(), () -> false), simulator)
@@ -269,12 +272,12 @@ public final class Search {
   }
 
   private long firstSeed(long otherwise) {
-    return SimulationExtension.setting(
+    return SimulationSearch.setting(
         test, "seed", seed.orElse(otherwise).toString(), ValueType.seed()::parse);
   }
 
   private Duration time() {
-    return SimulationExtension.setting(test, "budget", Durations.text(budget), Durations::parse);
+    return SimulationSearch.setting(test, "budget", Durations.text(budget), Durations::parse);
   }
 
   private static int threads() {

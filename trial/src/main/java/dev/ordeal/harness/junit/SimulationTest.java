@@ -25,8 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }</pre>
  *
  * <p>Each run has a new instance and new static state, in another JVM. {@code @BeforeEach} and
- * {@code @AfterEach} run there too and may take the world; {@code @BeforeAll} and extensions do
- * not.
+ * {@code @AfterEach} run there too and may take the world. {@code @BeforeAll} and extensions run
+ * there for each run, and once outside.
  *
  * <p>Configuration parameters (of {@code junit-platform.properties}, or system properties):
  *

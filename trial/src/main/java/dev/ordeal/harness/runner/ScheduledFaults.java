@@ -6,11 +6,13 @@ import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.nemesis.ProcessFault;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -167,10 +169,15 @@ public final class ScheduledFaults {
     if (canLand(fault)) {
       beforeLanding.accept(line);
       landed.add(new Course.Taken(StepText.of(line), recorder.now()));
-      faults.inject(fault, () -> {});
+      Runnable lasting = () -> line.nanos().ifPresent(nanos -> after(nanos, () -> end(fault)));
+      // A process takes its time to shut down, and cannot start again before.
+      boolean endsSlowly = fault.fault().equals(Optional.of(ProcessFault.Kind.SHUTDOWN.word()));
+      faults.inject(fault, endsSlowly ? lasting : () -> {});
       if (line.nanos().isPresent()) {
         inForce.add(fault);
-        after(line.nanos().getAsLong(), () -> end(fault));
+      }
+      if (!endsSlowly) {
+        lasting.run();
       }
       whenLanded.run();
     }

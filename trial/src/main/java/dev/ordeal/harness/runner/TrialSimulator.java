@@ -57,6 +57,11 @@ public final class TrialSimulator implements AutoCloseable {
     return new TrialSimulator(pools, false, Inspection.NONE);
   }
 
+  /** Returns a simulator whose workers get these options of {@code java}. */
+  public static TrialSimulator withJvmOptions(List<String> options) {
+    return new TrialSimulator(new Pools(new WorkerPool(options)), false, Inspection.NONE);
+  }
+
   private TrialSimulator(Pools workers, boolean keepsClasses, Inspection inspection) {
     this.inspection = inspection;
     this.workers = workers;

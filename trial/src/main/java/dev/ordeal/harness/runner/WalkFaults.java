@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
@@ -170,7 +171,12 @@ public final class WalkFaults {
       }
     } else if (step.way() != Way.CUT) {
       for (String node : step.nodes().stream().filter(each -> adds(step.way(), each)).toList()) {
-        begin(node, injection(step.way().fault(), node, Map.of("nodes", List.of(node))), all);
+        begin(
+            node,
+            step.way() == Way.VANISH
+                ? new Vanishing((JvmDeployment) deployment, node)
+                : injection(step.way().fault(), node, Map.of("nodes", List.of(node))),
+            all);
       }
     } else if (cluster.nodes().size() > 1 && cut.addAll(step.nodes())) {
       cutAnew(all);
@@ -180,7 +186,8 @@ public final class WalkFaults {
 
   /** A paused node can still be killed, and a killed one can still lose its power. */
   private boolean adds(Way way, String node) {
-    List<String> severity = List.of(Way.PAUSE.fault(), Way.KILL.fault(), Way.POWER.fault());
+    List<String> severity =
+        List.of(Way.PAUSE.fault(), Way.KILL.fault(), Way.VANISH.fault(), Way.POWER.fault());
     return runs(node)
         || severity.indexOf(way.fault()) > severity.indexOf(inForce.get(node).injection().family());
   }

@@ -36,12 +36,15 @@ public final class Server implements SearchableTarget {
   private final BiFunction<Optional<Target>, NodeView, Launch> launch;
   private final List<Port> ports;
   private final String url;
+  private final boolean keepsWrites;
 
   private Server(
       Optional<Target> original,
       BiFunction<Optional<Target>, NodeView, Launch> launch,
       List<Port> ports,
-      String url) {
+      String url,
+      boolean keepsWrites) {
+    this.keepsWrites = keepsWrites;
     this.original = original;
     this.launch = launch;
     this.ports = List.copyOf(ports);
@@ -50,7 +53,8 @@ public final class Server implements SearchableTarget {
 
   /** Returns a server whose nodes are started as this function says. */
   public static Server of(Function<NodeView, Launch> launch) {
-    return new Server(Optional.empty(), (none, view) -> launch.apply(view), List.of(), "http://%s");
+    return new Server(
+        Optional.empty(), (none, view) -> launch.apply(view), List.of(), "http://%s", false);
   }
 
   /**
@@ -61,7 +65,8 @@ public final class Server implements SearchableTarget {
         Optional.of(target),
         (present, view) -> present.orElseThrow().launch(view),
         target.ports(),
-        "%s");
+        "%s",
+        false);
   }
 
   /** Returns a server that runs this Java program. */
@@ -104,17 +109,28 @@ public final class Server implements SearchableTarget {
   public Server port(int number) {
     Stream<Port> others = ports.stream().filter(port -> !port.name().equals(CLIENT));
     Port client = new Port(CLIENT, number, Port.Role.CLIENT);
-    return new Server(original, launch, Stream.concat(Stream.of(client), others).toList(), url);
+    return new Server(
+        original, launch, Stream.concat(Stream.of(client), others).toList(), url, keepsWrites);
   }
 
   /** Changes how it is started, as in {@code launched(launch -> launch.environment("A", "b"))}. */
   public Server launched(Function<Launch, Launch> change) {
-    return new Server(original, launch.andThen(change), ports, url);
+    return new Server(original, launch.andThen(change), ports, url, keepsWrites);
   }
 
   /** Sets the form of its URL, with {@code %s} for host and port. Default: {@code http://%s}. */
   public Server url(String form) {
-    return new Server(original, launch, ports, form);
+    return new Server(original, launch, ports, form, keepsWrites);
+  }
+
+  /** Gives it a disk that loses no write in a simulation test, as one with a battery would. */
+  public Server keepingWrites() {
+    return new Server(original, launch, ports, url, true);
+  }
+
+  /** Returns whether it has the disk of {@link #keepingWrites}. */
+  public boolean keepsWrites() {
+    return keepsWrites;
   }
 
   /** Returns the URL of a node. */
@@ -159,7 +175,7 @@ public final class Server implements SearchableTarget {
 
   @Override
   public Target with(Settings chosen) {
-    return new Server(original.map(each -> each.with(chosen)), launch, ports, url);
+    return new Server(original.map(each -> each.with(chosen)), launch, ports, url, keepsWrites);
   }
 
   @Override

@@ -15,6 +15,7 @@ public final class StepText {
           "send",
           "kill",
           "power",
+          "vanish",
           "cut",
           "pause",
           "fill-disk",

@@ -30,6 +30,7 @@ public sealed interface WalkStep {
     return this instanceof AtEvent
         || this instanceof PauseClients
         || action() instanceof Reset
+        || (action() instanceof Out out && out.way() == Way.VANISH)
         || (this instanceof Scheduled line
             && line.trigger().filter(Trigger.AtEvent.class::isInstance).isPresent());
   }
@@ -46,7 +47,9 @@ public sealed interface WalkStep {
     CUT("cut", "partition"),
     PAUSE("pause", "pause"),
     FULL("fill-disk", "disk:full"),
-    EIO("fail-fsync", "disk:eio");
+    EIO("fail-fsync", "disk:eio"),
+    /** A kill of which no peer hears. No walk draws it. */
+    VANISH("vanish", "vanish");
 
     final String word;
     final String fault;
@@ -94,7 +97,7 @@ public sealed interface WalkStep {
 
     @Override
     public Optional<String> fault() {
-      return Optional.of(way.fault);
+      return Optional.of((way == Way.VANISH ? Way.KILL : way).fault);
     }
   }
 

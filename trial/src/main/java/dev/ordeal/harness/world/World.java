@@ -40,18 +40,19 @@ public interface World {
   }
 
   /**
-   * Lets the search hit these nodes from now until {@link #heal}: it kills, pauses and cuts them,
-   * delays their messages and resets their connections. It returns at once.
+   * Lets the search hit these nodes from now until {@link #heal}: it kills, shuts down, pauses and
+   * cuts them, lets their machines vanish, delays their messages and resets their connections. It
+   * returns at once.
    */
   default void faults(Service... victims) {
-    faults("kill,pause,cut,reset,delay", victims);
+    faults("kill,pause,cut,reset,delay,vanish,shutdown", victims);
   }
 
   /**
    * Lets the search hit these nodes with only the named faults.
    *
-   * @param faults some of kill, power, pause, cut, reset, delay, slow-disk, clock, loss, wipe and
-   *     your own faults, with commas between
+   * @param faults some of kill, shutdown, vanish, power, pause, cut, reset, delay, slow-disk,
+   *     clock, loss, wipe and your own faults, with commas between
    */
   void faults(String faults, Service... victims);
 

@@ -21,6 +21,10 @@ public final class FreshTarget {
   /** A built-in target can be a role of another one. */
   private static final String OF_SYSTEMS = ORDEAL + "target.";
 
+  /** Extensions of JUnit must see the copy of JUnit that the test has. */
+  private static final List<String> OF_JUNIT =
+      List.of(ORDEAL + "harness.junit.", ORDEAL + "testing.");
+
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
 
@@ -72,7 +76,10 @@ public final class FreshTarget {
         TestBed.HOST,
         classPath,
         FreshTarget.class.getClassLoader(),
-        name -> name.startsWith(ORDEAL) && !name.startsWith(OF_SYSTEMS));
+        name ->
+            name.startsWith(ORDEAL)
+                && OF_JUNIT.stream().noneMatch(name::startsWith)
+                && !name.startsWith(OF_SYSTEMS));
   }
 
   /** Returns whether a class is a record that is made again from its components. */

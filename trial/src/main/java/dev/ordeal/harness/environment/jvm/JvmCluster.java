@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Injects faults into simulated hosts that run Java programs. */
@@ -38,6 +39,9 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
           Capability.HEAL_CORE);
 
   private static final long SECOND = 1_000_000_000L;
+
+  /** As long as Kubernetes waits. */
+  private static final long GRACE_SECONDS = 30;
 
   private final SimulationLoop loop;
   private final Map<String, JvmMachine> machines;
@@ -84,6 +88,33 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
                 .filter(each -> !each.equals(node))
                 .map(each -> machines.get(each).host()))
         .map(Host::network);
+  }
+
+  /** Only a simulation test has this fault. */
+  @Override
+  public CompletionStage<Evidence> shutDown(Set<String> nodes) {
+    Map<String, Integer> asked = new LinkedHashMap<>();
+    nodes.forEach(node -> asked.put(node, machines.get(node).starts()));
+    Predicate<JvmMachine> lingers = each -> each.lives() && each.starts() == asked.get(each.name());
+    observer().chosen(nodes).forEach(JvmMachine::terminate);
+    CompletableFuture<Evidence> seen = new CompletableFuture<>();
+    observer()
+        .await(
+            () -> observer().chosen(nodes).stream().noneMatch(lingers),
+            GRACE_SECONDS * SECOND,
+            () ->
+                seen.complete(
+                    observer()
+                        .evidence(
+                            nodes,
+                            each ->
+                                new Evidence.Effect(
+                                    Evidence.Status.INSTALLED,
+                                    lingers.test(each)
+                                        ? "killed %s s after SIGTERM; %s"
+                                            .formatted(GRACE_SECONDS, each.kill("it is killed"))
+                                        : "no process runs after SIGTERM"))));
+    return seen;
   }
 
   void forgetLeaders() {

@@ -140,6 +140,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     nodes.forEach(node -> machines.get(node).start());
   }
 
+  /** Ends a node's process, and leaves its connections silently dead. */
+  public void vanish(String node) {
+    machine(node).vanish();
+  }
+
   /** Starts more nodes. */
   void grow(Target target, List<String> nodes) throws EnvironmentException, IOException {
     addHosts(nodes);

@@ -42,6 +42,7 @@ final class JvmMachine implements Machine {
   private int starts;
   private int erased;
   private boolean halted;
+  private boolean keepsWrites;
   private int exitCode;
   private String lastWords = "none";
   private boolean ready;
@@ -233,6 +234,10 @@ final class JvmMachine implements Machine {
 
   @Override
   public String powerOff() {
+    if (keepsWrites) {
+      vanish();
+      return "its disk keeps all writes";
+    }
     killed = starts;
     lastWords = "the power fails";
     keepLogFiles();
@@ -251,6 +256,22 @@ final class JvmMachine implements Machine {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the logs of " + name(), e);
     }
+  }
+
+  void keepWrites() {
+    keepsWrites = true;
+  }
+
+  void vanish() {
+    killed = starts;
+    lastWords = "its machine vanishes";
+    host.vanish();
+  }
+
+  void terminate() {
+    killed = starts;
+    lastWords = "it is shut down";
+    host.terminate();
   }
 
   void syncDisk() {

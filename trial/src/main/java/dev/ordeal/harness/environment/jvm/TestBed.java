@@ -2,11 +2,15 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.Server;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.net.HostNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** What a test can do to its simulation besides faults. Call it between steps. */
@@ -23,6 +27,13 @@ public final class TestBed {
     this.deployment = deployment;
     this.roles = roles;
     this.own = own;
+  }
+
+  /** Returns the faults that a test can inject. */
+  public static Set<Capability> capabilities() {
+    Set<Capability> all = EnumSet.of(Capability.SHUTDOWN);
+    all.addAll(JvmDeployment.capabilities());
+    return all;
   }
 
   /** Runs code in a simulated thread, and gives it the classes of the test. */
@@ -60,6 +71,9 @@ public final class TestBed {
     roles.roles().add(role);
     try {
       deployment.grow(roles, role.nodeNames());
+      if (role.target() instanceof Server server && server.keepsWrites()) {
+        role.nodeNames().forEach(node -> deployment.machine(node).keepWrites());
+      }
     } catch (EnvironmentException e) {
       throw new IllegalArgumentException(role.name() + " cannot start: " + e.getMessage(), e);
     } catch (IOException e) {

@@ -9,6 +9,8 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.StartsItsNodes;
+import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.environment.stdio.StdioDeployment;
 import dev.ordeal.harness.environment.traced.TracedHost;
 import dev.ordeal.harness.target.MessageProgram;
@@ -133,6 +135,9 @@ public final class SimEnvironment implements Environment {
 
   @Override
   public Set<Capability> capabilities(Target target) {
+    if (target instanceof StartsItsNodes) {
+      return TestBed.capabilities();
+    }
     if (target.messageProgram().isPresent()) {
       return StdioDeployment.capabilities();
     }

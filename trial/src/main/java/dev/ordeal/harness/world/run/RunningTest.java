@@ -4,10 +4,8 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TestStage;
-import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.walk.TimeText;
-import dev.ordeal.harness.world.World;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.event.ProgramEvent;
@@ -61,10 +59,7 @@ final class RunningTest {
   Supplier<Course> begin() {
     stage.deployment().watch(this::hear);
     String classPath =
-        ClassPath.of(trial.classes().toArray(Path[]::new))
-            .withClassesOf(World.class)
-            .files()
-            .stream()
+        trial.withOrdeal().stream()
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
     bed.run(

@@ -39,7 +39,8 @@ final class Suspects {
           new Case(TestFault.RESET, Place.ANSWER),
           new Case(TestFault.KILL, Place.OWN_SEND),
           new Case(TestFault.RESET, Place.OWN_SEND),
-          new Case(TestFault.PAUSE, Place.OWN_SEND));
+          new Case(TestFault.PAUSE, Place.OWN_SEND),
+          new Case(TestFault.VANISH, Place.OWN_SEND));
 
   private final Sends routes;
   private final List<Trigger.AtEvent> sends;

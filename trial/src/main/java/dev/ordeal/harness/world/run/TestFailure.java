@@ -28,6 +28,7 @@ record TestFailure(String kind, String message, List<String> stack) {
     String outermost = test.type().replaceFirst("\\$.*", "");
     List<StackTraceElement> shown =
         Stream.of(thrown.getStackTrace())
+            .takeWhile(frame -> !frame.getClassName().startsWith("org.junit.jupiter.engine."))
             .filter(frame -> HIDDEN.stream().noneMatch(frame.getClassName()::startsWith))
             .toList();
     String line =
@@ -71,6 +72,7 @@ record TestFailure(String kind, String message, List<String> stack) {
             .skip(1)
             .takeWhile(line -> !line.isEmpty())
             .map(line -> line.strip().replaceFirst("^at (.*/)?", ""))
+            .takeWhile(frame -> !frame.startsWith("org.junit.jupiter.engine."))
             .filter(frame -> HIDDEN.stream().noneMatch(frame::startsWith))
             .toList());
   }

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.world.run;
 
-import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.StepText;
@@ -24,21 +24,22 @@ import java.util.stream.Stream;
 record TestFault(String word) {
   static final TestFault KILL = new TestFault("kill");
   static final TestFault PAUSE = new TestFault("pause");
+  static final TestFault VANISH = new TestFault("vanish");
   static final TestFault RESET = new TestFault("reset");
 
-  /** The faults that are steps of a walk too. Any other chooses its own details. */
+  /** The faults that need only their victims. Any other chooses its own details. */
   static final List<String> STEPS =
-      List.of("kill", "power", "pause", "cut", "reset", "delay", "slow-disk");
+      List.of("kill", "power", "pause", "cut", "reset", "delay", "slow-disk", "vanish", "shutdown");
 
   static final StepReader READER = new StepReader(Optional.empty(), Faults.load());
 
   static TestFault named(String word) {
     Stream<String> others =
         READER.faults().known().stream()
-            .filter(each -> JvmDeployment.capabilities().containsAll(each.needs()))
+            .filter(each -> TestBed.capabilities().containsAll(each.needs()))
             .map(Fault::family)
             .filter(WalkText::isInjected);
-    List<String> words = Stream.concat(STEPS.stream(), others).toList();
+    List<String> words = Stream.concat(STEPS.stream(), others).distinct().toList();
     if (!words.contains(word)) {
       throw new IllegalArgumentException(Nearest.unknown("fault", word, words));
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,8 +26,10 @@ import java.util.stream.Stream;
  *
  * @param type the class whose instance runs it; the method may be inherited
  * @param properties the system properties that the build has given it
+ * @param junitId the segments of its unique id, if JUnit must run it; else it is called directly
  */
-public record TestMethod(String type, String method, SortedMap<String, String> properties) {
+public record TestMethod(
+    String type, String method, SortedMap<String, String> properties, List<String> junitId) {
   /**
    * Properties of the JDK and of test runners. They are withheld, so that a replay sees the same
    * ones.
@@ -40,19 +43,25 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
   private static final String AFTER = "org.junit.jupiter.api.AfterEach";
 
   private record Call(Object instance, Method method) {
-    void run(World world, SimulatedTestInfo info) throws ReflectiveOperationException {
+    void run(World world) throws ReflectiveOperationException {
       method.setAccessible(true);
-      method.invoke(
-          instance,
-          Stream.of(method.getParameterTypes())
-              .map(each -> info.argument(each).orElse(world))
-              .toArray());
+      method.invoke(instance, Collections.nCopies(method.getParameterCount(), world).toArray());
     }
   }
 
   /** Learns the secrets among the properties, in each JVM. */
   public TestMethod {
     Secrets.learn(properties);
+  }
+
+  /** Creates a test that is called directly. */
+  public TestMethod(String type, String method, SortedMap<String, String> properties) {
+    this(type, method, properties, List.of());
+  }
+
+  /** Returns the same test, which JUnit runs by this unique id. */
+  public TestMethod runByJunit(String id) {
+    return new TestMethod(type, method, properties, List.of(id.split("/", -1)));
   }
 
   /** Returns a test with the system properties of this JVM. */
@@ -74,7 +83,7 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
   }
 
   /** Returns the first two names of its package. */
-  String organisation() {
+  public String organisation() {
     List<String> names = List.of(type.split("\\.", -1));
     return String.join(".", names.subList(0, Math.min(2, names.size() - 1)));
   }
@@ -111,6 +120,9 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
   /** Runs it with its methods for set-up and tear-down, and returns what it threw. */
   Optional<Throwable> run(ClassLoader classes, World world) {
     properties.forEach(System::setProperty);
+    if (!junitId.isEmpty()) {
+      return runInJunit(classes, world);
+    }
     try {
       List<Object> instances = instances(classes.loadClass(type));
 
@@ -121,15 +133,15 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
               .filter(each -> List.of(each.getParameterTypes()).equals(List.of(World.class)))
               .findFirst()
               .orElseThrow(() -> new NoSuchMethodException(type + "." + method + "(World)"));
-      SimulatedTestInfo info = new SimulatedTestInfo(own.getClass(), body);
+
       for (Call before : calls(instances, BEFORE)) {
-        before.run(world, info);
+        before.run(world);
       }
-      new Call(own, body).run(world, info);
+      new Call(own, body).run(world);
       List<Call> afterwards = new ArrayList<>(calls(instances, AFTER));
       Collections.reverse(afterwards);
       for (Call after : afterwards) {
-        after.run(world, info);
+        after.run(world);
       }
       return Optional.empty();
     } catch (InvocationTargetException | ExceptionInInitializerError e) {
@@ -138,9 +150,20 @@ public record TestMethod(String type, String method, SortedMap<String, String> p
       return Optional.of(
           new IllegalStateException(
               "a simulation test needs a constructor without parameters, and methods that take at"
-                  + " most a World and a TestInfo: "
+                  + " most a World : "
                   + e,
               e));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The class is the test's own copy.
+  private Optional<Throwable> runInJunit(ClassLoader classes, World world) {
+    try {
+      Object junit = instances(classes.loadClass("dev.ordeal.harness.junit.SimulatedJunit")).get(0);
+      return ((BiFunction<String, World, Optional<Throwable>>) junit)
+          .apply(String.join("/", junitId), world);
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      return Optional.of(new IllegalStateException("JUnit cannot start in the simulation", e));
     }
   }
 

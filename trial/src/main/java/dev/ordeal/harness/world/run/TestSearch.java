@@ -83,8 +83,8 @@ public final class TestSearch {
     this.request = request;
     this.simulator = simulator;
     this.listener = listener;
-    this.test = TestTarget.of(request.test());
-    TrialPlan any = test.plan(request, request.firstSeed());
+    TrialPlan any = TestTarget.of(request.test(), List.of()).plan(request, request.firstSeed());
+    this.test = TestTarget.of(request.test(), TestClassPath.of(request.test(), any.store()));
     this.folder = new TestFolder(any.store().resolve(any.name()), test);
   }
 
@@ -193,6 +193,16 @@ public final class TestSearch {
       return failure(store(RunOutcome.of(scenario.plan(), run)), "", List.of());
     } catch (TrialException | IOException e) {
       return notSimulated(e, given.seed(), given.command(request));
+    }
+  }
+
+  /** Runs the first seed with another simulator, and returns why that could not be done. */
+  public Optional<String> runWithoutFaults(TrialSimulator other) {
+    try {
+      other.run(test.plan(request, request.firstSeed()));
+      return Optional.empty();
+    } catch (TrialException e) {
+      return Optional.of(e.getMessage());
     }
   }
 

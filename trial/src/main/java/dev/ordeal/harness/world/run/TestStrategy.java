@@ -93,7 +93,9 @@ final class TestStrategy implements Strategy {
   /** Three in four of the corpus' fresh seeds also hit a first start. */
   private TestTarget fresh(long seed, int run) {
     Optional<String> atStart =
-        (seed - request.firstSeed()) % 8 != 0 ? tally.faultAtFirstStart(seed) : Optional.empty();
+        run % 2 == 0 && (seed - request.firstSeed()) % 8 != 0
+            ? tally.faultAtFirstStart(seed)
+            : Optional.empty();
     return test.drawing(
         draw(TestDraw.Kind.FAULTS_AND_SETTINGS, seed, run, atStart.stream().toList()));
   }

@@ -4,14 +4,13 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.TestStage;
+import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
-import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
@@ -21,7 +20,6 @@ import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +51,8 @@ record TestTarget(
           "the test");
   private static final Setting<List<String>> NODES =
       list("starts", "NODE", "\\S+", "the nodes that it starts");
+  private static final Setting<List<String>> JUNIT =
+      list("junit", "[TYPE:VALUE]", "\\[.+]", "its unique id, if JUnit runs it");
   private static final Setting<List<String>> VARIED =
       list("set", "ROLE.SETTING=VALUE", RoleSettings.FORM, "settings of what it starts");
   private static final Setting<List<String>> PROPERTIES =
@@ -72,15 +72,7 @@ record TestTarget(
     return new Setting<>(name, type, List.of(), description);
   }
 
-  /** Returns a test of this JVM, or of the class path that the command line was given. */
-  static TestTarget of(TestMethod test) {
-    String given = System.getProperty(UserClassPath.FILES_PROPERTY);
-    List<String> classPath =
-        given == null
-            ? Server.projectClassPath().entries().stream()
-                .map(each -> each.toAbsolutePath().toString())
-                .toList()
-            : List.of(given.split(File.pathSeparator, -1));
+  static TestTarget of(TestMethod test, List<String> classPath) {
     return new TestTarget(test, classPath, List.of(), List.of(), TestDraw.NONE);
   }
 
@@ -113,7 +105,8 @@ record TestTarget(
 
   @Override
   public Settings settings() {
-    return Settings.of(TEST, NODES, VARIED, PROPERTIES)
+    return Settings.of(TEST, NODES, VARIED, PROPERTIES, JUNIT)
+        .with(JUNIT, test.junitId())
         .with(TEST, test.type() + "#" + test.method())
         .with(NODES, nodes)
         .with(VARIED, varied)
@@ -128,7 +121,7 @@ record TestTarget(
         .map(each -> each.split("=", 2))
         .forEach(pair -> properties.put(pair[0], pair[1]));
     return new TestTarget(
-        new TestMethod(name[0], name[1], properties),
+        new TestMethod(name[0], name[1], properties, chosen.get(JUNIT)),
         classPath,
         chosen.get(NODES),
         chosen.get(VARIED),
@@ -182,7 +175,14 @@ record TestTarget(
 
   @Override
   public List<Path> classes() {
-    return classPath.stream().map(Path::of).toList();
+    return test.junitId().isEmpty() ? classPath.stream().map(Path::of).toList() : withOrdeal();
+  }
+
+  /** Returns the class path as a test runner has it. */
+  List<Path> withOrdeal() {
+    return ClassPath.of(classPath.stream().map(Path::of).toArray(Path[]::new))
+        .withClassesOf(TestTarget.class)
+        .files();
   }
 
   @Override

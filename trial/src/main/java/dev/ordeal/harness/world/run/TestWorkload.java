@@ -20,6 +20,7 @@ public final class TestWorkload implements Unlisted {
 
   @Override
   public Target target() {
-    return TestTarget.of(new TestMethod("CLASS", "METHOD", new TreeMap<>()));
+    return TestTarget.of(
+        new TestMethod("CLASS", "METHOD", new TreeMap<>()), TestClassPath.ofReplay());
   }
 }

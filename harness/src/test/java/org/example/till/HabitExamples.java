@@ -1,0 +1,52 @@
+package org.example.till;
+
+import static dev.ordeal.harness.target.Server.program;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.ordeal.harness.junit.SimulationTest;
+import dev.ordeal.harness.world.World;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Simulation tests with JUnit's other features. Another test runs them, with Mockito. */
+public class HabitExamples {
+  private static String greeting;
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void greet() {
+    greeting = "hello";
+  }
+
+  @ParameterizedTest(name = "nodes {0}")
+  @ValueSource(ints = {1, 2})
+  @SimulationTest(seeds = 2)
+  void takes_arguments(int nodes, World world) throws Exception {
+    assertEquals("hello", Files.readString(Files.writeString(folder.resolve("a"), greeting)));
+    assertEquals(
+        1,
+        world
+            .start("ledger", nodes, program(Ledger.class, "0.0.0.0", "7000").port(7000))
+            .nodes()
+            .size());
+  }
+
+  @SimulationTest(seeds = 2)
+  void mocks(World world) throws Exception {
+    Object mock =
+        Class.forName("org.mockito.Mockito")
+            .getMethod("mock", Class.class)
+            .invoke(null, List.class);
+    assertEquals(0, ((List<?>) mock).size());
+  }
+
+  @SimulationTest(seeds = 1)
+  void sees_the_jackson_of_its_project(World world) {
+    assertEquals(9, new com.fasterxml.jackson.databind.ObjectMapper().version().getMinorVersion());
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.harness.junit;
+
+import dev.ordeal.harness.world.World;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/**
+ * Tells whether a test needs JUnit inside the simulation. Any other is called directly, which costs
+ * less.
+ */
+final class JunitFeatures {
+  private JunitFeatures() {}
+
+  static boolean areUsedBy(Class<?> type, Method body) {
+    return body.getParameterCount() != 1
+        || takesMore(body)
+        || isTemplate(body)
+        || isExtended(body)
+        || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
+            .anyMatch(JunitFeatures::areUsedIn);
+  }
+
+  static boolean isTemplate(Method body) {
+    return AnnotationSupport.isAnnotated(body, TestTemplate.class);
+  }
+
+  private static boolean areUsedIn(Class<?> type) {
+    Predicate<Field> isAnnotated = field -> field.getAnnotations().length > 0;
+    return isExtended(type)
+        || Stream.of(type.getDeclaredConstructors())
+            .flatMap(each -> Stream.of(each.getParameterTypes()))
+            .anyMatch(each -> !each.equals(type.getEnclosingClass()))
+        || !ReflectionSupport.findFields(type, isAnnotated, HierarchyTraversalMode.TOP_DOWN)
+            .isEmpty()
+        || Stream.concat(methods(type, BeforeAll.class), methods(type, AfterAll.class))
+            .findAny()
+            .isPresent()
+        || Stream.concat(methods(type, BeforeEach.class), methods(type, AfterEach.class))
+            .anyMatch(JunitFeatures::takesMore);
+  }
+
+  private static Stream<Method> methods(Class<?> type, Class<? extends Annotation> annotation) {
+    return AnnotationSupport.findAnnotatedMethods(type, annotation, HierarchyTraversalMode.TOP_DOWN)
+        .stream();
+  }
+
+  /** This and the next go by name, since {@link OwnLibraries} may have loaded Ordeal again. */
+  private static boolean takesMore(Method method) {
+    return Stream.of(method.getParameterTypes())
+        .anyMatch(each -> !each.getName().equals(World.class.getName()));
+  }
+
+  private static boolean isExtended(AnnotatedElement element) {
+    return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
+        .flatMap(each -> Stream.of(each.value()))
+        .anyMatch(each -> !each.getName().equals(SimulationExtension.class.getName()));
+  }
+}

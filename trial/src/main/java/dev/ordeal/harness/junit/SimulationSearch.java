@@ -1,0 +1,117 @@
+package dev.ordeal.harness.junit;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.world.run.TestMethod;
+import dev.ordeal.harness.world.run.TestSearch;
+import dev.ordeal.harness.world.run.TestSkipped;
+import dev.ordeal.workload.settings.Durations;
+import dev.ordeal.workload.settings.ValueType;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.AssertionFailedError;
+import org.opentest4j.TestAbortedException;
+
+/** Searches a {@link SimulationTest}. It is loaded by name, perhaps by {@link OwnLibraries}. */
+final class SimulationSearch implements Consumer<ExtensionContext> {
+  @Override
+  public void accept(ExtensionContext test) {
+    TestRun run = new TestRun(test);
+    TestSearch.Request request = request(test, run);
+    TestSearch search = new TestSearch(request, simulator(test, List.of()), run);
+    Optional<String> faults = test.getConfigurationParameter(TestSearch.FAULTS_PROPERTY);
+    int threads = setting(test, "threads", "" + usualThreads(), ValueType.whole(1, 1024)::parse);
+    TestSearch.Outcome outcome;
+    try {
+      outcome =
+          faults.isPresent()
+              ? search.repeat(faults.get())
+              : search.run(threads, line -> System.out.println(run.trialName() + ": " + line));
+    } catch (TestSkipped e) {
+      throw new TestAbortedException(e.getMessage(), e);
+    }
+    coverageAgent(request.test())
+        .flatMap(agent -> search.runWithoutFaults(simulator(test, List.of(agent))))
+        .ifPresent(
+            why -> System.out.println(run.trialName() + ": The run for JaCoCo failed: " + why));
+    if (!outcome.passed()) {
+      throw new AssertionFailedError(outcome.words());
+    }
+    test.publishReportEntry("simulation", outcome.words());
+    System.out.println(run.trialName() + ": " + outcome.words());
+  }
+
+  /**
+   * Returns this JVM's option for JaCoCo, narrowed to the application. It gets a run of its own,
+   * since probes would change the traces of a search.
+   */
+  private static Optional<String> coverageAgent(TestMethod test) {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(each -> each.matches("-javaagent:[^=]*jacoco[^=/]*(=.*)?"))
+        .findFirst()
+        .map(
+            agent ->
+                agent
+                    + (agent.contains("=") ? "," : "=")
+                    + "append=true,exclclassloader=jdk.internal.*"
+                    + (agent.contains("includes=")
+                        ? ""
+                        : ",includes=" + test.organisation() + "*"));
+  }
+
+  /** Returns one for each core, as far as each JVM can have two gibibytes. */
+  private static long usualThreads() {
+    long memory =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+    return Math.max(1, Math.min(Runtime.getRuntime().availableProcessors(), memory >> 31));
+  }
+
+  /** All tests share the JVMs that simulate, which are much faster once they are warm. */
+  static synchronized TrialSimulator simulator(ExtensionContext test, List<String> options) {
+    ExtensionContext.Store store =
+        test.getRoot().getStore(ExtensionContext.Namespace.create(SimulationExtension.class));
+    if (store.get(options) == null) { // JUnit 5 and 6 share no method for this.
+      store.put(options, TrialSimulator.withJvmOptions(options));
+    }
+    return store.get(options, TrialSimulator.class);
+  }
+
+  private static TestSearch.Request request(ExtensionContext test, TestRun run) {
+    Method method = test.getRequiredTestMethod();
+    TestMethod direct = TestMethod.of(test.getRequiredTestClass(), method.getName());
+    // A suite puts its own segments first.
+    String id = test.getUniqueId().substring(test.getUniqueId().lastIndexOf("[engine:"));
+    SimulationTest given =
+        AnnotationSupport.findAnnotation(method, SimulationTest.class).orElseThrow();
+    String anySeed = Integer.toString(new SplittableRandom().nextInt(1, 1_000_000));
+    return new TestSearch.Request(
+        JunitFeatures.areUsedBy(test.getRequiredTestClass(), method)
+            ? direct.runByJunit(id)
+            : direct,
+        Trial.named(run.trialName()).store(run.store()),
+        setting(test, "seed", anySeed, ValueType.seed()::parse),
+        setting(test, "seeds", "" + given.seeds(), ValueType.whole(1, Integer.MAX_VALUE)::parse),
+        setting(test, "budget", given.budget(), Durations::parse),
+        setting(test, "timeLimit", given.timeLimit(), Durations::parse),
+        run::command);
+  }
+
+  static <T> T setting(
+      ExtensionContext test, String name, String otherwise, Function<String, T> reader) {
+    try {
+      return reader.apply(
+          test.getConfigurationParameter("ordeal." + name).orElse(otherwise).strip());
+    } catch (IllegalArgumentException e) {
+      throw new ExtensionConfigurationException(name + ": " + e.getMessage(), e);
+    }
+  }
+}
