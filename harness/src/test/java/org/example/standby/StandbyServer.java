@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /** Says whether it is active. It is a standby while a node before it accepts connections. */
 public final class StandbyServer {
@@ -20,8 +21,8 @@ public final class StandbyServer {
   private StandbyServer() {}
 
   /**
-   * Takes a folder, the seconds that a restart takes, whether to refuse -ea, and the hosts before
-   * it.
+   * Takes a folder, the seconds that a restart takes, whether to refuse -ea, the seconds of the
+   * first start, whether a restart hangs, and the hosts before it.
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     if (Boolean.parseBoolean(arguments[2]) && StandbyServer.class.desiredAssertionStatus()) {
@@ -29,11 +30,15 @@ public final class StandbyServer {
     }
     Path started = Path.of(arguments[0], "started");
     if (Files.exists(started)) {
+      if (Boolean.parseBoolean(arguments[4])) {
+        System.out.println(LongStream.generate(() -> 1).sum());
+      }
       TimeUnit.SECONDS.sleep(Long.parseLong(arguments[1]));
     } else {
       Files.createFile(started);
+      TimeUnit.SECONDS.sleep(Long.parseLong(arguments[3]));
     }
-    List<String> before = List.of(arguments).subList(3, arguments.length);
+    List<String> before = List.of(arguments).subList(5, arguments.length);
     try (ServerSocket server = new ServerSocket(PORT)) {
       while (true) {
         Socket client = server.accept();

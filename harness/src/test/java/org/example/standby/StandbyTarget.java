@@ -33,6 +33,11 @@ public final class StandbyTarget implements Target {
   private static final Setting<Boolean> PICKY =
       new Setting<>("picky", ValueType.flag(), false, "Whether a node refuses to start with -ea");
 
+  private static final Setting<Integer> START =
+      new Setting<>("start", ValueType.whole(0, 10_000), 0, "Seconds that the first start takes");
+  private static final Setting<Boolean> HANGS =
+      new Setting<>("hangs", ValueType.flag(), false, "Whether a restart loops inside the JDK");
+
   /** Writes of this key are acknowledged and dropped. No workload uses it. */
   private static final String LOST_KEY = "lost";
 
@@ -40,7 +45,7 @@ public final class StandbyTarget implements Target {
   private final Map<String, String> registers = new ConcurrentHashMap<>();
 
   public StandbyTarget() {
-    this(Settings.of(RESTART, TAKEOVER, HOT, PICKY));
+    this(Settings.of(RESTART, TAKEOVER, HOT, PICKY, START, HANGS));
   }
 
   private StandbyTarget(Settings settings) {
@@ -81,7 +86,12 @@ public final class StandbyTarget implements Target {
   public Launch launch(NodeView view) {
     List<String> arguments =
         new ArrayList<>(
-            List.of(view.dataDirectory(), "" + settings.get(RESTART), "" + settings.get(PICKY)));
+            List.of(
+                view.dataDirectory(),
+                "" + settings.get(RESTART),
+                "" + settings.get(PICKY),
+                "" + settings.get(START),
+                "" + settings.get(HANGS)));
     view.nodes()
         .subList(0, view.nodes().indexOf(view.node()))
         .forEach(node -> arguments.add(view.dial(node, "client").host()));

@@ -24,6 +24,7 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
@@ -71,6 +72,11 @@ final class ClassFiles {
         add(path, known);
       } catch (MalformedURLException e) {
         throw new IllegalArgumentException("not a class path entry: " + path, e);
+      } catch (ZipException e) {
+        // The JVM skips a file that is no jar, such as a pom. A damaged jar is worth naming.
+        if (path.toString().endsWith(".jar")) {
+          throw new UncheckedIOException("cannot read " + path, e);
+        }
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read " + path, e);
       }

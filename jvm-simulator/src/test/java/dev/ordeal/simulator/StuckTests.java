@@ -145,4 +145,11 @@ class StuckTests {
                 + " caused by java.lang.NumberFormatException: For input string: \"x\"",
             "exception: none");
   }
+
+  @Test
+  void a_task_that_submits_itself_for_good_spins_and_lets_time_pass() throws Exception {
+    assertThat(run("start n1 Stuck resubmit", "start n2 Stuck refork", "wait 70000"))
+        .hasSize(2)
+        .allMatch(line -> line.startsWith("SPIN"));
+  }
 }

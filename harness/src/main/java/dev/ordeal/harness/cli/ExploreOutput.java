@@ -34,6 +34,9 @@ final class ExploreOutput implements SearchProgress {
           new Advice(
               "took no write",
               "look at the client's errors in the replay's report; if the first election is slow, raise --set failover"),
+          new Advice(
+              "never gave way",
+              "that stack may show an endless loop; if the work does end, raise -Dordeal.longest-step"),
           new Advice("late recovery", "run that command, which waits long enough"),
           new Advice("final reads", "if only the leader answers, give --set serving=leader"),
           new Advice("After the last fault", "if the system recovers slowly, raise --set failover"),

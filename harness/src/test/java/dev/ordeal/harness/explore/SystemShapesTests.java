@@ -260,4 +260,32 @@ class SystemShapesTests {
     assertThat(shrunk.scenario().operations()).isEmpty();
     assertThat(shrunk.scenario().steps()).map(StepText::of).containsExactly("kill ledger");
   }
+
+  @Test
+  void a_slow_start_is_reported_and_is_no_finding() throws Exception {
+    ExplorationProgress progress =
+        search(space(new StandbyTarget(), "register", "start=70").withNodes(1), 1).run(each -> {});
+
+    assertThat(progress.failed()).isZero();
+    assertThat(progress.coverage().lateRecoveries())
+        .singleElement()
+        .asString()
+        .matches("w1: late start: .* after 7\\d s");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_thread_that_cannot_be_interrupted_costs_its_trial_and_not_the_search() throws Exception {
+    ExplorationSpace space = space(new StandbyTarget(), "register", "hangs=true").withNodes(1);
+    System.setProperty("ordeal.longest-step", "2");
+    try {
+      ExplorationProgress progress =
+          Explorer.run(space, new Explorer.Bounds(1, 2, Duration.ofHours(1), 1, 1), each -> {});
+
+      assertThat(progress.coverage().undecided()).isEqualTo(2);
+      assertThat(progress.coverage().reasons().get(0).words()).contains("never gave way");
+    } finally {
+      System.clearProperty("ordeal.longest-step");
+    }
+  }
 }

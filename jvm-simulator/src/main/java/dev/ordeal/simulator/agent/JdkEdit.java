@@ -85,6 +85,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
 
   static final List<JdkEdit> ALL =
       List.of(
+          first(CONCURRENT + "ThreadPoolExecutor", "getTask", CALL_FIRST, "ThreadHooks.nextTask"),
+          first(CONCURRENT + "ForkJoinTask", "doExec", CALL_FIRST, "ThreadHooks.nextTask"),
           // A thread of a program is run by a virtual thread, its counterpart.
           first(THREAD, "start", RETURN_IF_TRUE, "ThreadHooks.start"),
           first(THREAD, "isAlive()Z", REPLACE_IF_SIMULATED, "ThreadHooks.isAlive"),

@@ -211,6 +211,13 @@ public final class ThreadHooks {
     }
   }
 
+  /** A thread of a pool is between two tasks. */
+  public static void nextTask() {
+    if (Running.loop() != null) {
+      Preemption.task();
+    }
+  }
+
   // ---- called in place of methods
 
   /** Returns the running thread as its program knows it. */

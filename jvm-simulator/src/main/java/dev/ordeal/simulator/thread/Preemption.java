@@ -26,12 +26,18 @@ public final class Preemption {
   /** What a spin costs in virtual time if there are more, so that a wait for a time ends. */
   private static final long NANOS_PER_SPIN = 100;
 
+  /** So many tasks of a pool in one step make a thread busy; and so many keep it busy. */
+  private static final int USUAL_TASKS = 10_000;
+
+  private static final int BUSY_TASKS = 2;
+
   /** Static, since a tick must cost next to nothing; only the running thread changes it. */
   private static int left;
 
   private static int slice;
   private static long alone;
   private static int spins;
+  private static int tasks;
 
   /** What the calls and objects of this step count, and may count before the thread is busy. */
   private static long counted;
@@ -47,6 +53,7 @@ public final class Preemption {
     left = ticks;
     alone = 0;
     spins = 0;
+    tasks = 0;
     free = ticksUntilBusy;
     counted = 0;
     called = false;
@@ -62,6 +69,15 @@ public final class Preemption {
   /** Counts an object that the running thread has created. */
   public static void create() {
     count(TICKS_PER_OBJECT, TICKS_PER_OBJECT);
+  }
+
+  /** Counts a task of a pool. One that submits itself again is a loop without a backward jump. */
+  public static void task() {
+    if (++tasks > (free == 0 ? BUSY_TASKS : USUAL_TASKS)) {
+      counted = free;
+      left -= TICKS_PER_CALL;
+      tick();
+    }
   }
 
   private static void count(int ticks, int ticksIfBusy) {

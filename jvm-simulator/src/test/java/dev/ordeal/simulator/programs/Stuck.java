@@ -4,6 +4,9 @@ import java.io.File;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
@@ -39,6 +42,8 @@ public final class Stuck {
       case "yield" -> busy(Thread::onSpinWait);
       case "park" -> busy(() -> LockSupport.parkNanos(1));
       case "list" -> busy(() -> Objects.requireNonNull(new File(arguments[1]).list()));
+      case "resubmit" -> resubmit(Executors.newSingleThreadExecutor());
+      case "refork" -> resubmit(new ForkJoinPool(1));
       case "create" -> create();
       case "assert" -> check(arguments.length);
       case "fail" -> throw new IllegalStateException("cannot\nstart", new IOException("no epoch"));
@@ -176,5 +181,16 @@ public final class Stuck {
 
   private static void mustBeNegative(int count) {
     assert count < 0 : "count is " + count;
+  }
+
+  private static void resubmit(Executor pool) throws InterruptedException {
+    pool.execute(
+        new Runnable() {
+          @Override
+          public void run() {
+            pool.execute(this);
+          }
+        });
+    Thread.sleep(Long.MAX_VALUE);
   }
 }

@@ -75,6 +75,15 @@ record Recording(
     }
   }
 
+  /** Returns a trial of which nothing is left but the reason. */
+  static Recording lost(String why) {
+    Course course =
+        new Course(
+            List.of(), List.of(TrialVerdicts.GIVEN_UP + why), List.of(), List.of(), List.of());
+    return new Recording(
+        new History(List.of()), course, new Trace("0".repeat(16), 0), new BitSet(), 0, 0);
+  }
+
   /** Checks the history. */
   SimulatedTrial judged(TrialPlan plan, TrialScript script) {
     return new SimulatedTrial(

@@ -29,6 +29,9 @@ final class SimulatorWorker implements AutoCloseable {
   /** The exit codes after Ctrl-C and SIGTERM. */
   private static final List<Integer> SIGNALLED = List.of(130, 143);
 
+  /** The exit code with which the simulator ends its JVM if a thread never gives way. */
+  private static final int HUNG = 255;
+
   private final Thread hook = new Thread(this::end, "ordeal-worker-end");
   private final CompletableFuture<Void> printed = new CompletableFuture<>();
   private final List<String> options;
@@ -169,6 +172,10 @@ final class SimulatorWorker implements AutoCloseable {
 
   private static TrialException interrupted(Exception cause) {
     return new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", cause);
+  }
+
+  boolean hasHung() {
+    return channel != null && !process.isAlive() && process.exitValue() == HUNG;
   }
 
   /** Returns whether it runs, and has memory for more trials. */

@@ -42,6 +42,12 @@ final class Stalls {
     }
   }
 
+  void startedLate(long nanos) {
+    lateRecoveries.add(
+        "late start: the cluster became ready only after %s s"
+            .formatted(TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  }
+
   /** Returns the failure of nodes that never served again, while the others did or did not. */
   Violation stopped(List<String> silent, boolean othersServe, String what) {
     long nanos = liveness.stoppedAfterNanos();

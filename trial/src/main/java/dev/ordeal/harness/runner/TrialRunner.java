@@ -194,28 +194,57 @@ final class TrialRunner {
         healed,
         endOfWaiting(deadline),
         ready,
-        unready ->
-            finish(
-                RefusedLogin.isIn(Unready.text(unready))
-                    ? new TrialException(
-                        TrialException.Kind.REFUSED, Unready.text(unready).replaceAll("\\s+", " "))
-                    : new TrialException(TrialException.Kind.NEVER_READY, neverReady(unready))));
+        unready -> {
+          String why = Unready.text(unready);
+          if (RefusedLogin.isIn(why)) {
+            finish(new TrialException(TrialException.Kind.REFUSED, why.replaceAll("\\s+", " ")));
+          } else if (deployment instanceof SimulatedPrograms programs) {
+            listener.said("not ready yet, waiting ten times as long: " + why);
+            programs.extendBudget(Liveness.CONFIRMING_FACTOR);
+            awaitLateStart(ready);
+          } else {
+            neverReady(unready, limits.readyNanos());
+          }
+        });
+  }
+
+  /**
+   * A search counts a cluster that never starts as a failure, so a slow one must not look like it.
+   */
+  private void awaitLateStart(Runnable ready) {
+    long limit = Liveness.CONFIRMING_FACTOR * limits.readyNanos();
+    readiness.await(
+        healed,
+        scheduler.now(),
+        () -> {
+          stalls.startedLate(scheduler.now());
+          ready.run();
+        },
+        unready -> {
+          if (scheduler.now() < limit) {
+            scheduler.schedule(scheduler.now() + NOTICE_NANOS, () -> awaitLateStart(ready));
+          } else {
+            neverReady(unready, limit);
+          }
+        });
   }
 
   private Predicate<Map<String, String>> endOfWaiting(long deadline) {
     return unready -> scheduler.now() >= deadline || logins.keepsRefusing(unready, scheduler.now());
   }
 
-  private String neverReady(Map<String, String> unready) {
+  private void neverReady(Map<String, String> unready, long nanos) {
     List<String> endings = deployment.endings();
-    return "the cluster did not become ready within "
-        + limits.readyNanos() / 1_000_000_000L
-        + " s ("
-        + Unready.text(unready)
-        + ")"
-        + (endings.isEmpty() ? "" : "; " + endings.get(0))
-        + blame(List.copyOf(unready.keySet()))
-        + "; see the nodes' logs";
+    String why =
+        "the cluster did not become ready within "
+            + nanos / 1_000_000_000L
+            + " s ("
+            + Unready.text(unready)
+            + ")"
+            + (endings.isEmpty() ? "" : "; " + endings.get(0))
+            + blame(List.copyOf(unready.keySet()))
+            + "; see the nodes' logs";
+    finish(new TrialException(TrialException.Kind.NEVER_READY, why));
   }
 
   private String blame(List<String> nodes) {
@@ -245,7 +274,7 @@ final class TrialRunner {
 
   /** Notes that the loop has ended early. What was seen until then still counts. */
   void cutShort(String why) {
-    doubts.add(0, "The trial was given up: " + why + ".");
+    doubts.add(0, TrialVerdicts.GIVEN_UP + why + ".");
   }
 
   /** Ends the trial as it is, with all faults in force, because its history is invalid already. */

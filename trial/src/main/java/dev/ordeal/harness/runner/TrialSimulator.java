@@ -161,6 +161,12 @@ public final class TrialSimulator implements AutoCloseable {
           BitSet.valueOf(answer.footprint().stream().mapToLong(Long::longValue).toArray()),
           answer.begunAtNanos(),
           answer.endedAtNanos());
+    } catch (TrialException e) {
+      if (worker.hasHung()) {
+        return Recording.lost(
+            "a thread never gave way, and the simulator could not interrupt it. Its stack is on standard error.");
+      }
+      throw e;
     } finally {
       directory.delete();
     }

@@ -27,6 +27,9 @@ final class TrialVerdicts {
   /** The heap for each event of a group of keys; half of it is for the search. */
   private static final long BYTES_PER_EVENT = 200;
 
+  /** Begins the doubt that also explains why a history is too short for a verdict. */
+  static final String GIVEN_UP = "The trial was given up: ";
+
   private TrialVerdicts() {}
 
   /** Decides a trial whose history is in memory. */
@@ -100,6 +103,11 @@ final class TrialVerdicts {
       Workload workload, Verdict seen, List<ObservedViolation> violations, List<String> doubts) {
     if (!violations.isEmpty()) {
       return with(violations.get(0), seen, workload);
+    }
+    if (seen.status() == Verdict.Status.UNKNOWN
+        && !doubts.isEmpty()
+        && doubts.get(0).startsWith(GIVEN_UP)) {
+      return new Verdict.Unknown(Secrets.masked(doubts.get(0)) + " " + seen.reason());
     }
     return seen.status() == Verdict.Status.VALID && !doubts.isEmpty()
         ? new Verdict.Unknown(

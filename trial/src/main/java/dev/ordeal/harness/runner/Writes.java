@@ -77,8 +77,11 @@ final class Writes {
     return Optional.of(
         "No write succeeded (%s tried), so the history proves nothing.".formatted(tried)
             + errors.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(most -> " Most failed with: " + most.getKey())
+                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+                .limit(2) // Followers' refusals often outnumber the leader's error.
+                .map(Map.Entry::getKey)
+                .reduce((most, next) -> most + "; others with: " + next)
+                .map(words -> " Most failed with: " + words)
                 .orElse(""));
   }
 }
