@@ -1,6 +1,8 @@
 package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.event.ProgramDefect;
+import dev.ordeal.simulator.linux.Command;
+import dev.ordeal.simulator.linux.Kernel;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.Assertions;
 import dev.ordeal.simulator.process.HostClock;
@@ -45,6 +47,10 @@ public final class Host {
   private JvmOptions options = new JvmOptions(List.of());
   private SystemProperties firstProperties = new SystemProperties();
   private SimulatedProcess process;
+
+  /** Runs the present or last program; null unless that is a Linux program. */
+  private Kernel kernel;
+
   private boolean poweredOff;
   private int starts;
 
@@ -150,6 +156,28 @@ public final class Host {
           classes.begin(number);
           launcher.start();
         });
+  }
+
+  /**
+   * Starts a Linux program with the next steps. All steps must then run on one thread, as ptrace
+   * demands.
+   *
+   * @param whenEnded told the exit code, or 128 plus the number of a fatal signal
+   * @throws IOException if the program is not on its {@code PATH}, or its log cannot be written
+   * @throws IllegalStateException if a program runs already
+   */
+  public void start(LinuxProgram program, IntConsumer whenEnded) throws IOException {
+    Command command = new Command(program.command(), program.environment());
+    begin(
+        propertiesOfProgram(),
+        program.environment(),
+        program.log(),
+        code -> {
+          kernel.close();
+          whenEnded.accept(code);
+        });
+    kernel = new Kernel(loop, process, process::end);
+    kernel.start(command);
   }
 
   private SystemProperties propertiesOfProgram() {
@@ -264,6 +292,7 @@ public final class Host {
         new SimulatedProcess(
             loop, network, clock, disk, properties, environment, output, whenEnded);
     process.setAssertions(assertions);
+    kernel = null;
   }
 
   /** Runs a task in a new simulated thread of this host. */
@@ -316,14 +345,21 @@ public final class Host {
 
   /** Returns what each thread of the program does, as {@code jstack} shows it. */
   public String threadDump() {
+    if (kernel != null) {
+      return kernel.threadDump();
+    }
     return isRunning() ? loop.dump(process) : "";
   }
 
   /**
    * Returns the first line of the last exception that the present or last program has printed or
-   * left uncaught, with that of its root cause; empty if there was none.
+   * left uncaught, with that of its root cause; empty if there was none. Of a Linux program, it is
+   * the panic, fatal signal or error that has ended it.
    */
   public Optional<String> lastException() {
+    if (kernel != null) {
+      return kernel.failure();
+    }
     return process == null ? Optional.empty() : process.lastException().inWords();
   }
 

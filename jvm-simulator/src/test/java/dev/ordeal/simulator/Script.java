@@ -84,6 +84,7 @@ final class Script {
     switch (words.get(0)) {
       case "host" -> {}
       case "start" -> start(host, words.get(2), words.subList(3, words.size()));
+      case "exec" -> exec(host, words.subList(2, words.size()));
       case "serve" -> host.start(System.out);
       case "print" -> host.run("task", () -> print(words.get(2)));
       case "watch" -> watch(host);
@@ -168,6 +169,13 @@ final class Script {
     Path log = directory.resolve(host.name() + ".log");
     host.start(
         new Program(classPath, main, all, properties.getOrDefault(host, Map.of()), Map.of(), log),
+        code -> System.out.println(host + " ended with " + code));
+  }
+
+  /** Starts a Linux program. */
+  private void exec(Host host, List<String> command) throws IOException {
+    host.start(
+        new LinuxProgram(command, Map.of(), directory.resolve(host.name() + ".log")),
         code -> System.out.println(host + " ended with " + code));
   }
 

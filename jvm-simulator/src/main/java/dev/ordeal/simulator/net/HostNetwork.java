@@ -198,7 +198,7 @@ public final class HostNetwork {
   }
 
   /** Returns all hosts of the network, this one too. */
-  List<HostNetwork> all() {
+  public List<HostNetwork> all() {
     return internet.hosts();
   }
 

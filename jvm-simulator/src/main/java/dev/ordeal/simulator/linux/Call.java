@@ -1,0 +1,128 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** A system call at which a task has stopped. */
+final class Call {
+  private final Task task;
+  private final Sys sys;
+  private final long[] arguments;
+  private byte[] scratch = new byte[0];
+  private boolean changed;
+  private boolean passed;
+
+  Call(Task task, Sys sys) {
+    this.task = task;
+    this.sys = sys;
+    this.arguments = task.tracee().registers().arguments();
+  }
+
+  Sys sys() {
+    return sys;
+  }
+
+  Task task() {
+    return task;
+  }
+
+  LinuxProcess process() {
+    return task.process();
+  }
+
+  Kernel kernel() {
+    return task.kernel();
+  }
+
+  TaskMemory memory() {
+    return task.memory();
+  }
+
+  Descriptors descriptors() {
+    return process().descriptors();
+  }
+
+  /** Returns an argument, counted from 0. */
+  long arg(int index) {
+    return arguments[index];
+  }
+
+  /** Returns an argument of the type {@code int}, whose upper half may hold anything. */
+  int intArg(int index) {
+    return (int) arguments[index];
+  }
+
+  /** Returns whether an argument has any of these bits. */
+  boolean has(int index, long bits) {
+    return (arguments[index] & bits) != 0;
+  }
+
+  /** Returns what the descriptor in an argument refers to, or fails with EBADF. */
+  Description description(int index) {
+    return descriptors().get(intArg(index));
+  }
+
+  /** Returns the same if it has this type, or fails with an error. */
+  <T> T description(int index, Class<T> type, Errno otherwise) {
+    Description found = description(index);
+    if (!type.isInstance(found)) {
+      throw otherwise.error();
+    }
+    return type.cast(found);
+  }
+
+  /** Changes an argument for {@link #run()}. The program's registers keep their values. */
+  void setArg(int index, long value) {
+    arguments[index] = value;
+    changed = true;
+  }
+
+  /**
+   * Returns an address at which each real call finds this data. What it writes there can be read
+   * until the task waits.
+   */
+  long scratch(byte[] data) {
+    int offset = (scratch.length + Long.BYTES - 1) & -Long.BYTES;
+    scratch = Arrays.copyOf(scratch, offset + data.length);
+    System.arraycopy(data, 0, scratch, offset, data.length);
+    return Tracing.spawner().pages().put(offset, data);
+  }
+
+  /** The same for a text. */
+  long scratch(String text) {
+    return scratch(Struct.text(text));
+  }
+
+  /** Lets the real kernel run this call now; returns its result or the negated error number. */
+  long run() {
+    return run(sys, arguments);
+  }
+
+  /** The same for any call that does not wait. Each costs one more stop of the thread. */
+  long run(Sys other, long... otherArguments) {
+    Tracing.spawner().pages().put(0, scratch);
+    return task.tracee().run(other, otherArguments);
+  }
+
+  /**
+   * Leaves the call to the real kernel, which saves a stop. Use it only as {@code return
+   * call.pass()}.
+   */
+  long pass() {
+    passed = !changed && task.tracee().canProceed() && !task.signals().arePending();
+    return passed ? 0 : run();
+  }
+
+  boolean isPassed() {
+    return passed;
+  }
+
+  @Override
+  public String toString() {
+    return Arrays.stream(arguments)
+        .mapToObj(Long::toHexString)
+        .collect(Collectors.joining(", ", sys + "(", ")"));
+  }
+}

@@ -1,0 +1,86 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.process.HostClock;
+import dev.ordeal.simulator.thread.ThreadLoop;
+import java.util.concurrent.locks.LockSupport;
+
+/** The host's clock, as its Linux programs see it. */
+final class Clocks {
+  /** Some programs take a monotonic time near 0 for "never". */
+  private static final long UPTIME_AT_BEGINNING = 1_000_000_000_000L;
+
+  /** A thread that only looks at the clock yields after so many looks. */
+  private static final int MOST_LOOKS = 2_000;
+
+  /** Go rounds the time-out of epoll down to milliseconds, and would poll through the rest. */
+  private static final long TIME_OUT_SLACK_NANOS = 1_000_000;
+
+  private static final int CLOCK_REALTIME = 0;
+  private static final int CLOCK_REALTIME_COARSE = 5;
+  private static final int CLOCK_TAI = 11;
+
+  private final ThreadLoop loop;
+  private final HostClock clock;
+
+  /** The latest time that a program has seen, which is ahead of a slow clock. */
+  private long seen;
+
+  Clocks(ThreadLoop loop, HostClock clock) {
+    this.loop = loop;
+    this.clock = clock;
+  }
+
+  long monotonic() {
+    return Math.max(seen, UPTIME_AT_BEGINNING + clock.nanoTime(loop.now()));
+  }
+
+  /** Returns the time of day, in nanoseconds since 1970. */
+  long wall() {
+    return clock.nanosSince(0, loop.now())
+        - clock.nanoTime(loop.now())
+        + monotonic()
+        - UPTIME_AT_BEGINNING;
+  }
+
+  /** Reads a clock by its id. Those for processor time show the monotonic time. */
+  long read(int id) {
+    return id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE || id == CLOCK_TAI
+        ? wall()
+        : monotonic();
+  }
+
+  Deadline after(long nanos) {
+    return new Deadline(monotonic() + Math.max(0, nanos));
+  }
+
+  /** Returns the end of a time-out, which is a little late unless it is over already. */
+  Deadline timeOut(long nanos) {
+    return after(nanos <= 0 ? 0 : nanos + TIME_OUT_SLACK_NANOS);
+  }
+
+  long until(Deadline deadline) {
+    return Math.max(0, deadline.nanos() - monotonic());
+  }
+
+  /** Parks the calling thread, until the deadline at most. */
+  void park(Deadline deadline) {
+    if (deadline.isNever()) {
+      LockSupport.park();
+    } else {
+      LockSupport.parkNanos(until(deadline));
+    }
+  }
+
+  /** Shows the time to the thread that runs next. */
+  void publish() {
+    seen = monotonic();
+    Tracing.spawner().pages().setClocks(seen, wall(), MOST_LOOKS);
+  }
+
+  /** Lets the time pass that its looks at the clock have taken. */
+  void collect() {
+    long shown = Tracing.spawner().pages().monotonicNanos();
+    loop.pass(shown - seen);
+    seen = shown;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.TracingException;
+import java.io.FileNotFoundException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What the first process of a program runs. Nothing in it depends on the environment of this JVM.
+ */
+public final class Command {
+  private static final Map<String, String> USUAL_ENVIRONMENT =
+      Map.of(
+          "PATH",
+          "/usr/local/bin:/usr/bin:/bin",
+          "TZ",
+          "UTC",
+          "LANG",
+          "C.UTF-8",
+          // Keeps OpenSSL from the processor's random numbers.
+          "OPENSSL_ia32cap",
+          "~0x4000000000000000:~0x40000");
+
+  private final List<String> words;
+  private final Map<String, String> environment = new TreeMap<>(USUAL_ENVIRONMENT);
+  private final String file;
+
+  /**
+   * Finds the program of a command.
+   *
+   * @throws FileNotFoundException if it has no slash, and is not on the {@code PATH} of these
+   *     variables
+   */
+  public Command(List<String> words, Map<String, String> variables) throws FileNotFoundException {
+    this.words = words;
+    environment.putAll(variables);
+    file = words.get(0).contains("/") ? words.get(0) : find(words.get(0), environment.get("PATH"));
+  }
+
+  private static String find(String name, String path) throws FileNotFoundException {
+    return Stream.of(path.split(":"))
+        .map(folder -> Path.of(folder, name))
+        .filter(each -> each.isAbsolute() && Files.isRegularFile(each) && Files.isExecutable(each))
+        .findFirst()
+        .orElseThrow(() -> new FileNotFoundException("there is no program " + name + " in " + path))
+        .toString();
+  }
+
+  String name() {
+    return nameOf(file);
+  }
+
+  static String nameOf(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  void exec(Call call) {
+    Stream<String> variables =
+        environment.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
+    try {
+      call.process().exec(call, file, array(call, words.stream()), array(call, variables));
+    } catch (ErrnoException e) {
+      throw new TracingException(
+          file
+              + (e.result() == Errno.ENOENT.result()
+                  ? " or its interpreter does not exist"
+                  : " is not executable (error " + -e.result() + ")"));
+    }
+  }
+
+  private static long array(Call call, Stream<String> texts) {
+    long[] addresses = texts.mapToLong(call::scratch).toArray();
+    return call.scratch(Struct.longs(Arrays.copyOf(addresses, addresses.length + 1)));
+  }
+}

@@ -1,0 +1,24 @@
+package dev.ordeal.simulator.linux;
+
+/** The standard streams of a program: input is empty, and output goes to the host's log. */
+final class Console extends Pollable {
+  Console(Kernel kernel) {
+    super(kernel);
+  }
+
+  @Override
+  int fileType() {
+    return S_IFIFO;
+  }
+
+  @Override
+  long read(Call call, IoVector into) {
+    return 0;
+  }
+
+  @Override
+  long write(Call call, IoVector from) {
+    kernel.output().write(from.gather());
+    return from.length();
+  }
+}

@@ -1,0 +1,178 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.Registers;
+import dev.ordeal.simulator.linux.ptrace.Tracee;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A process of a Linux program. Its id, parent and signals exist only in the simulation. */
+final class LinuxProcess {
+  /** The parent of the first process, and of orphans. */
+  static final int INIT = 1;
+
+  private final Kernel kernel;
+  private final int id;
+  private final int realId;
+  private final Descriptors descriptors = new Descriptors();
+  private final ProcessSignals signals = new ProcessSignals(this);
+  private final List<Task> tasks = new ArrayList<>();
+  private final List<Runnable> atExit = new ArrayList<>();
+  private LinuxProcess parent;
+  private String name = "";
+  private int group;
+  private int session;
+  private boolean hasExecuted;
+  private ExitStatus status;
+
+  LinuxProcess(Kernel kernel, int id, int realId) {
+    this.kernel = kernel;
+    this.id = id;
+    this.realId = realId;
+    group = id;
+    session = id;
+    kernel.processes().add(this);
+  }
+
+  LinuxProcess fork(int childId, int realChildId) {
+    LinuxProcess child = new LinuxProcess(kernel, childId, realChildId);
+    child.parent = this;
+    child.name = name;
+    child.group = group;
+    child.session = session;
+    child.descriptors.inherit(descriptors);
+    child.signals.inherit(signals);
+    return child;
+  }
+
+  Task addTask(int taskId, Tracee tracee) {
+    Task task = new Task(this, taskId, tracee);
+    tasks.add(task);
+    kernel.tasks().add(task);
+    return task;
+  }
+
+  void removeTask(Task task) {
+    tasks.remove(task);
+    kernel.tasks().remove(task);
+    task.end();
+  }
+
+  Kernel kernel() {
+    return kernel;
+  }
+
+  int id() {
+    return id;
+  }
+
+  /** Returns its id on the real machine, as in {@code /proc}. */
+  int realId() {
+    return realId;
+  }
+
+  String name() {
+    return name;
+  }
+
+  Descriptors descriptors() {
+    return descriptors;
+  }
+
+  ProcessSignals signals() {
+    return signals;
+  }
+
+  List<Task> tasks() {
+    return tasks;
+  }
+
+  int parentId() {
+    return parent == null ? INIT : parent.id;
+  }
+
+  List<LinuxProcess> children() {
+    return kernel.processes().stream().filter(other -> other.parent == this).toList();
+  }
+
+  int group() {
+    return group;
+  }
+
+  void setGroup(int newGroup) {
+    group = newGroup;
+  }
+
+  int session() {
+    return session;
+  }
+
+  void beginSession() {
+    group = id;
+    session = id;
+  }
+
+  boolean hasExecuted() {
+    return hasExecuted;
+  }
+
+  boolean isEnded() {
+    return tasks.isEmpty();
+  }
+
+  /** Returns how it has ended; empty while it runs. */
+  Optional<ExitStatus> status() {
+    return Optional.ofNullable(status);
+  }
+
+  /** Adds what to do when it exits or is killed, which must not wait. */
+  void atExit(Runnable action) {
+    atExit.add(action);
+  }
+
+  /** Replaces its program, or fails as execve(2) does. */
+  void exec(Call call, String path, long arguments, long environment) {
+    Tracee tracee = call.task().tracee();
+    Errno.check(
+        tracee.exec(call.scratch(kernel.files().executable(call, path)), arguments, environment));
+    AuxiliaryVector vector =
+        new AuxiliaryVector(tracee.ptrace(), tracee.id(), tracee.registers().get(Registers.STACK));
+    vector.replaceVdso();
+    vector.seed(kernel.random());
+    vector.setUser(Kernel.USER);
+    List.copyOf(tasks).stream().filter(task -> task != call.task()).forEach(this::removeTask);
+    call.task().becomeFirst();
+    name = Command.nameOf(path);
+    hasExecuted = true;
+    descriptors.closeForExec();
+    signals.forgetHandlers();
+    kernel.wakeReady();
+  }
+
+  /** Ends it, and tells its parent. */
+  void exit(ExitStatus how) {
+    status = how;
+    destroy();
+    children().forEach(child -> child.parent = null);
+    if (parent != null) {
+      parent.signals.send(Signal.ofChild(id, how));
+      if (parent.signals.disownsChildren()) {
+        parent = null;
+      }
+    }
+    kernel.processes().removeIf(process -> process.isEnded() && process.parent == null);
+    kernel.wakeReady();
+    kernel.ended(this, how);
+  }
+
+  /** Kills the real process, and closes what it had open. */
+  void destroy() {
+    if (!isEnded()) {
+      tasks.get(0).tracee().killProcess(tasks.stream().map(Task::tracee).toList());
+      List.copyOf(tasks).forEach(this::removeTask);
+      descriptors.closeAll();
+      atExit.forEach(Runnable::run);
+    }
+  }
+}

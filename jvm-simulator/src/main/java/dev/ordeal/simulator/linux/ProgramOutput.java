@@ -1,0 +1,94 @@
+package dev.ordeal.simulator.linux;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Passes what a program prints to its log, and remembers the line that tells why it ends. */
+final class ProgramOutput {
+  /** How Go, Rust, C, C++, Redis and PostgreSQL begin to report a crash. */
+  private static final List<String> CRASHES =
+      List.of(
+          "panic: ",
+          "fatal error: ",
+          " panicked at ",
+          ": Assertion ",
+          "terminate called",
+          " # ==> ",
+          "Guru Meditation",
+          " crashed by signal",
+          "PANIC: ",
+          "TRAP: ");
+
+  /** How loggers mark an error after which a program usually exits. */
+  private static final List<String> FATAL_ERRORS =
+      List.of("FATAL", "Fatal", "\"fatal\"", "[FTL]", " C | ");
+
+  private static final int RECENT_LINES = 5;
+  private static final int LONGEST_MESSAGE = 400;
+
+  private final PrintStream log;
+  private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
+  private final Deque<String> recent = new ArrayDeque<>();
+  private String crash;
+
+  ProgramOutput(PrintStream log) {
+    this.log = log;
+  }
+
+  void write(byte[] data) {
+    int begin = 0;
+    for (int i = 0; i < data.length; i++) {
+      if (data[i] == '\n') {
+        unfinished.write(data, begin, i - begin);
+        read(unfinished.toString(StandardCharsets.UTF_8).strip());
+        unfinished.reset();
+        begin = i + 1;
+      }
+    }
+    unfinished.write(data, begin, data.length - begin);
+    log.write(data, 0, data.length);
+  }
+
+  private void read(String line) {
+    if (line.isEmpty()) {
+      return;
+    }
+    if (crash != null && crash.endsWith(":")) {
+      // Rust prints the message below the place.
+      crash += " " + line;
+    } else if (CRASHES.stream().anyMatch(line::contains)
+        && !(crash != null && recent.contains(crash))) {
+      crash = line;
+    }
+    recent.addFirst(line);
+    if (recent.size() > RECENT_LINES) {
+      recent.removeLast();
+    }
+  }
+
+  /** Returns the line that reported the last crash. */
+  Optional<String> crash() {
+    return Optional.ofNullable(crash).map(ProgramOutput::shortened);
+  }
+
+  /** Returns the line that best explains an exit with an error. */
+  Optional<String> lastWords() {
+    return crash()
+        .or(
+            () ->
+                recent.stream()
+                    .filter(line -> FATAL_ERRORS.stream().anyMatch(line::contains))
+                    .findFirst())
+        .or(() -> recent.stream().findFirst())
+        .map(ProgramOutput::shortened);
+  }
+
+  private static String shortened(String line) {
+    return line.substring(0, Math.min(line.length(), LONGEST_MESSAGE));
+  }
+}

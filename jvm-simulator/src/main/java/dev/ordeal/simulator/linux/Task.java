@@ -1,0 +1,147 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Registers;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import dev.ordeal.simulator.linux.ptrace.Tracee;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** A thread of a Linux program. A simulated thread runs it, and waits in its place. */
+final class Task {
+  private final LinuxProcess process;
+  private final Tracee tracee;
+  private final TaskMemory memory = new TaskMemory(this);
+  private final TaskSignals signals = new TaskSignals(this);
+  private int id;
+  private long idAddress;
+  private boolean ended;
+
+  /** The simulated thread and what it waits for; null unless it waits. */
+  private Thread waiting;
+
+  private BooleanSupplier awaited;
+
+  Task(LinuxProcess process, int id, Tracee tracee) {
+    this.process = process;
+    this.id = id;
+    this.tracee = tracee;
+  }
+
+  int id() {
+    return id;
+  }
+
+  LinuxProcess process() {
+    return process;
+  }
+
+  Kernel kernel() {
+    return process.kernel();
+  }
+
+  TaskMemory memory() {
+    return memory;
+  }
+
+  TaskSignals signals() {
+    return signals;
+  }
+
+  /** Returns the real thread. If another task has killed it meanwhile, this unwinds the caller. */
+  Tracee tracee() {
+    checkAlive();
+    return tracee;
+  }
+
+  private void checkAlive() {
+    if (ended) {
+      throw new TaskEndedException();
+    }
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  /** Returns the pointer of set_tid_address(2), which may be null. */
+  long idAddress() {
+    return idAddress;
+  }
+
+  void setIdAddress(long address) {
+    idAddress = address;
+  }
+
+  /** Takes the id of its process, after an exec. */
+  void becomeFirst() {
+    id = process.id();
+    idAddress = 0;
+  }
+
+  /**
+   * Waits for a condition, which {@link Kernel#wakeReady} tests. A signal ends the call, or
+   * restarts it under SA_RESTART.
+   */
+  void await(BooleanSupplier ready) {
+    await(ready, Deadline.NEVER, Errno.ERESTARTSYS);
+  }
+
+  /** Waits for a condition; returns false at the deadline. A signal ends the call with EINTR. */
+  boolean await(BooleanSupplier ready, Deadline deadline) {
+    return await(ready, deadline, Errno.EINTR);
+  }
+
+  private boolean await(BooleanSupplier ready, Deadline deadline, Errno atSignal) {
+    if (!awaitUninterruptibly(() -> ready.getAsBoolean() || signals.interrupt(), deadline)) {
+      return false;
+    }
+    if (signals.interrupt() && !ready.getAsBoolean()) {
+      throw atSignal.error();
+    }
+    return true;
+  }
+
+  /** Waits for a condition, whatever signals come; returns false at the deadline. */
+  boolean awaitUninterruptibly(BooleanSupplier ready, Deadline deadline) {
+    checkAlive();
+    while (!ready.getAsBoolean()) {
+      if (kernel().clocks().until(deadline) == 0) {
+        return false;
+      }
+      waiting = Thread.currentThread();
+      awaited = ready;
+      kernel().clocks().park(deadline);
+      waiting = null;
+      checkAlive();
+    }
+    return true;
+  }
+
+  void wakeIfReady() {
+    if (waiting != null && (ended || awaited.getAsBoolean())) {
+      LockSupport.unpark(waiting);
+      waiting = null;
+    }
+  }
+
+  void end() {
+    ended = true;
+    if (!kernel().isEnded()) {
+      wakeIfReady();
+    }
+  }
+
+  String inWords() {
+    return "\""
+        + this
+        + "\" "
+        + Sys.of(tracee.registers().get(Registers.CALL))
+            .map(call -> "is in " + call)
+            .orElse("runs");
+  }
+
+  @Override
+  public String toString() {
+    return process.name() + " " + id;
+  }
+}

@@ -1,0 +1,209 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.CycleCounter;
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
+import dev.ordeal.simulator.linux.ptrace.Registers;
+import dev.ordeal.simulator.linux.ptrace.SpinProbe;
+import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
+import dev.ordeal.simulator.linux.ptrace.Stop;
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import dev.ordeal.simulator.linux.ptrace.Tracee;
+import dev.ordeal.simulator.linux.ptrace.TracingException;
+import dev.ordeal.simulator.thread.Preemption;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/**
+ * The body of the simulated thread behind a task: it runs the real thread to its next stop, and
+ * deals with that.
+ */
+final class TaskRunner {
+  private static final long CALL_NANOS = 1_000;
+
+  /** Before one call in so many, other threads get a turn. */
+  private static final int YIELD_ONE_IN = 24;
+
+  private static final long YIELD_NANOS = 5_000;
+  private static final int MOST_YIELD_DOUBLINGS = 10;
+  private static final long SPIN_REST_NANOS = 1_000_000;
+
+  /** A spinning thread's rests double, so these add up to a minute. */
+  private static final int MOST_SPINS = 16;
+
+  private static final long LONGEST_RUN_SECONDS =
+      Unsimulated.get(() -> Long.getLong("ordeal.longest-step", 10));
+  private static final int SI_CODE = 8;
+
+  private final Task task;
+  private final Kernel kernel;
+  private final Registers registers;
+  private SpinWatchdog.Run run;
+  private int yields;
+  private int spins;
+
+  TaskRunner(Task task) {
+    this.task = task;
+    this.kernel = task.kernel();
+    this.registers = task.tracee().registers();
+  }
+
+  /** Runs the task until a {@link TaskEndedException} ends it. */
+  void run() {
+    Stop stop = resume();
+    while (true) {
+      if (stop.event() == Stop.SECCOMP) {
+        stop = atCall();
+      } else if (stop.isAtCall()) {
+        stop = atHarmlessCall();
+      } else if (stop.signal() == Signal.SIGSTOP) {
+        stop = atLongRun();
+      } else {
+        stop = atFault(stop.signal());
+      }
+    }
+  }
+
+  private Stop atCall() {
+    spins = 0;
+    work();
+    long number = registers.get(Registers.CALL);
+    Optional<Call> call = Sys.of(number).map(sys -> new Call(task, sys));
+    long result =
+        call.isPresent()
+            ? answer(call.get())
+            : kernel.refuse("the system call " + number, Errno.ENOSYS).result();
+    if (call.isPresent() && call.get().isPassed()) {
+      return letRun(Tracee::proceed);
+    }
+    if (result != Errno.EINTR.result()) {
+      task.signals().useRealMask();
+    }
+    if (result != Errno.ERESTARTSYS.result()) {
+      registers.set(Registers.RESULT, result);
+    } else if (task.signals()
+        .next()
+        .map(signal -> action(signal.number()).has(SignalAction.SA_RESTART))
+        .orElse(true)) {
+      registers.repeatCall(number);
+    } else {
+      registers.set(Registers.RESULT, Errno.EINTR.result());
+    }
+    return resume();
+  }
+
+  /** Counts a stop as work, which takes time and may end the thread's turn. */
+  @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
+  private void work() {
+    endRun();
+    kernel.loop().pass(CALL_NANOS);
+    Preemption.call();
+    if (kernel.random().nextInt(YIELD_ONE_IN) == 0) {
+      Thread.yield();
+    }
+  }
+
+  private long answer(Call call) {
+    // A thread that does nothing but yield waits for something, and may do so ever longer.
+    if (call.sys() == Sys.SCHED_YIELD) {
+      rest(YIELD_NANOS << Math.min(yields++, MOST_YIELD_DOUBLINGS));
+    } else {
+      yields = 0;
+    }
+    long result;
+    try {
+      result = kernel.table().answer(call);
+    } catch (ErrnoException e) {
+      result = e.result();
+    } catch (IOException e) {
+      throw new UncheckedIOException(call.sys() + " failed: " + e, e);
+    }
+    CallLog.add(call, result);
+    return result;
+  }
+
+  /** While a signal is pending, the thread stops around every call, since that may unblock it. */
+  private Stop atHarmlessCall() {
+    boolean enters = registers.get(Registers.RESULT) == Errno.ENOSYS.result();
+    return enters ? letRun(Tracee::proceed) : resume();
+  }
+
+  /**
+   * The watchdog stops a thread at any place, so nothing may change here unless the thread spins.
+   */
+  private Stop atLongRun() {
+    if (run.usedNanos() > TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS) || spins == MOST_SPINS) {
+      throw new TracingException("its thread " + task.id() + " spins without a system call");
+    }
+    boolean spinning = run.usedNanos() > 0 && SpinProbe.spins(task.tracee());
+    if (!spinning) {
+      return letRun(Tracee::proceed);
+    }
+    endRun();
+    rest(SPIN_REST_NANOS << spins++);
+    return resume();
+  }
+
+  private Stop atFault(int signal) {
+    byte[] info = task.tracee().signalInfo();
+    if (Struct.wrap(info).getInt(SI_CODE) <= Signal.SI_USER
+        || (Signal.bit(signal) & Signal.CRASHES) == 0) {
+      throw new TracingException("it got " + Signal.name(signal) + " from outside the simulation");
+    }
+    work();
+    return signal == Signal.SIGSEGV
+            && CycleCounter.emulate(task.tracee(), kernel.clocks().monotonic())
+        ? resume()
+        : deliver(signal, info);
+  }
+
+  private void rest(long nanos) {
+    task.awaitUninterruptibly(task.signals()::interrupt, kernel.clocks().after(nanos));
+  }
+
+  private Stop resume() {
+    Optional<Signal> signal = task.signals().takeNext();
+    return signal.isPresent()
+        ? deliver(signal.get().number(), signal.get().info())
+        : letRun(Tracee::resume);
+  }
+
+  private Stop deliver(int signal, byte[] info) {
+    SignalAction action = action(signal);
+    long mask = task.signals().mask();
+    if (!action.hasHandler()) {
+      endRun();
+      task.process().exit(ExitStatus.killedBy(signal));
+      throw new TaskEndedException();
+    }
+    if (action.has(SignalAction.SA_RESETHAND)) {
+      task.process().signals().setAction(signal, SignalAction.DEFAULT);
+    }
+    return letRun((tracee, until) -> tracee.deliver(signal, info, action.bytes(), mask, until));
+  }
+
+  private SignalAction action(int signal) {
+    return task.process().signals().action(signal);
+  }
+
+  private Stop letRun(BiFunction<Tracee, Ptrace.Until, Stop> how) {
+    Tracee tracee = task.tracee();
+    if (run == null) {
+      kernel.clocks().publish();
+      run = Tracing.watchdog().begin(tracee);
+    }
+    task.signals().useRealMask();
+    return how.apply(tracee, task.signals().arePending() ? Ptrace.Until.CALL : Ptrace.Until.EVENT);
+  }
+
+  private void endRun() {
+    if (run != null) {
+      run = null;
+      Tracing.watchdog().end();
+      kernel.clocks().collect();
+    }
+  }
+}

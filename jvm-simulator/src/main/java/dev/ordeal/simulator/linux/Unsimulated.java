@@ -1,0 +1,22 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.thread.CurrentLoop;
+
+/** Lets a simulated thread use the JDK's real files and threads, without events or faults. */
+final class Unsimulated {
+  /** Work that does not wait for the simulation. */
+  interface Work<T, E extends Exception> {
+    T run() throws E;
+  }
+
+  private Unsimulated() {}
+
+  static <T, E extends Exception> T get(Work<T, E> work) throws E {
+    CurrentLoop.beginForJvm();
+    try {
+      return work.run();
+    } finally {
+      CurrentLoop.endForJvm();
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package dev.ordeal.simulator.linux.ptrace;
+
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Starts traced processes. Java cannot run code between fork and exec, so it starts a shell, stops
+ * it, and makes the calls in its place. Until it is traced, the shell reads a pipe, and so ends
+ * with this JVM.
+ */
+public final class Spawner {
+  /** The limit on a program's stack, which decides where its libraries lie. */
+  public static final long STACK_BYTES = 8 << 20;
+
+  /** The limit on a program's descriptors, which every system grants. */
+  public static final int MOST_DESCRIPTORS = 4096;
+
+  public static final int RLIMIT_STACK = 3;
+  public static final int RLIMIT_CORE = 4;
+  public static final int RLIMIT_NOFILE = 7;
+
+  private static final int O_RDWR = 2;
+  private static final int O_CLOEXEC = 0x80000;
+  private static final int ADDR_NO_RANDOMIZE = 0x40000;
+  private static final int PR_SET_SECCOMP = 22;
+  private static final int SECCOMP_MODE_FILTER = 2;
+  private static final int PR_SET_TSC = 26;
+  private static final int PR_TSC_SIGSEGV = 2;
+  private static final int PR_SET_NO_NEW_PRIVS = 38;
+  private static final int USUAL_UMASK = 0b000_010_010;
+  private static final int STANDARD_STREAMS = 3;
+  private static final long ALL_DESCRIPTORS = 0xffff_ffffL;
+
+  private final ForeignAccess linux = new ForeignAccess();
+  private final Ptrace ptrace = new Ptrace(linux);
+  private final NativeBuffer buffer = new NativeBuffer(linux);
+  private final long shell = buffer.add(Struct.text("/bin/sh"));
+  private final long arguments = buffer.add(Struct.longs(shell, 0));
+  private final long environment = buffer.add(Struct.longs(0));
+  private final long results = buffer.add(new byte[2 * Integer.BYTES]);
+  private final SharedPages pages = new SharedPages(linux, buffer.add(Struct.text("ordeal")));
+  private final long fileActions = buffer.rest();
+  private boolean fixesAddresses;
+  private int users;
+  private int tracerThread;
+  private BitSet processors;
+
+  /** Returns the way to the real kernel for the thread that traces. */
+  public NativeAccess linux() {
+    return linux;
+  }
+
+  /** Returns the memory that all its programs share with this JVM. */
+  public SharedPages pages() {
+    return pages;
+  }
+
+  /**
+   * Returns whether the machine has agreed to give the last process the same addresses in each run.
+   */
+  public boolean fixesAddresses() {
+    return fixesAddresses;
+  }
+
+  /**
+   * Keeps the calling thread and its programs on one processor, where taking turns is twice as
+   * fast.
+   */
+  public void confine() {
+    if (users++ == 0) {
+      tracerThread = (int) linux.call(Sys.GETTID, 0, 0, 0, 0);
+      processors = ptrace.processors(tracerThread);
+      ptrace.confine(tracerThread, ptrace.currentProcessor());
+    }
+  }
+
+  /** Undoes one call of {@link #confine}. */
+  public void release() {
+    if (--users == 0) {
+      ptrace.use(tracerThread, processors);
+    }
+  }
+
+  /**
+   * Returns a stopped process that has inherited nothing, and is ready for {@link Tracee#exec}.
+   *
+   * @throws TracingException if this machine forbids that
+   */
+  public Tracee spawn(Path directory, SeccompFilter filter) {
+    Ptrace.require(linux.call(Sys.PIPE2, results, O_CLOEXEC, 0, 0), Sys.PIPE2);
+    int reading = buffer.intAt(results);
+    int writing = buffer.intAt(results + Integer.BYTES);
+    try {
+      int pid = startShell(reading);
+      Tracee tracee = new Tracee(ptrace, pages, pid, pid, pid);
+      try {
+        seize(tracee);
+        isolate(tracee, directory);
+        install(tracee, filter);
+        return tracee;
+      } catch (TracingException e) {
+        tracee.killProcess(List.of());
+        throw e;
+      }
+    } finally {
+      linux.call(Sys.CLOSE, reading, 0, 0, 0);
+      linux.call(Sys.CLOSE, writing, 0, 0, 0);
+    }
+  }
+
+  private int startShell(int input) {
+    linux.callFunction("posix_spawn_file_actions_init", fileActions);
+    linux.callFunction("posix_spawn_file_actions_adddup2", fileActions, input, 0);
+    int error =
+        linux.callFunction("posix_spawn", results, shell, fileActions, 0, arguments, environment);
+    linux.callFunction("posix_spawn_file_actions_destroy", fileActions);
+    if (error != 0) {
+      throw new TracingException("starting /bin/sh failed with error " + error);
+    }
+    return buffer.intAt(results);
+  }
+
+  private void seize(Tracee tracee) {
+    if (!ptrace.seize(tracee.id(), Ptrace.KILL_AT_EXIT)) {
+      throw new TracingException("ptrace is not permitted");
+    }
+    ptrace.interrupt(tracee.id());
+    tracee.await();
+    ptrace.setOptions(tracee.id(), Ptrace.FOLLOW_ALL);
+    ptrace.setSignalMask(tracee.id(), 0);
+    tracee.mapPages();
+  }
+
+  private void isolate(Tracee tracee, Path directory) {
+    require(tracee, Sys.SETSID);
+    require(tracee, Sys.CHDIR, pages.put(0, Struct.text(directory.toString())));
+    require(tracee, Sys.UMASK, USUAL_UMASK);
+    require(tracee, Sys.CLOSE_RANGE, 0, ALL_DESCRIPTORS);
+    for (int i = 0; i < STANDARD_STREAMS; i++) {
+      require(tracee, Sys.OPEN, pages.put(0, Struct.text("/dev/null")), O_RDWR);
+    }
+    limit(tracee, RLIMIT_STACK, STACK_BYTES);
+    limit(tracee, RLIMIT_NOFILE, MOST_DESCRIPTORS);
+    limit(tracee, RLIMIT_CORE, 0);
+    fixesAddresses = tracee.runAt(Vdso.RUN_CALL_ADDRESS, Sys.PERSONALITY, ADDR_NO_RANDOMIZE) >= 0;
+    require(tracee, Sys.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
+  }
+
+  private void limit(Tracee tracee, int resource, long value) {
+    require(tracee, Sys.SETRLIMIT, resource, pages.put(0, Struct.longs(value, value)));
+  }
+
+  private void install(Tracee tracee, SeccompFilter filter) {
+    byte[] code = filter.program();
+    long program =
+        pages.put(
+            code.length,
+            Struct.longs(code.length / SeccompFilter.INSTRUCTION_BYTES, pages.put(0, code)));
+    require(tracee, Sys.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
+    require(tracee, Sys.PRCTL, PR_SET_SECCOMP, SECCOMP_MODE_FILTER, program);
+  }
+
+  private static void require(Tracee tracee, Sys call, long... arguments) {
+    Ptrace.require(tracee.runAt(Vdso.RUN_CALL_ADDRESS, call, arguments), call);
+  }
+}

@@ -1,0 +1,74 @@
+package dev.ordeal.simulator.linux.ptrace;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/**
+ * Steps through a thread to see whether it waits for another one in a loop. If its registers and
+ * the top of its stack go round in a cycle, it does not matter how often they did. A loop that
+ * counts only in other memory is mistaken for such a wait.
+ */
+public final class SpinProbe {
+  private static final int MOST_STEPS = 1_500;
+  private static final int ROUNDS = 3;
+  private static final int SIGTRAP = 5;
+  private static final short SYSCALL = 0x050f;
+  private static final int RED_ZONE_BYTES = 128;
+  private static final int STACK_BYTES = 640;
+  private static final int ARITHMETIC_FLAGS = 0x8d5;
+
+  private SpinProbe() {}
+
+  /**
+   * Returns whether the thread spins. If so, it stands at a place of the cycle that is the same in
+   * each run.
+   */
+  public static boolean spins(Tracee tracee) {
+    long mask = tracee.signalMask();
+    try {
+      return findCycle(tracee);
+    } finally {
+      // The kernel unblocks SIGTRAP to report a step.
+      tracee.ptrace().setSignalMask(tracee.id(), mask);
+    }
+  }
+
+  private static boolean findCycle(Tracee tracee) {
+    Map<ByteBuffer, Integer> visits = new HashMap<>();
+    NavigableSet<ByteBuffer> cycle = new TreeSet<>();
+    for (int i = 0; i < MOST_STEPS; i++) {
+      ByteBuffer state = state(tracee);
+      int count = visits.merge(state, 1, Integer::sum);
+      if (count > 1) {
+        cycle.add(state);
+      }
+      if (count > ROUNDS && cycle.first().equals(state)) {
+        return true;
+      }
+      long code = tracee.ptrace().peek(tracee.id(), tracee.registers().get(Registers.INSTRUCTION));
+      // After a fault, the instruction runs and faults again.
+      if ((short) code == SYSCALL
+          || tracee.proceed(Ptrace.Until.NEXT_INSTRUCTION).signal() != SIGTRAP) {
+        return false;
+      }
+    }
+    return false;
+  }
+
+  private static ByteBuffer state(Tracee tracee) {
+    Registers registers = tracee.registers().copy();
+    registers.set(Registers.CALL, Registers.NO_CALL);
+    registers.set(Registers.FLAGS, registers.get(Registers.FLAGS) & ARITHMETIC_FLAGS);
+    byte[] stack = new byte[STACK_BYTES];
+    tracee.ptrace().readMemory(tracee.id(), registers.get(Registers.STACK) - RED_ZONE_BYTES, stack);
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    all.writeBytes(Struct.longs(registers.values));
+    all.writeBytes(tracee.ptrace().floatRegisters(tracee.id()));
+    all.writeBytes(stack);
+    return ByteBuffer.wrap(all.toByteArray());
+  }
+}

@@ -1,0 +1,288 @@
+package dev.ordeal.simulator.linux.ptrace;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A real thread under ptrace and a {@link SeccompFilter}. It is stopped, except within these
+ * methods.
+ */
+public final class Tracee {
+  static final int SIGKILL = 9;
+
+  /** Only the {@link SpinWatchdog} sends it, and no thread ever gets it. */
+  static final int SIGSTOP = 19;
+
+  private static final byte[] SYSCALL = {0x0f, 0x05};
+  private static final int O_RDWR = 2;
+  private static final int READ_WRITE_EXECUTE = 7;
+  private static final int MAP_FIXED_NOREPLACE = 0x10_0000;
+  private static final int CLONE_THREAD = 0x1_0000;
+  private static final int PATH_ON_STACK = 256;
+  private static final int USER_CODE_64 = 0x33;
+  private static final int CODE_SEGMENT = 17;
+
+  private final Ptrace ptrace;
+  private final SharedPages pages;
+  private final int process;
+  private final int group;
+  private final Registers registers = new Registers();
+  private int id;
+
+  /** Whether it has left the call at which its program stopped. */
+  private boolean moved = true;
+
+  Tracee(Ptrace ptrace, SharedPages pages, int id, int process, int group) {
+    this.ptrace = ptrace;
+    this.pages = pages;
+    this.id = id;
+    this.process = process;
+    this.group = group;
+  }
+
+  /** Returns the real id of the thread. */
+  public int id() {
+    return id;
+  }
+
+  /** Returns the real id of its process. */
+  public int process() {
+    return process;
+  }
+
+  /** Returns its tracer. */
+  public Ptrace ptrace() {
+    return ptrace;
+  }
+
+  /** Returns the registers with which its program goes on. */
+  public Registers registers() {
+    return registers;
+  }
+
+  /** Returns the signals that it blocks. */
+  public long signalMask() {
+    return ptrace.signalMask(id);
+  }
+
+  /** Returns the {@code siginfo_t} of the signal at which it has stopped. */
+  public byte[] signalInfo() {
+    return ptrace.signalInfo(id);
+  }
+
+  // ---- running the program
+
+  /** Lets the program go on with {@link #registers}, without the call at which it may stand. */
+  public Stop resume(Ptrace.Until until) {
+    restore();
+    return proceed(until, 0);
+  }
+
+  /** Returns whether {@link #proceed} would run the call at which the program has stopped. */
+  public boolean canProceed() {
+    return !moved;
+  }
+
+  /** Lets the program go on exactly as it has stopped. */
+  public Stop proceed(Ptrace.Until until) {
+    return proceed(until, 0);
+  }
+
+  private Stop proceed(Ptrace.Until until, int signal) {
+    Stop stop = go(until, signal);
+    ptrace.read(id, registers);
+    moved = false;
+    return stop;
+  }
+
+  /**
+   * Lets the program go on in the handler of a signal.
+   *
+   * @param action the {@code struct sigaction} with the handler
+   * @param mask replaces the thread's mask until the handler returns, as in sigsuspend(2)
+   */
+  public Stop deliver(int signal, byte[] info, byte[] action, long mask, Ptrace.Until until) {
+    run(Sys.RT_SIGACTION, signal, pages.put(0, action), 0, Long.BYTES);
+    Registers suspending = registers.copy();
+    suspending.set(Registers.CALL, Sys.RT_SIGSUSPEND.number());
+    suspending.setArguments(pages.put(0, Struct.longs(mask)), Long.BYTES);
+    ptrace.write(id, suspending);
+    ptrace.signalThread(id, signal);
+    while (go(Ptrace.Until.EVENT, 0).signal() != signal) {
+      // The watchdog's signal came first.
+    }
+    restore();
+    ptrace.setSignalInfo(id, info);
+    return proceed(until, signal);
+  }
+
+  private void restore() {
+    registers.set(Registers.CALL, Registers.NO_CALL);
+    ptrace.write(id, registers);
+  }
+
+  private Stop go(Ptrace.Until until, int signal) {
+    start(until, signal);
+    return await();
+  }
+
+  private void start(Ptrace.Until until, int signal) {
+    if (!ptrace.run(id, until, signal)) {
+      throw lost();
+    }
+  }
+
+  Stop await() {
+    return ptrace.await(id).filter(stop -> !stop.isEnd()).orElseThrow(Tracee::lost);
+  }
+
+  private static TracingException lost() {
+    return new TracingException("one of its processes was killed from outside the simulation");
+  }
+
+  // ---- calls of the tracer
+
+  /**
+   * Makes a real system call in this thread, which must not wait. Returns its result or the negated
+   * error number.
+   */
+  public long run(Sys call, long... arguments) {
+    prepare(Vdso.RUN_CALL_ADDRESS, call, arguments);
+    nextEvent();
+    return register(Registers.RDI);
+  }
+
+  /** The same, more slowly, at any {@code syscall} instruction and with or without a filter. */
+  long runAt(long instruction, Sys call, long... arguments) {
+    prepare(instruction, call, arguments);
+    nextCallStop();
+    nextCallStop();
+    return register(Registers.RESULT);
+  }
+
+  private void prepare(long instruction, Sys call, long... arguments) {
+    Registers calling = registers.copy();
+    calling.set(Registers.CALL, Registers.NO_CALL);
+    calling.set(Registers.RESULT, call.number());
+    calling.set(Registers.INSTRUCTION, instruction);
+    calling.setArguments(arguments);
+    ptrace.write(id, calling);
+    moved = true;
+  }
+
+  private Stop nextEvent() {
+    Stop stop;
+    do {
+      stop = expected(go(Ptrace.Until.EVENT, 0));
+    } while (stop.event() == Stop.NO_EVENT);
+    return stop;
+  }
+
+  private void nextCallStop() {
+    while (!expected(go(Ptrace.Until.CALL, 0)).isAtCall()) {
+      // The filter or the watchdog has stopped it.
+    }
+  }
+
+  private static Stop expected(Stop stop) {
+    if (stop.event() == Stop.NO_EVENT && !stop.isAtCall() && stop.signal() != SIGSTOP) {
+      throw new TracingException("it got signal " + stop.signal() + " from the real kernel");
+    }
+    return stop;
+  }
+
+  private long register(int which) {
+    Registers now = new Registers();
+    ptrace.read(id, now);
+    return now.get(which);
+  }
+
+  /** Runs clone(2); returns the stopped child, in which the call returns 0. */
+  public Optional<Tracee> fork(long flags, long stack, long threadPointer) {
+    prepare(Vdso.RUN_CALL_ADDRESS, Sys.CLONE, flags, stack, 0, 0, threadPointer);
+    if (nextEvent().event() == Stop.SECCOMP) {
+      return Optional.empty();
+    }
+    int started = ptrace.started(id);
+    Tracee child =
+        new Tracee(ptrace, pages, started, (flags & CLONE_THREAD) == 0 ? started : process, group);
+    child.await();
+    child.registers.restore(registers);
+    child.registers.set(Registers.RESULT, 0);
+    child.registers.set(Registers.STACK, child.register(Registers.STACK));
+    child.registers.set(Registers.THREAD_POINTER, child.register(Registers.THREAD_POINTER));
+    nextEvent();
+    return Optional.of(child);
+  }
+
+  /** Runs execve(2), which ends all other threads. Returns 0 or the negated error number. */
+  public long exec(long path, long arguments, long environment) {
+    prepare(Vdso.RUN_CALL_ADDRESS, Sys.EXECVE, path, arguments, environment);
+    Stop stop;
+    do {
+      start(Ptrace.Until.EVENT, 0);
+      // The kernel waits until the other threads are reaped, and gives this one the id of the
+      // first.
+      do {
+        stop = ptrace.await(-group).orElseThrow(Tracee::lost);
+      } while (stop.isEnd() && stop.thread() != process && stop.thread() != id);
+    } while (expected(stop).event() == Stop.NO_EVENT);
+    if (stop.event() != Stop.EXEC) {
+      return register(Registers.RDI);
+    }
+    id = process;
+    nextCallStop();
+    mapPages();
+    return 0;
+  }
+
+  /** Maps the shared pages into a new program, by calls from a borrowed place in its code. */
+  void mapPages() {
+    ptrace.read(id, registers);
+    if (registers.get(CODE_SEGMENT) != USER_CODE_64) {
+      throw new TracingException("it is a 32-bit program");
+    }
+    long place = registers.get(Registers.INSTRUCTION) & -Long.BYTES;
+    long path = registers.get(Registers.STACK) - PATH_ON_STACK;
+    byte[] code = Struct.longs(ptrace.peek(id, place));
+    byte[] name = Struct.text(pages.file());
+    ptrace.patch(id, place, SYSCALL);
+    ptrace.patch(id, path, name);
+    long file = Ptrace.require(runAt(place, Sys.OPEN, path, O_RDWR), Sys.OPEN);
+    int flags = SharedPages.MAP_SHARED | MAP_FIXED_NOREPLACE;
+    Ptrace.require(
+        runAt(
+            place, Sys.MMAP, SharedPages.BASE, SharedPages.BYTES, READ_WRITE_EXECUTE, flags, file),
+        Sys.MMAP);
+    runAt(place, Sys.CLOSE, file);
+    ptrace.patch(id, path, new byte[name.length]);
+    ptrace.patch(id, place, code);
+  }
+
+  // ---- the end
+
+  /**
+   * Ends this thread. The first thread of a process just stays stopped, since it cannot be reaped
+   * alone.
+   */
+  public void exit() {
+    if (id != process) {
+      prepare(Vdso.RUN_CALL_ADDRESS, Sys.EXIT);
+      start(Ptrace.Until.EVENT, 0);
+      reap(id);
+    }
+  }
+
+  /** Kills its process, which has these threads, and waits until it is gone. */
+  public void killProcess(List<Tracee> threads) {
+    ptrace.signal(process, SIGKILL);
+    threads.stream().filter(thread -> thread.id != process).forEach(thread -> reap(thread.id));
+    reap(process);
+  }
+
+  private void reap(int thread) {
+    while (ptrace.await(thread).filter(stop -> !stop.isEnd()).isPresent()) {
+      ptrace.run(thread, Ptrace.Until.EVENT, 0);
+    }
+  }
+}
