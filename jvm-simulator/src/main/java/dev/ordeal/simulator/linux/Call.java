@@ -73,6 +73,12 @@ final class Call {
     return type.cast(found);
   }
 
+  /** Writes a result to where an argument points, unless that is null; returns 0 for success. */
+  long reply(int index, byte[] result) {
+    memory().writeIfWanted(arg(index), result);
+    return 0;
+  }
+
   /** Changes an argument for {@link #run()}. The program's registers keep their values. */
   void setArg(int index, long value) {
     arguments[index] = value;

@@ -13,6 +13,7 @@ final class DescriptorCalls {
   private static final int FIONCLEX = 0x5450;
   private static final int FIOCLEX = 0x5451;
   private static final int CLOSE_RANGE_CLOEXEC = 4;
+  private static final int EFD_SEMAPHORE = 1;
 
   void register(CallTable table) {
     table.simulate(Sys.READ, call -> call.description(0).read(call, IoVector.single(call)));
@@ -26,6 +27,10 @@ final class DescriptorCalls {
     table.simulate(Sys.DUP3, call -> duplicate(call, call.has(2, Description.O_CLOEXEC)));
     table.simulate(Sys.FCNTL, this::control);
     table.simulate(Sys.IOCTL, this::ioctl);
+    table.simulate(Sys.PIPE, call -> pipe(call, 0));
+    table.simulate(Sys.PIPE2, call -> pipe(call, call.intArg(1)));
+    table.simulate(Sys.EVENTFD, call -> eventCounter(call, 0));
+    table.simulate(Sys.EVENTFD2, call -> eventCounter(call, call.intArg(1)));
   }
 
   private long close(Call call) {
@@ -80,5 +85,18 @@ final class DescriptorCalls {
   private long setClosesOnExec(Call call, boolean closes) {
     call.descriptors().put(call.intArg(0), call.description(0), closes);
     return call.pass();
+  }
+
+  private long pipe(Call call, int flags) {
+    Pipe pipe = new Pipe(call.kernel());
+    call.memory().writeInt(call.arg(0), pipe.reader().open(call, flags));
+    call.memory().writeInt(call.arg(0) + Integer.BYTES, pipe.writer().open(call, flags));
+    return 0;
+  }
+
+  private long eventCounter(Call call, int flags) {
+    return new EventCounter(
+            call.kernel(), Integer.toUnsignedLong(call.intArg(0)), (flags & EFD_SEMAPHORE) != 0)
+        .open(call, flags);
   }
 }

@@ -32,6 +32,7 @@ public final class Kernel {
   private final int processors;
   private final CallTable table = new CallTable();
   private final FileCalls files;
+  private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
 
   /** Those that run, and those that their parents have not waited for yet. */
   private final List<LinuxProcess> processes = new ArrayList<>();
@@ -60,6 +61,15 @@ public final class Kernel {
     files = new FileCalls(this);
     files.register(table);
     new DescriptorCalls().register(table);
+    new PollCalls().register(table);
+    new SocketCalls(this).register(table);
+    new TimeCalls(this).register(table);
+    new SignalCalls(this).register(table);
+    FutexCalls futexes = new FutexCalls();
+    futexes.register(table);
+    new ProcessCalls(this, futexes).register(table);
+    new MachineCalls(this).register(table);
+    sharedMemory.register(table);
   }
 
   /** Starts the first process with the next steps. It prints to the owner's output. */
@@ -168,6 +178,10 @@ public final class Kernel {
     return tasks;
   }
 
+  Optional<Task> task(int id) {
+    return tasks.stream().filter(task -> task.id() == id).findFirst();
+  }
+
   int nextId() {
     return nextId++;
   }
@@ -225,6 +239,7 @@ public final class Kernel {
     closed = true;
     processes.forEach(LinuxProcess::destroy);
     processes.clear();
+    sharedMemory.removeAll();
     files.programEnded();
     if (confined) {
       Tracing.spawner().release();

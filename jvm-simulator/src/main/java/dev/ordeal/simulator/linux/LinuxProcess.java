@@ -21,17 +21,16 @@ final class LinuxProcess {
   private final List<Runnable> atExit = new ArrayList<>();
   private LinuxProcess parent;
   private String name = "";
-  private int group;
-  private int session;
+  private int group = INIT;
+  private int session = INIT;
   private boolean hasExecuted;
   private ExitStatus status;
+  private Optional<Signal> parentDeathSignal = Optional.empty();
 
   LinuxProcess(Kernel kernel, int id, int realId) {
     this.kernel = kernel;
     this.id = id;
     this.realId = realId;
-    group = id;
-    session = id;
     kernel.processes().add(this);
   }
 
@@ -96,6 +95,18 @@ final class LinuxProcess {
     return kernel.processes().stream().filter(other -> other.parent == this).toList();
   }
 
+  /**
+   * Returns whether a number in its kill(2) or wait(2) means another process: by its id, by its
+   * negated group, or as 0 by a common group.
+   */
+  boolean means(int target, LinuxProcess other) {
+    return target > 0 ? other.id == target : other.group == (target == 0 ? group : -target);
+  }
+
+  void setParentDeathSignal(Optional<Signal> signal) {
+    parentDeathSignal = signal;
+  }
+
   int group() {
     return group;
   }
@@ -154,7 +165,10 @@ final class LinuxProcess {
   void exit(ExitStatus how) {
     status = how;
     destroy();
-    children().forEach(child -> child.parent = null);
+    for (LinuxProcess child : children()) {
+      child.parent = null;
+      child.parentDeathSignal.ifPresent(child.signals::send);
+    }
     if (parent != null) {
       parent.signals.send(Signal.ofChild(id, how));
       if (parent.signals.disownsChildren()) {

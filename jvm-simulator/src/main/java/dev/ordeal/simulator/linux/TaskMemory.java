@@ -77,6 +77,6 @@ final class TaskMemory {
   }
 
   void writeInt(long address, int value) {
-    write(address, Struct.of(Integer.BYTES).putInt(value).array());
+    write(address, Struct.ints(value));
   }
 }

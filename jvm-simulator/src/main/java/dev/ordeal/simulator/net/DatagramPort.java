@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** The kernel's side of a UDP socket. */
 final class DatagramPort extends Waiters {
@@ -208,6 +209,12 @@ final class DatagramPort extends Waiters {
 
   boolean isReadable() {
     return unreachable || !received.isEmpty();
+  }
+
+  /** Returns the next datagram, and keeps it. */
+  Optional<Datagram> peek() throws PortUnreachableException {
+    checkReachable();
+    return Optional.ofNullable(received.peek());
   }
 
   /** Returns the next datagram; null if there is none. */

@@ -105,6 +105,30 @@ final class Endpoint extends Waiters implements Awaited {
     return received.available();
   }
 
+  byte[] peek(int most) {
+    return received.peek(most);
+  }
+
+  boolean isInputOver() {
+    return ended || inputShut || closed;
+  }
+
+  boolean isOutputOver() {
+    return outputShut || closed;
+  }
+
+  /** Returns why the connection has broken or never stood. */
+  Optional<TcpPort.Failure> failure() {
+    if (state == State.FAILED) {
+      return Optional.of(
+          failure.equals(Handshake.REFUSED) ? TcpPort.Failure.REFUSED : TcpPort.Failure.TIMED_OUT);
+    }
+    if (reset) {
+      return Optional.of(ended ? TcpPort.Failure.CLOSED_BY_PEER : TcpPort.Failure.RESET);
+    }
+    return timedOut ? Optional.of(TcpPort.Failure.TIMED_OUT) : Optional.empty();
+  }
+
   boolean isConnected() {
     return state == State.CONNECTED;
   }

@@ -2,6 +2,8 @@ package dev.ordeal.simulator.net;
 
 /** An attempt to connect. Its request is repeated after 1, 3, 7 and so on seconds. */
 final class Handshake {
+  static final String REFUSED = "Connection refused";
+
   private static final long FIRST_WAIT_NANOS = 1_000_000_000L;
 
   /** Linux's {@code tcp_syn_retries}, which amounts to 127 s. */
@@ -53,7 +55,7 @@ final class Handshake {
   private void requested() {
     Listener listener = server.listener(client.remote(), client.local().getPort());
     if (listener == null) {
-      send(back, () -> fail("Connection refused"));
+      send(back, () -> fail(REFUSED));
     } else if (!over && !listener.isFull()) {
       answer(listener);
     }

@@ -184,7 +184,7 @@ public final class HostNetwork {
   }
 
   /** Returns whether an address is one of this host's, or the wildcard address. */
-  boolean has(InetAddress at) {
+  public boolean has(InetAddress at) {
     return find(at) == this;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.net;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -19,6 +20,17 @@ final class ReceivedBytes {
   void add(byte[] packet) {
     packets.add(packet);
     available += packet.length;
+  }
+
+  /** Returns at most so many bytes, and keeps them. */
+  byte[] peek(int most) {
+    ByteBuffer copy = ByteBuffer.allocate(Math.min(most, available));
+    int skip = offset;
+    for (byte[] packet : packets) {
+      copy.put(packet, skip, Math.min(copy.remaining(), packet.length - skip));
+      skip = 0;
+    }
+    return copy.array();
   }
 
   int take(byte[] into, int from, int length) {

@@ -11,6 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 class Waiters {
   private final List<Thread> threads = new ArrayList<>();
   private final List<SimulatedSelector> selectors = new ArrayList<>();
+  private Runnable observer = () -> {};
 
   /**
    * Waits until something changes, or nothing does until the deadline. As in the JDK, an interrupt
@@ -54,6 +55,12 @@ class Waiters {
       List.copyOf(threads).forEach(LockSupport::unpark);
     }
     selectors.forEach(SimulatedSelector::changed);
+    observer.run();
+  }
+
+  /** Sets what else runs at each change. */
+  final void observe(Runnable newObserver) {
+    observer = newObserver;
   }
 
   final void add(SimulatedSelector selector) {

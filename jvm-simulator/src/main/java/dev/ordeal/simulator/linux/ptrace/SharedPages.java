@@ -22,20 +22,17 @@ public final class SharedPages {
   private static final int WALL_OFFSET = MONOTONIC + 16;
   private static final int SCRATCH = 0x2000;
   private static final int READ_AND_WRITE = 3;
-  private static final int MFD_CLOEXEC = 1;
 
   private final ByteBuffer pages;
   private final String file;
 
-  SharedPages(NativeAccess linux, long name) {
-    long descriptor =
-        Ptrace.require(linux.call(Sys.MEMFD_CREATE, name, MFD_CLOEXEC, 0, 0), Sys.MEMFD_CREATE);
-    Ptrace.require(linux.call(Sys.FTRUNCATE, descriptor, BYTES, 0, 0), Sys.FTRUNCATE);
+  SharedPages(NativeAccess linux, MemoryFile memory) {
     long address =
         Ptrace.require(
-            linux.call(Sys.MMAP, 0, BYTES, READ_AND_WRITE, MAP_SHARED, descriptor, 0), Sys.MMAP);
+            linux.call(Sys.MMAP, 0, BYTES, READ_AND_WRITE, MAP_SHARED, memory.descriptor(), 0),
+            Sys.MMAP);
     pages = linux.view(address, BYTES).order(ByteOrder.LITTLE_ENDIAN).put(0, Vdso.image());
-    file = "/proc/" + linux.call(Sys.GETPID, 0, 0, 0, 0) + "/fd/" + descriptor;
+    file = memory.path();
   }
 
   /** Returns the path by which a program opens it. */

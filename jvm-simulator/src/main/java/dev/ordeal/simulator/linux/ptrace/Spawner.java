@@ -39,7 +39,8 @@ public final class Spawner {
   private final long arguments = buffer.add(Struct.longs(shell, 0));
   private final long environment = buffer.add(Struct.longs(0));
   private final long results = buffer.add(new byte[2 * Integer.BYTES]);
-  private final SharedPages pages = new SharedPages(linux, buffer.add(Struct.text("ordeal")));
+  private final long memoryName = buffer.add(Struct.text("ordeal"));
+  private final SharedPages pages = new SharedPages(linux, createMemory(SharedPages.BYTES));
   private final long fileActions = buffer.rest();
   private boolean fixesAddresses;
   private int users;
@@ -49,6 +50,11 @@ public final class Spawner {
   /** Returns the way to the real kernel for the thread that traces. */
   public NativeAccess linux() {
     return linux;
+  }
+
+  /** Creates memory that programs can map. */
+  public MemoryFile createMemory(long bytes) {
+    return new MemoryFile(linux, memoryName, bytes);
   }
 
   /** Returns the memory that all its programs share with this JVM. */

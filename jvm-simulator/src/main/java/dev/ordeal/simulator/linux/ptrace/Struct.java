@@ -27,6 +27,13 @@ public final class Struct {
     return all.array();
   }
 
+  /** Returns a structure whose fields have 32 bits each. */
+  public static byte[] ints(int... fields) {
+    ByteBuffer all = of(fields.length * Integer.BYTES);
+    all.asIntBuffer().put(fields);
+    return all.array();
+  }
+
   /** Returns a text in UTF-8, with a zero at its end. */
   public static byte[] text(String text) {
     return (text + '\0').getBytes(StandardCharsets.UTF_8);

@@ -1,0 +1,142 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The call on which locks, conditions and semaphores wait; see futex(2). The longest waiter wakes
+ * first.
+ */
+final class FutexCalls {
+  private static final int WAIT = 0;
+  private static final int WAKE = 1;
+  private static final int REQUEUE = 3;
+  private static final int CMP_REQUEUE = 4;
+  private static final int WAIT_BITSET = 9;
+  private static final int WAKE_BITSET = 10;
+  private static final int OPERATION_BITS = 0x7f;
+  private static final int PRIVATE = 0x80;
+  private static final int CLOCK_REALTIME = 0x100;
+  private static final int ANY_BIT = -1;
+
+  /** Identifies a futex, whatever address a process has for it. */
+  private sealed interface Word {}
+
+  private record OwnWord(int process, long address) implements Word {}
+
+  private record SharedWord(String device, long inode, long offset) implements Word {}
+
+  private static final class Waiter {
+    final Task task;
+    final int bits;
+    Word word;
+    boolean woken;
+
+    Waiter(Task task, Word word, int bits) {
+      this.task = task;
+      this.word = word;
+      this.bits = bits;
+    }
+
+    boolean waitsAt(Word other) {
+      return !woken && !task.isEnded() && word.equals(other);
+    }
+  }
+
+  private final List<Waiter> waiters = new ArrayList<>();
+
+  void register(CallTable table) {
+    table.simulate(Sys.FUTEX, this::futex);
+    // The real kernel would not know the owners' ids. Without it, the C library offers no robust
+    // mutexes between processes.
+    table.fail(Errno.ENOSYS, Sys.SET_ROBUST_LIST, Sys.MEMBARRIER, Sys.RSEQ);
+  }
+
+  private long futex(Call call) throws IOException {
+    int operation = call.intArg(1) & OPERATION_BITS;
+    return switch (operation) {
+      case WAIT -> await(call, ANY_BIT, TimeStruct.TIMESPEC.timeOut(call, 3));
+      case WAIT_BITSET -> await(call, call.intArg(5), absoluteDeadline(call));
+      case WAKE -> wake(word(call, 0), ANY_BIT, Math.max(1, call.intArg(2)));
+      case WAKE_BITSET -> wake(word(call, 0), call.intArg(5), Math.max(1, call.intArg(2)));
+      case REQUEUE -> requeue(call);
+      case CMP_REQUEUE -> holds(call, 5) ? requeue(call) : Errno.EAGAIN.result();
+      default -> throw call.kernel().refuse("the futex operation " + operation, Errno.ENOSYS);
+    };
+  }
+
+  private static boolean holds(Call call, int index) {
+    return call.memory().readInt(call.arg(0)) == call.intArg(index);
+  }
+
+  private static Deadline absoluteDeadline(Call call) {
+    Clocks clocks = call.kernel().clocks();
+    long now = call.has(1, CLOCK_REALTIME) ? clocks.wall() : clocks.monotonic();
+    return call.arg(3) == 0
+        ? Deadline.NEVER
+        : clocks.timeOut(TimeStruct.TIMESPEC.read(call, call.arg(3)) - now);
+  }
+
+  private static Word word(Call call, int index) throws IOException {
+    long address = call.arg(index);
+    if (!call.has(1, PRIVATE)) {
+      for (SharedMapping mapping : SharedMapping.of(call.process())) {
+        if (mapping.contains(address)) {
+          return new SharedWord(
+              mapping.device(), mapping.inode(), mapping.offset() + address - mapping.start());
+        }
+      }
+    }
+    return new OwnWord(call.process().id(), address);
+  }
+
+  private long await(Call call, int bits, Deadline deadline) throws IOException {
+    if (!holds(call, 2)) {
+      return Errno.EAGAIN.result();
+    }
+    Waiter waiter = new Waiter(call.task(), word(call, 0), bits);
+    waiters.add(waiter);
+    try {
+      if (deadline.isNever()) {
+        call.task().await(() -> waiter.woken);
+      } else {
+        call.task().await(() -> waiter.woken, deadline);
+      }
+      return waiter.woken ? 0 : Errno.ETIMEDOUT.result();
+    } finally {
+      waiters.remove(waiter);
+    }
+  }
+
+  /** Wakes the thread that joins one which ends. */
+  void wakeJoiner(Task ending) {
+    wake(new OwnWord(ending.process().id(), ending.idAddress()), ANY_BIT, 1);
+  }
+
+  private int wake(Word word, int bits, int most) {
+    int count = 0;
+    for (Waiter waiter : waiters) {
+      if (count < most && (waiter.bits & bits) != 0 && waiter.waitsAt(word)) {
+        waiter.woken = true;
+        waiter.task.wakeIfReady();
+        count++;
+      }
+    }
+    return count;
+  }
+
+  private long requeue(Call call) throws IOException {
+    Word from = word(call, 0);
+    Word to = word(call, 4);
+    long woken = wake(from, ANY_BIT, call.intArg(2));
+    List<Waiter> moved =
+        waiters.stream()
+            .filter(waiter -> waiter.waitsAt(from))
+            .limit(Math.max(0, call.intArg(3)))
+            .toList();
+    moved.forEach(waiter -> waiter.word = to);
+    return woken + moved.size();
+  }
+}

@@ -1,0 +1,185 @@
+package dev.ordeal.simulator.linux;
+
+import java.io.ByteArrayOutputStream;
+import java.net.SocketOption;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A socket of any family. This class waits; the families never do. Addresses are the bytes of a
+ * {@code sockaddr}.
+ */
+abstract class LinuxSocket extends Pollable {
+  static final int AF_UNIX = 1;
+  static final int AF_INET = 2;
+  static final int AF_NETLINK = 16;
+  static final int SOCK_STREAM = 1;
+  static final int SOCK_DGRAM = 2;
+
+  static final int MSG_TRUNC = 0x20;
+  static final byte[] NO_ADDRESS = {};
+
+  private static final int MSG_OOB = 1;
+  private static final int MSG_PEEK = 2;
+  private static final int MSG_DONTWAIT = 0x40;
+  private static final int MSG_WAITALL = 0x100;
+  private static final int MSG_NOSIGNAL = 0x4000;
+  private static final int MOST_AT_ONCE = 1 << 16;
+
+  /** Bytes of a stream, or a whole datagram. */
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  record Message(byte[] data, byte[] sender) {}
+
+  final int family;
+  final int type;
+  final SocketSettings settings = new SocketSettings(this);
+
+  LinuxSocket(Kernel kernel, int family, int type) {
+    super(kernel);
+    this.family = family;
+    this.type = type;
+  }
+
+  abstract void bind(Call call, byte[] address);
+
+  abstract void connect(Call call, byte[] address);
+
+  abstract byte[] localAddress();
+
+  abstract byte[] peerAddress();
+
+  /** Returns what a readable socket has; nothing at the end of a stream. */
+  abstract Message take(int most, boolean keep);
+
+  /** Sends from a writable socket; returns how much has fitted. */
+  abstract int put(byte[] data, byte[] address);
+
+  abstract boolean isConnected();
+
+  void listen(Call call, int backlog) {
+    throw Errno.EOPNOTSUPP.error();
+  }
+
+  boolean listens() {
+    return false;
+  }
+
+  /** Returns the next connection of a readable socket that listens. */
+  LinuxSocket nextConnection() {
+    throw Errno.EOPNOTSUPP.error();
+  }
+
+  void shutDown(boolean input, boolean output) {
+    throw Errno.ENOTCONN.error();
+  }
+
+  /** Returns the error that no call has reported yet, once. */
+  Optional<Errno> takeError() {
+    return Optional.empty();
+  }
+
+  /** Passes an option on to the simulated network. */
+  <T> void apply(SocketOption<T> option, T value) {}
+
+  @Override
+  final int fileType() {
+    return S_IFSOCK;
+  }
+
+  @Override
+  final long read(Call call, IoVector into) {
+    return into.length() == 0 ? 0 : into.scatter(receive(call, into.length(), 0).data);
+  }
+
+  @Override
+  final long write(Call call, IoVector from) {
+    return send(call, from, NO_ADDRESS, 0);
+  }
+
+  final LinuxSocket accept(Call call) {
+    if (listens()) {
+      awaitEvent(call, POLLIN, 0);
+    }
+    if (!listens()) {
+      throw Errno.EINVAL.error();
+    }
+    LinuxSocket accepted = nextConnection();
+    accepted.settings.inherit(settings);
+    return accepted;
+  }
+
+  final Message receive(Call call, int most, int flags) {
+    checkTransfer(flags);
+    awaitEvent(call, POLLIN, flags);
+    Message first = take(most, (flags & MSG_PEEK) != 0);
+    if (type != SOCK_STREAM || (flags & (MSG_WAITALL | MSG_PEEK)) != MSG_WAITALL) {
+      return first;
+    }
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    try {
+      for (byte[] part = first.data; part.length > 0; part = take(most - all.size(), false).data) {
+        all.writeBytes(part);
+        if (all.size() == most) {
+          break;
+        }
+        awaitEvent(call, POLLIN, flags);
+      }
+    } catch (ErrnoException e) {
+      // What has arrived counts.
+    }
+    return new Message(all.toByteArray(), NO_ADDRESS);
+  }
+
+  final long send(Call call, IoVector from, byte[] address, int flags) {
+    checkTransfer(flags);
+    int done = 0;
+    try {
+      do {
+        awaitEvent(call, POLLOUT, flags);
+        done += put(from.gather(done, type == SOCK_STREAM ? MOST_AT_ONCE : from.length()), address);
+      } while (done < from.length());
+    } catch (ErrnoException e) {
+      if (done == 0) {
+        throw e.result() == Errno.EPIPE.result() && (flags & MSG_NOSIGNAL) == 0
+            ? Pipe.broken(call)
+            : e;
+      }
+    }
+    return done;
+  }
+
+  private void checkTransfer(int flags) {
+    if ((flags & MSG_OOB) != 0) {
+      throw kernel.refuse("out-of-band data", Errno.EOPNOTSUPP);
+    }
+    if (listens()) {
+      throw Errno.ENOTCONN.error();
+    }
+  }
+
+  /**
+   * Waits until it is readable or writable, or fails with EAGAIN as its flags and time-outs say.
+   */
+  final void awaitEvent(Call call, int event, int flags) {
+    BooleanSupplier ready = () -> (readiness(call.task()) & (event | POLLERR | POLLHUP)) != 0;
+    if (ready.getAsBoolean()) {
+      return;
+    }
+    if (isNonBlocking() || (flags & MSG_DONTWAIT) != 0) {
+      throw Errno.EAGAIN.error();
+    }
+    Deadline deadline = event == POLLIN ? settings.receiveDeadline() : settings.sendDeadline();
+    if (deadline.isNever()) {
+      call.task().await(ready);
+    } else if (!call.task().await(ready, deadline)) {
+      throw Errno.EAGAIN.error();
+    }
+  }
+
+  /** Returns the events of a connection that follow from the ends of its two directions. */
+  static int eventsOfEnds(boolean inputOver, boolean outputOver) {
+    return (inputOver ? POLLIN | POLLRDHUP : 0)
+        | (outputOver ? POLLOUT : 0)
+        | (inputOver && outputOver ? POLLHUP : 0);
+  }
+}

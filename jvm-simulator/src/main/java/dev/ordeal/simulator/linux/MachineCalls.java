@@ -1,0 +1,196 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Spawner;
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Calls about the machine and the user, and for random numbers. No answer depends on the real
+ * machine.
+ */
+final class MachineCalls {
+  static final int RUSAGE_BYTES = 144;
+  static final long MEMORY_BYTES = 8L << 30;
+
+  private static final int MOST_RANDOM_BYTES = 1 << 25;
+  private static final int UTSNAME_FIELD_BYTES = 65;
+  private static final int SYSINFO_BYTES = 112;
+  private static final int SYSINFO_TOTAL_RAM = 32;
+  private static final int SYSINFO_MEMORY_UNIT = 104;
+  private static final long TICK_NANOS = 10_000_000;
+  private static final long UNLIMITED = -1;
+  private static final int UNCHANGED = -1;
+
+  /** What {@code getpriority} returns for a nice value of 0. */
+  private static final int USUAL_PRIORITY = 20;
+
+  private static final int PR_SET_PDEATHSIG = 1;
+  private static final int PR_GET_DUMPABLE = 3;
+  private static final int PR_SET_DUMPABLE = 4;
+  private static final int PR_SET_NAME = 15;
+  private static final int PR_GET_NAME = 16;
+  private static final int PR_CAPBSET_READ = 23;
+  private static final int PR_SET_TIMERSLACK = 29;
+  private static final int PR_SET_NO_NEW_PRIVS = 38;
+  private static final int PR_SET_THP_DISABLE = 41;
+  private static final int PR_GET_THP_DISABLE = 42;
+  private static final int PR_SET_VMA = 0x5356_4d41;
+
+  private final Kernel kernel;
+
+  MachineCalls(Kernel kernel) {
+    this.kernel = kernel;
+  }
+
+  void register(CallTable table) {
+    table.simulate(Sys.GETRANDOM, this::random);
+    table.simulate(Sys.UNAME, this::names);
+    table.simulate(Sys.SYSINFO, this::information);
+    table.simulate(Sys.SCHED_GETAFFINITY, this::affinity);
+    table.simulate(Sys.SCHED_GETPARAM, call -> call.reply(1, Struct.ints(0)));
+    table.simulate(Sys.GETCPU, call -> replyToEach(call, 2, 0));
+    table.simulate(Sys.GETPRIORITY, call -> USUAL_PRIORITY);
+    table.simulate(Sys.GETRUSAGE, call -> call.reply(1, new byte[RUSAGE_BYTES]));
+    table.simulate(Sys.TIMES, this::times);
+    table.simulate(Sys.GETRLIMIT, call -> call.reply(1, limits(call.intArg(0))));
+    table.simulate(Sys.SETRLIMIT, call -> checkLimits(call, 0));
+    table.simulate(Sys.PRLIMIT64, this::exchangeLimits);
+    table.simulate(Sys.PRCTL, this::control);
+    for (Sys sys : List.of(Sys.GETUID, Sys.GETEUID, Sys.GETGID, Sys.GETEGID)) {
+      table.simulate(sys, call -> Kernel.USER);
+    }
+    table.simulate(Sys.GETRESUID, call -> replyToEach(call, 3, Kernel.USER));
+    table.simulate(Sys.GETRESGID, call -> replyToEach(call, 3, Kernel.USER));
+    table.simulate(Sys.SETUID, call -> keepUser(call, 1));
+    table.simulate(Sys.SETGID, call -> keepUser(call, 1));
+    table.simulate(Sys.SETREUID, call -> keepUser(call, 2));
+    table.simulate(Sys.SETREGID, call -> keepUser(call, 2));
+    table.simulate(Sys.SETRESUID, call -> keepUser(call, 3));
+    table.simulate(Sys.SETRESGID, call -> keepUser(call, 3));
+    table.harmless(Sys.BRK, Sys.ARCH_PRCTL, Sys.SCHED_GET_PRIORITY_MIN, Sys.SCHED_GET_PRIORITY_MAX);
+    table.ignore(Sys.MLOCK, Sys.MLOCK2, Sys.MUNLOCK, Sys.MLOCKALL, Sys.MUNLOCKALL, Sys.GETGROUPS);
+    table.ignore(Sys.SCHED_SETAFFINITY, Sys.SCHED_GETSCHEDULER, Sys.SCHED_SETSCHEDULER);
+    table.ignore(Sys.SCHED_SETPARAM, Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
+    table.fail(Errno.EPERM, Sys.SETGROUPS, Sys.PERF_EVENT_OPEN);
+    table.fail(Errno.ENOSYS, Sys.GET_MEMPOLICY, Sys.SET_MEMPOLICY, Sys.MBIND, Sys.PKEY_ALLOC);
+  }
+
+  private long random(Call call) {
+    int count = (int) Math.min(call.arg(1) & Long.MAX_VALUE, MOST_RANDOM_BYTES);
+    call.memory().write(call.arg(0), kernel.randomBytes(count));
+    return count;
+  }
+
+  private long names(Call call) {
+    ByteArrayOutputStream struct = new ByteArrayOutputStream();
+    for (String field :
+        List.of("Linux", kernel.network().name(), "6.1.0", "#1", "x86_64", "(none)")) {
+      struct.writeBytes(Arrays.copyOf(Struct.text(field), UTSNAME_FIELD_BYTES));
+    }
+    return call.reply(0, struct.toByteArray());
+  }
+
+  private long information(Call call) {
+    return call.reply(
+        0,
+        Struct.of(SYSINFO_BYTES)
+            .putLong(kernel.clocks().monotonic() / TimeStruct.SECOND)
+            .put(SYSINFO_TOTAL_RAM, Struct.longs(MEMORY_BYTES, MEMORY_BYTES / 2))
+            .putInt(SYSINFO_MEMORY_UNIT, 1)
+            .array());
+  }
+
+  private long affinity(Call call) {
+    if (call.intArg(1) < Long.BYTES) {
+      throw Errno.EINVAL.error();
+    }
+    call.memory().write(call.arg(2), Struct.longs((1L << kernel.processors()) - 1));
+    return Long.BYTES;
+  }
+
+  private long times(Call call) {
+    call.reply(0, Struct.longs(0, 0, 0, 0));
+    return kernel.clocks().monotonic() / TICK_NANOS;
+  }
+
+  private static long replyToEach(Call call, int arguments, int value) {
+    for (int i = 0; i < arguments; i++) {
+      call.reply(i, Struct.ints(value));
+    }
+    return 0;
+  }
+
+  private static long keepUser(Call call, int arguments) {
+    return IntStream.range(0, arguments)
+            .map(call::intArg)
+            .allMatch(id -> id == UNCHANGED || id == Kernel.USER)
+        ? 0
+        : Errno.EPERM.result();
+  }
+
+  private static long limit(int resource) {
+    return switch (resource) {
+      case Spawner.RLIMIT_STACK -> Spawner.STACK_BYTES;
+      case Spawner.RLIMIT_NOFILE -> Spawner.MOST_DESCRIPTORS;
+      case Spawner.RLIMIT_CORE -> 0;
+      default -> UNLIMITED;
+    };
+  }
+
+  private static byte[] limits(int resource) {
+    return Struct.longs(limit(resource), limit(resource));
+  }
+
+  /**
+   * Limits are fixed: asking for another one succeeds without effect, since servers insist on more
+   * than they use.
+   */
+  private static long checkLimits(Call call, int index) {
+    ByteBuffer wanted = call.memory().struct(call.arg(index + 1), 2 * Long.BYTES);
+    if (Long.compareUnsigned(wanted.getLong(0), wanted.getLong(Long.BYTES)) > 0) {
+      throw Errno.EINVAL.error();
+    }
+    return 0;
+  }
+
+  private long exchangeLimits(Call call) {
+    if (call.arg(2) != 0) {
+      checkLimits(call, 1);
+    }
+    return call.reply(3, limits(call.intArg(1)));
+  }
+
+  private long control(Call call) {
+    return switch (call.intArg(0)) {
+      case PR_SET_NAME, PR_GET_NAME -> call.pass();
+      case PR_SET_PDEATHSIG -> signalAtParentsEnd(call.process(), call.intArg(1));
+      case PR_GET_DUMPABLE -> 1;
+      case PR_SET_DUMPABLE,
+          PR_SET_TIMERSLACK,
+          PR_SET_NO_NEW_PRIVS,
+          PR_SET_THP_DISABLE,
+          PR_GET_THP_DISABLE,
+          PR_SET_VMA ->
+          0;
+      case PR_CAPBSET_READ -> Errno.EINVAL.result();
+      default -> throw kernel.refuse("prctl " + call.intArg(0), Errno.EINVAL);
+    };
+  }
+
+  private static long signalAtParentsEnd(LinuxProcess process, int number) {
+    if (number < 0 || number > Signal.LAST) {
+      throw Errno.EINVAL.error();
+    }
+    process.setParentDeathSignal(
+        number == 0
+            ? Optional.empty()
+            : Optional.of(new Signal(number, Signal.SI_USER, process.parentId(), 0)));
+    return 0;
+  }
+}

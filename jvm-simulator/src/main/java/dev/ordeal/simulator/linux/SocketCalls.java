@@ -1,0 +1,208 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import dev.ordeal.simulator.net.TcpPort;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Calls on sockets. None of them reaches the real kernel, so no real socket ever exists. */
+final class SocketCalls {
+  private static final int AF_INET6 = 10;
+  private static final int TYPE_BITS = 0xf;
+  private static final int IPPROTO_TCP = 6;
+  private static final int IPPROTO_UDP = 17;
+  private static final int IPPROTO_MPTCP = 262;
+  private static final int NETLINK_ROUTE = 0;
+  private static final int SHUT_RD = 0;
+  private static final int SHUT_WR = 1;
+  private static final int LONGEST_ARGUMENT = 128;
+  private static final int MSGHDR_BYTES = 56;
+  private static final int MMSGHDR_BYTES = 64;
+  private static final int MSG_NAMELEN = 8;
+  private static final int MSG_IOV = 16;
+  private static final int MSG_IOVLEN = 24;
+  private static final int MSG_CONTROLLEN = 40;
+  private static final int MSG_FLAGS = 48;
+
+  private final Kernel kernel;
+  private final Map<String, UnixSocket> unixNames = new TreeMap<>();
+
+  SocketCalls(Kernel kernel) {
+    this.kernel = kernel;
+  }
+
+  void register(CallTable table) {
+    table.simulate(Sys.SOCKET, call -> create(call).open(call, call.intArg(1)));
+    table.simulate(Sys.SOCKETPAIR, this::createPair);
+    table.simulate(Sys.BIND, succeeding(call -> socket(call).bind(call, argument(call, 1))));
+    table.simulate(Sys.CONNECT, succeeding(call -> socket(call).connect(call, argument(call, 1))));
+    table.simulate(Sys.LISTEN, succeeding(call -> socket(call).listen(call, call.intArg(1))));
+    table.simulate(
+        Sys.SHUTDOWN,
+        succeeding(
+            call -> socket(call).shutDown(call.intArg(1) != SHUT_WR, call.intArg(1) != SHUT_RD)));
+    table.simulate(Sys.ACCEPT, call -> accept(call, 0));
+    table.simulate(Sys.ACCEPT4, call -> accept(call, call.intArg(3)));
+    table.simulate(
+        Sys.GETSOCKNAME,
+        succeeding(call -> reply(call, call.arg(1), call.arg(2), socket(call).localAddress())));
+    table.simulate(Sys.GETPEERNAME, succeeding(this::peerName));
+    table.simulate(
+        Sys.SETSOCKOPT,
+        succeeding(
+            call -> socket(call).settings.set(call.intArg(1), call.intArg(2), argument(call, 3))));
+    table.simulate(
+        Sys.GETSOCKOPT,
+        succeeding(
+            call ->
+                reply(
+                    call,
+                    call.arg(3),
+                    call.arg(4),
+                    socket(call).settings.get(call.intArg(1), call.intArg(2)))));
+    table.simulate(
+        Sys.SENDTO,
+        call -> socket(call).send(call, IoVector.single(call), argument(call, 4), call.intArg(3)));
+    table.simulate(Sys.SENDMSG, call -> sendMessage(call, call.arg(1), call.intArg(2)));
+    table.simulate(Sys.SENDMMSG, this::sendMessages);
+    table.simulate(Sys.RECVFROM, this::receiveFrom);
+    table.simulate(Sys.RECVMSG, this::receiveMessage);
+  }
+
+  private static CallTable.Handler succeeding(Consumer<Call> action) {
+    return call -> {
+      action.accept(call);
+      return 0;
+    };
+  }
+
+  private static LinuxSocket socket(Call call) {
+    return call.description(0, LinuxSocket.class, Errno.ENOTSOCK);
+  }
+
+  /** Returns the address or option to which an argument points; the next one is its length. */
+  private static byte[] argument(Call call, int index) {
+    return read(call, call.arg(index), call.intArg(index + 1));
+  }
+
+  private static byte[] read(Call call, long address, int length) {
+    return call.memory().read(address, address == 0 ? 0 : Math.min(length, LONGEST_ARGUMENT));
+  }
+
+  /** Writes as much of a value as the program has room for, and then its whole length. */
+  private static void reply(Call call, long address, long lengthAddress, byte[] value) {
+    if (address != 0) {
+      int room = Math.max(0, call.memory().readInt(lengthAddress));
+      call.memory().write(address, Arrays.copyOf(value, Math.min(room, value.length)));
+      call.memory().writeInt(lengthAddress, value.length);
+    }
+  }
+
+  private LinuxSocket create(Call call) {
+    int family = call.intArg(0);
+    int type = call.intArg(1) & TYPE_BITS;
+    int protocol = call.intArg(2);
+    if (family == LinuxSocket.AF_UNIX) {
+      return new UnixSocket(kernel, type, unixNames);
+    }
+    if (family == LinuxSocket.AF_INET
+        && type == LinuxSocket.SOCK_STREAM
+        && (protocol == 0 || protocol == IPPROTO_TCP)) {
+      return new TcpSocket(kernel, new TcpPort());
+    }
+    if (family == LinuxSocket.AF_INET
+        && type == LinuxSocket.SOCK_DGRAM
+        && (protocol == 0 || protocol == IPPROTO_UDP)) {
+      return new UdpSocket(kernel);
+    }
+    if (family == LinuxSocket.AF_NETLINK && protocol == NETLINK_ROUTE) {
+      return new RouteSocket(kernel, call.process().id());
+    }
+    // Many real machines lack these two, so programs try them and go on.
+    if (family == AF_INET6 || protocol == IPPROTO_MPTCP) {
+      throw (family == AF_INET6 ? Errno.EAFNOSUPPORT : Errno.EPROTONOSUPPORT).error();
+    }
+    throw kernel.refuse(
+        "sockets of family " + family + ", type " + type + " and protocol " + protocol,
+        Errno.EAFNOSUPPORT);
+  }
+
+  private long createPair(Call call) {
+    if (!(create(call) instanceof UnixSocket first)) {
+      throw Errno.EOPNOTSUPP.error();
+    }
+    return call.reply(
+        3,
+        Struct.ints(
+            first.open(call, call.intArg(1)), first.createPeer().open(call, call.intArg(1))));
+  }
+
+  private long accept(Call call, int flags) {
+    LinuxSocket accepted = socket(call).accept(call);
+    reply(call, call.arg(1), call.arg(2), accepted.peerAddress());
+    return accepted.open(call, flags);
+  }
+
+  private void peerName(Call call) {
+    if (!socket(call).isConnected()) {
+      throw Errno.ENOTCONN.error();
+    }
+    reply(call, call.arg(1), call.arg(2), socket(call).peerAddress());
+  }
+
+  private static IoVector buffers(Call call, ByteBuffer header) {
+    return IoVector.at(call.memory(), header.getLong(MSG_IOV), header.getLong(MSG_IOVLEN));
+  }
+
+  private long sendMessage(Call call, long address, int flags) {
+    ByteBuffer header = call.memory().struct(address, MSGHDR_BYTES);
+    if (header.getLong(MSG_CONTROLLEN) != 0) {
+      throw kernel.refuse("sending descriptors and other control messages", Errno.EOPNOTSUPP);
+    }
+    return socket(call)
+        .send(
+            call,
+            buffers(call, header),
+            read(call, header.getLong(0), header.getInt(MSG_NAMELEN)),
+            flags);
+  }
+
+  private long sendMessages(Call call) {
+    long sent = 0;
+    try {
+      for (; sent < call.intArg(2); sent++) {
+        long address = call.arg(1) + sent * MMSGHDR_BYTES;
+        call.memory()
+            .writeInt(address + MSGHDR_BYTES, (int) sendMessage(call, address, call.intArg(3)));
+      }
+      return sent;
+    } catch (ErrnoException e) {
+      return sent > 0 ? sent : e.result();
+    }
+  }
+
+  private long receiveFrom(Call call) {
+    IoVector into = IoVector.single(call);
+    LinuxSocket.Message message = socket(call).receive(call, into.length(), call.intArg(3));
+    reply(call, call.arg(4), call.arg(5), message.sender());
+    int copied = into.scatter(message.data());
+    return call.has(3, LinuxSocket.MSG_TRUNC) ? message.data().length : copied;
+  }
+
+  private long receiveMessage(Call call) {
+    long address = call.arg(1);
+    ByteBuffer header = call.memory().struct(address, MSGHDR_BYTES);
+    IoVector into = buffers(call, header);
+    LinuxSocket.Message message = socket(call).receive(call, into.length(), call.intArg(2));
+    reply(call, header.getLong(0), address + MSG_NAMELEN, message.sender());
+    int copied = into.scatter(message.data());
+    call.memory().write(address + MSG_CONTROLLEN, Struct.longs(0));
+    call.memory()
+        .writeInt(address + MSG_FLAGS, copied < message.data().length ? LinuxSocket.MSG_TRUNC : 0);
+    return call.has(2, LinuxSocket.MSG_TRUNC) ? message.data().length : copied;
+  }
+}

@@ -1,0 +1,177 @@
+package dev.ordeal.simulator.net;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.SocketOption;
+import java.nio.channels.SelectionKey;
+import java.util.Optional;
+
+/**
+ * A TCP socket of the running process, for Linux programs. It never waits, and tells an observer of
+ * each change.
+ */
+public final class TcpPort {
+  /** Why a connection is over. */
+  public enum Failure {
+    REFUSED,
+    TIMED_OUT,
+    RESET,
+    /** The peer has closed it in order, and has answered later data with a reset. */
+    CLOSED_BY_PEER
+  }
+
+  private final HostNetwork host = HostNetwork.here();
+  private Endpoint endpoint;
+  private Runnable observer = () -> {};
+  private InetSocketAddress bound;
+  private Listener listener;
+
+  /** Creates a socket that is neither bound nor connected. */
+  public TcpPort() {
+    this(new Endpoint());
+  }
+
+  private TcpPort(Endpoint endpoint) {
+    this.endpoint = endpoint;
+  }
+
+  /** Sets what runs at each change. */
+  public void observe(Runnable newObserver) {
+    observer = newObserver;
+    endpoint.observe(observer);
+  }
+
+  /** Sets an option, unless it is one of UDP. */
+  public <T> void set(SocketOption<T> option, T value) {
+    if (SocketOptionValues.SUPPORTED.contains(option)) {
+      endpoint.options().set(option, value);
+    }
+  }
+
+  /** Returns its address; empty unless it is bound or connected. */
+  public Optional<InetSocketAddress> local() {
+    return Optional.ofNullable(endpoint.local() == null ? bound : endpoint.local());
+  }
+
+  /** Returns the address to which it has begun to connect. */
+  public Optional<InetSocketAddress> remote() {
+    return Optional.ofNullable(endpoint.remote());
+  }
+
+  /** Gives it an address on which no other socket listens. */
+  public void bind(InetSocketAddress address) throws BindException {
+    Listener attempt = host.listen(address.getAddress(), address.getPort(), 1, endpoint.options());
+    bound = attempt.address();
+    attempt.close();
+  }
+
+  /** Lets a bound socket accept connections. */
+  public void listen(int backlog) throws BindException {
+    if (listener == null) {
+      listener = host.listen(bound.getAddress(), bound.getPort(), backlog, endpoint.options());
+      listener.observe(observer);
+    }
+  }
+
+  /** Returns whether it accepts connections. */
+  public boolean listens() {
+    return listener != null && !listener.isClosed();
+  }
+
+  /** Returns whether a connection waits to be accepted. */
+  public boolean canAccept() {
+    return listens() && listener.hasNext();
+  }
+
+  /** Returns that connection. */
+  public TcpPort accept() {
+    return new TcpPort(listener.next());
+  }
+
+  /** Begins to connect; fails if no host has the address. */
+  public void connect(InetSocketAddress to) throws IOException {
+    if (bound != null) {
+      endpoint.bind(bound);
+    }
+    endpoint.open(to);
+  }
+
+  /** Forgets an attempt to connect that has failed, so that another can follow. */
+  public void disconnect() {
+    endpoint.close(false);
+    endpoint = new Endpoint(endpoint.options().copy());
+    endpoint.observe(observer);
+  }
+
+  /** Returns whether the connection stands. */
+  public boolean isConnected() {
+    return endpoint.isConnected() && failure().isEmpty();
+  }
+
+  /** Returns why the connection has broken or never stood. */
+  public Optional<Failure> failure() {
+    return endpoint.failure();
+  }
+
+  /** Returns how many bytes wait to be read. */
+  public int available() {
+    return endpoint.available();
+  }
+
+  /** Returns whether no more bytes will arrive. */
+  public boolean isInputOver() {
+    return endpoint.isInputOver() || failure().isPresent();
+  }
+
+  /** Returns whether nothing can be written any more. */
+  public boolean isOutputOver() {
+    return endpoint.isOutputOver() || failure().isPresent();
+  }
+
+  /** Returns whether a write would take something. */
+  public boolean hasRoom() {
+    return (endpoint.readyOperations() & SelectionKey.OP_WRITE) != 0;
+  }
+
+  /** Returns at most so many of the available bytes, and keeps them. */
+  public byte[] peek(int most) {
+    return endpoint.peek(most);
+  }
+
+  /** Takes at most so many of the available bytes. */
+  public byte[] read(int most) throws IOException {
+    endpoint.finishConnect();
+    byte[] data = new byte[Math.min(most, available())];
+    return endpoint.read(data, 0, data.length, false, 0) < 0 ? new byte[0] : data;
+  }
+
+  /** Writes what fits into the window; returns how much that was. */
+  public int write(byte[] data) throws IOException {
+    endpoint.finishConnect();
+    return endpoint.write(data, 0, data.length, false);
+  }
+
+  /** Stops reading, or accepting. */
+  public void shutInput() {
+    if (listens()) {
+      listener.close();
+    } else {
+      endpoint.shutInput();
+    }
+  }
+
+  /** Tells the peer that nothing more follows. */
+  public void shutOutput() {
+    endpoint.shutOutput();
+    observer.run();
+  }
+
+  /** Closes it. */
+  public void close() {
+    if (listens()) {
+      listener.close();
+    }
+    endpoint.close(endpoint.options().resetsAtClose());
+  }
+}
