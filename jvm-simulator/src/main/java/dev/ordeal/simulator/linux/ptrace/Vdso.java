@@ -19,6 +19,8 @@ final class Vdso {
   private static final int PAGE_BYTES = 0x1000;
   private static final int DYNAMIC = 0x100;
   private static final int HASH = 0x200;
+  private static final int VERSION = 0x220;
+  private static final int SYMBOL_VERSIONS = 0x260;
   private static final int SYMBOLS = 0x280;
   private static final int NAMES = 0x300;
   private static final int CODE = 0x400;
@@ -81,6 +83,12 @@ final class Vdso {
           "000000000000000000000000", // no sections, no flags
           "400038000200400000000000"); // sizes; two program headers
 
+  private static final byte[] VERSION_DEFINITION =
+      code(
+          "0100000002000100", // index 2, with one name
+          "f675ae03", // the hash of that name
+          "1400000000000000"); // its place follows, and no other version
+
   private static final int PT_LOAD = 1;
   private static final int PT_DYNAMIC = 2;
   private static final int READABLE = 4;
@@ -91,6 +99,8 @@ final class Vdso {
   private static final int DT_STRSZ = 10;
   private static final int DT_SYMENT = 11;
   private static final int DT_SONAME = 14;
+  private static final int DT_VERSYM = 0x6fff_fff0;
+  private static final int DT_VERDEF = 0x6fff_fffc;
   private static final int SYMBOL_BYTES = 24;
   private static final short GLOBAL_FUNCTION = 0x12;
   private static final short ANY_SECTION = 1;
@@ -113,7 +123,11 @@ final class Vdso {
     at(DYNAMIC)
         .put(Struct.longs(DT_HASH, HASH, DT_SONAME, 1))
         .put(Struct.longs(DT_STRTAB, NAMES, DT_STRSZ, CODE - NAMES))
-        .put(Struct.longs(DT_SYMTAB, SYMBOLS, DT_SYMENT, SYMBOL_BYTES));
+        .put(Struct.longs(DT_SYMTAB, SYMBOLS, DT_SYMENT, SYMBOL_BYTES))
+        .put(Struct.longs(DT_VERDEF, VERSION, DT_VERSYM, SYMBOL_VERSIONS));
+    at(VERSION).put(VERSION_DEFINITION).putInt(names.position() - NAMES);
+    names.put(Struct.text("LINUX_2.6"));
+    at(SYMBOL_VERSIONS).asShortBuffer().put(new short[] {0, 2, 2, 2});
     // One bucket, whose chain leads through the symbols 1, 2 and 3.
     at(HASH).asIntBuffer().put(new int[] {1, 4, 1, 0, 2, 3, 0});
     function("__vdso_clock_gettime", CLOCK_GETTIME);
