@@ -3,6 +3,7 @@ package dev.ordeal.target.etcd;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.harness.target.Launch;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
  * @param settings how clients read, how long they may hold a lock, and whether nodes force writes
  *     to disk
  */
-public record EtcdTarget(Settings settings) implements JoiningTarget {
+public record EtcdTarget(Settings settings) implements InstalledTarget, JoiningTarget {
   static final String CLIENT = "client";
   private static final String PEER = "peer";
   private static final String GROUP = "etcd";
@@ -85,7 +86,7 @@ public record EtcdTarget(Settings settings) implements JoiningTarget {
 
   /** With linearizable reads and fsync, which are etcd's defaults, and leases of a minute. */
   public EtcdTarget() {
-    this(Settings.of(READS, LEASE, FSYNC, ChosenImage.SETTING));
+    this(Settings.of(READS, LEASE, FSYNC, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -124,25 +125,32 @@ public record EtcdTarget(Settings settings) implements JoiningTarget {
   }
 
   @Override
+  public List<String> executables() {
+    return List.of("etcd");
+  }
+
+  @Override
   public Launch launch(NodeView view) {
     String client = "http://" + view.bind(CLIENT);
-    return Launch.of(
-            "bash",
-            "-c",
-            SCRIPT,
-            "etcd",
-            view.dataDirectory() + "/etcd",
-            "--unsafe-no-fsync=" + settings.get(FSYNC).equals("off"),
-            "--name=" + view.node(),
-            "--listen-client-urls=" + client,
-            "--advertise-client-urls=" + client,
-            "--listen-peer-urls=http://" + view.bind(PEER),
-            "--initial-advertise-peer-urls=" + peerUrl(view.node()),
-            "--initial-cluster="
-                + view.nodes().stream()
-                    .map(node -> node + "=" + peerUrl(node))
-                    .collect(Collectors.joining(",")))
-        .withPeersByName();
+    Launch launch =
+        Launch.of(
+                "bash",
+                "-c",
+                SCRIPT,
+                "etcd",
+                view.dataDirectory() + "/etcd",
+                "--unsafe-no-fsync=" + settings.get(FSYNC).equals("off"),
+                "--name=" + view.node(),
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client,
+                "--listen-peer-urls=http://" + view.bind(PEER),
+                "--initial-advertise-peer-urls=" + peerUrl(view.node()),
+                "--initial-cluster="
+                    + view.nodes().stream()
+                        .map(node -> node + "=" + peerUrl(node))
+                        .collect(Collectors.joining(",")))
+            .withPeersByName();
+    return fromChosenFolder(view, launch);
   }
 
   private static String peerUrl(String node) {

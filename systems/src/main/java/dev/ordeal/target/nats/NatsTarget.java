@@ -3,6 +3,7 @@ package dev.ordeal.target.nats;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
@@ -11,7 +12,10 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -28,7 +32,8 @@ import java.util.stream.Collectors;
  *
  * @param settings how clients read, and how many servers keep the data
  */
-public record NatsTarget(Settings settings) implements JoiningTarget, PreparingTarget {
+public record NatsTarget(Settings settings)
+    implements InstalledTarget, SearchableTarget, JoiningTarget, PreparingTarget {
   static final String CLIENT = "client";
   private static final String ROUTE = "route";
   private static final String SET = "set";
@@ -55,7 +60,7 @@ public record NatsTarget(Settings settings) implements JoiningTarget, PreparingT
 
   /** With reads that are not stale, and data on all servers. */
   public NatsTarget() {
-    this(Settings.of(READS, REPLICAS, ChosenImage.SETTING));
+    this(Settings.of(READS, REPLICAS, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -99,10 +104,29 @@ public record NatsTarget(Settings settings) implements JoiningTarget, PreparingT
   }
 
   @Override
+  public List<String> executables() {
+    return List.of("nats-server");
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("power")
+        ? Optional.of("servers confirm messages that are not on disk")
+        : Optional.empty();
+  }
+
+  @Override
   public Launch launch(NodeView view) {
-    return Launch.of("nats-server", "-c", view.configDirectory() + "/nats.conf")
-        .file("nats.conf", config(view))
-        .withPeersByName();
+    Launch launch =
+        Launch.of("nats-server", "-c", view.configDirectory() + "/nats.conf")
+            .file("nats.conf", config(view))
+            .withPeersByName();
+    return fromChosenFolder(view, launch);
   }
 
   private static String config(NodeView view) {

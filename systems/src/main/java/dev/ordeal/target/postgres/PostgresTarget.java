@@ -3,6 +3,7 @@ package dev.ordeal.target.postgres;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
@@ -11,18 +12,24 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
 import dev.ordeal.target.sql.Isolation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * PostgreSQL, from Debian's package: the first node is the primary, the others are hot standbys.
@@ -30,7 +37,8 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings where clients read, how their transactions are isolated, and when they commit
  */
-public record PostgresTarget(Settings settings) implements JoiningTarget, PreparingTarget {
+public record PostgresTarget(Settings settings)
+    implements InstalledTarget, SearchableTarget, JoiningTarget, PreparingTarget {
   static final String SQL = "sql";
 
   /** Starts a server; a standby first copies the data of the primary. */
@@ -84,7 +92,7 @@ public record PostgresTarget(Settings settings) implements JoiningTarget, Prepar
 
   /** With reads from the primary and serializable transactions. */
   public PostgresTarget() {
-    this(Settings.of(READS, ISOLATION, SYNCHRONOUS_COMMIT, ChosenImage.SETTING));
+    this(Settings.of(READS, ISOLATION, SYNCHRONOUS_COMMIT, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -129,19 +137,45 @@ public record PostgresTarget(Settings settings) implements JoiningTarget, Prepar
   }
 
   @Override
+  public List<String> executables() {
+    return List.of("postgres");
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of();
+  }
+
+  @Override
+  public boolean servesWithMajority() {
+    return false;
+  }
+
+  @Override
+  public List<Path> otherFolders() {
+    try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
+      return versions.map(version -> version.resolve("bin")).toList();
+    } catch (IOException notInstalled) {
+      return List.of();
+    }
+  }
+
+  @Override
   public Launch launch(NodeView view) {
     String primary = view.nodes().get(0);
-    return Launch.of(
-            "bash",
-            "-c",
-            SCRIPT,
-            "postgres",
-            view.dataDirectory(),
-            view.bind(SQL).host(),
-            view.node().equals(primary) ? "" : primary,
-            settings.get(SYNCHRONOUS_COMMIT))
-        .user("postgres")
-        .withPeersByName();
+    Launch launch =
+        Launch.of(
+                "bash",
+                "-c",
+                SCRIPT,
+                "postgres",
+                view.dataDirectory(),
+                view.bind(SQL).host(),
+                view.node().equals(primary) ? "" : primary,
+                settings.get(SYNCHRONOUS_COMMIT))
+            .user("postgres")
+            .withPeersByName();
+    return fromChosenFolder(view, launch);
   }
 
   /** Documented by PostgreSQL. */

@@ -3,6 +3,7 @@ package dev.ordeal.target.redis;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
@@ -10,7 +11,10 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -27,7 +31,8 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings when a write counts as acknowledged, and how long clients may hold a lock
  */
-public record RedisTarget(Settings settings) implements JoiningTarget {
+public record RedisTarget(Settings settings)
+    implements InstalledTarget, SearchableTarget, JoiningTarget {
   static final String REDIS = "redis";
   static final String SENTINEL = "sentinel";
 
@@ -60,7 +65,7 @@ public record RedisTarget(Settings settings) implements JoiningTarget {
 
   /** With writes that the master confirms alone, Redis' default, and leases of a minute. */
   public RedisTarget() {
-    this(Settings.of(WRITES, LEASE, ChosenImage.SETTING));
+    this(Settings.of(WRITES, LEASE, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -106,17 +111,36 @@ public record RedisTarget(Settings settings) implements JoiningTarget {
   }
 
   @Override
+  public List<String> executables() {
+    return List.of("redis-server", "redis-sentinel");
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of();
+  }
+
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return fault.family().equals("power")
+        ? Optional.of("servers force their log to disk only once a second")
+        : Optional.empty();
+  }
+
+  @Override
   public Launch launch(NodeView view) {
     String redis = view.dataDirectory() + "/redis.conf";
     String sentinel = view.dataDirectory() + "/sentinel.conf";
     // Both rewrite their configuration when the master changes.
-    return Launch.together(
-            view,
-            Launch.Program.of(REDIS, "redis-server", redis),
-            Launch.Program.of(SENTINEL, "redis-sentinel", sentinel))
-        .dataFile("redis.conf", redisConfig(view))
-        .dataFile("sentinel.conf", sentinelConfig(view))
-        .withPeersByName();
+    Launch launch =
+        Launch.together(
+                view,
+                Launch.Program.of(REDIS, "redis-server", redis),
+                Launch.Program.of(SENTINEL, "redis-sentinel", sentinel))
+            .dataFile("redis.conf", redisConfig(view))
+            .dataFile("sentinel.conf", sentinelConfig(view))
+            .withPeersByName();
+    return fromChosenFolder(view, launch);
   }
 
   private static String redisConfig(NodeView view) {

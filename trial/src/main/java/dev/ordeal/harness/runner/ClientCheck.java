@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
@@ -202,6 +203,14 @@ final class ClientCheck {
         why.map(
             words ->
                 "the client of %s fails without any fault: %s"
-                    .formatted(target.name(), words.replaceAll("\\s+", " "))));
+                        .formatted(target.name(), words.replaceAll("\\s+", " "))
+                    + endedNode()));
+  }
+
+  /** Names a simulated node that has ended, which is the likelier cause. */
+  private String endedNode() {
+    return deployment instanceof SimulatedPrograms programs && !deployment.exited().isEmpty()
+        ? ". " + programs.blame(deployment.exited().get(0))
+        : "";
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.file.TargetFile;
@@ -24,13 +25,13 @@ final class FileTargets {
 
     boolean docker =
         plan.environment() instanceof DockerEnvironment && !TrialLifecycle.usesCompose(plan);
-    if (!docker && !(plan.environment() instanceof LocalEnvironment)) {
+    if (!docker
+        && !(plan.environment() instanceof LocalEnvironment)
+        && !(plan.environment() instanceof SimEnvironment)) {
       return Optional.empty();
     }
     if (target.worlds().isEmpty()) {
-      return Optional.of(
-          target.name()
-              + " does not say how nodes start: add the section 'node', or use --compose");
+      return TargetFile.whyNoNodeStarts(target);
     }
     if (docker && !target.worlds().contains(NodeView.World.CONTAINER)) {
       return Optional.of(
@@ -38,6 +39,6 @@ final class FileTargets {
     }
     return plan.nodes() > 1 && !target.replicates()
         ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")
-        : TargetFile.missingFile(target).filter(onThisMachine -> !docker);
+        : TargetFile.whyNoNodeStarts(target).filter(onThisMachine -> !docker);
   }
 }

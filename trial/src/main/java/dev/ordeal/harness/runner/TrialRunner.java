@@ -147,7 +147,9 @@ final class TrialRunner {
     healed = deployment.cluster().nodes();
     if (TargetFile.hasBuiltInClient(target)) { // Its probe may create what the client needs.
       awaitReadiness(scheduler.now() + limits.readyNanos(), () -> checkClient(this::run));
-    } else if (target instanceof CheckedTarget && deployment.trace().isEmpty() && !over) {
+    } else if (target instanceof CheckedTarget
+        && (deployment.trace().isEmpty() || TargetFile.describes(target))
+        && !over) {
       checkClient(this::awaitReadiness);
     } else {
       awaitReadiness();

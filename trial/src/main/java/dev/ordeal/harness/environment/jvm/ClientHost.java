@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
@@ -134,7 +135,7 @@ final class ClientHost {
     return new SimulatedClient(process, view(node));
   }
 
-  private final class SimulatedClient implements Client {
+  private final class SimulatedClient implements Client, CheckedTarget.Witness {
     private final String name;
     private final Supplier<Client> create;
     private Client client;
@@ -169,6 +170,11 @@ final class ClientHost {
             }
           });
       return completion;
+    }
+
+    @Override
+    public String lastExchange() {
+      return client instanceof CheckedTarget.Witness witness ? witness.lastExchange() : "";
     }
 
     @Override

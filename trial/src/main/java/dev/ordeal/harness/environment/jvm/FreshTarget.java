@@ -2,12 +2,16 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.File;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -35,11 +39,11 @@ public final class FreshTarget {
       List.of(ORDEAL + "harness.target.JsonHttp", ORDEAL + "harness.target.request.SingleRequest");
 
   /** The classes that are not loaded again for a target whose names begin with {@code own}. */
-  private record Shared(String own) implements Predicate<String> {
+  private record Shared(List<String> own) implements Predicate<String> {
     @Override
     public boolean test(String name) {
       return (name.startsWith(ORDEAL)
-              && !name.startsWith(own)
+              && own.stream().noneMatch(name::startsWith)
               && !name.startsWith(OF_SYSTEMS)
               && OF_CLIENTS.stream().noneMatch(name::startsWith))
           || LOGGING.stream().anyMatch(name::startsWith);
@@ -48,18 +52,22 @@ public final class FreshTarget {
 
   private FreshTarget() {}
 
-  /** Returns the same target, with classes of its own. */
-  static Target of(Target target) throws EnvironmentException {
+  /**
+   * Returns the same target, with classes of its own.
+   *
+   * @param libraries what its clients need besides this JVM's class path
+   */
+  static Target of(Target target, List<Path> libraries) throws EnvironmentException {
     Class<?> type = target.getClass();
+    List<String> own =
+        Stream.concat(Stream.of(target), TargetFile.builtInClient(target).stream())
+            .map(each -> each.getClass().getPackageName() + ".")
+            .toList();
+    List<Path> classPath = Stream.concat(libraries.stream(), classPath().stream()).toList();
     ProgramClasses classes =
-        ProgramClasses.of(
-            "clients", classPath(), type.getClassLoader(), new Shared(type.getPackageName() + "."));
+        ProgramClasses.of("clients", classPath, type.getClassLoader(), new Shared(own));
     try {
-      Class<?> again = classes.loadClass(type.getName());
-      return isCopied(type)
-          ? copy(target, again)
-          : ((Target) again.getDeclaredConstructor().newInstance())
-              .with(target.settings().changes());
+      return TargetFile.describes(target) ? readAgain(target, classes) : makeAgain(target, classes);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
       throw new EnvironmentException(
           "target "
@@ -67,6 +75,32 @@ public final class FreshTarget {
               + " cannot be simulated: its class needs a public constructor without parameters, or"
               + " must be a record of numbers and texts",
           e);
+    }
+  }
+
+  private static Target makeAgain(Target target, ClassLoader classes)
+      throws ReflectiveOperationException {
+    Class<?> again = classes.loadClass(target.getClass().getName());
+    return isCopied(target.getClass())
+        ? copy(target, again)
+        : ((Target) again.getDeclaredConstructor().newInstance()).with(target.settings().changes());
+  }
+
+  private static Target readAgain(Target file, ClassLoader classes)
+      throws ReflectiveOperationException, EnvironmentException {
+    Optional<Target> named = TargetFile.builtInClient(file);
+    Optional<Target> client =
+        named.isPresent() ? Optional.of(makeAgain(named.get(), classes)) : named;
+    Function<String, Target> builtIn = name -> client.orElseThrow();
+    try {
+      return (Target)
+          classes
+              .loadClass(TargetFile.class.getName())
+              .getMethod("read", String.class, Function.class)
+              .invoke(null, file.name(), builtIn);
+    } catch (InvocationTargetException e) {
+      throw new EnvironmentException(
+          "cannot read " + file.name() + " again: " + e.getCause().getMessage(), e);
     }
   }
 

@@ -16,6 +16,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.simulator.Host;
@@ -100,7 +101,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       } else {
         clientHost.start(System.out, variables);
         this.testBed = Optional.empty();
-        fresh = clientHost.load(() -> FreshTarget.of(target));
+        List<Path> libraries = simulation.outside(() -> TargetFile.libraries(target));
+        fresh = clientHost.load(() -> FreshTarget.of(target, libraries));
       }
       this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
       this.network = new JvmNetwork(loop, hosts);
@@ -183,6 +185,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
    * @throws EnvironmentException with one line that says why not
    */
   public static void checkCommand(Target target) throws EnvironmentException {
+    Optional<String> lacking = TargetFile.whyNoNodeStarts(target);
+    if (lacking.isPresent()) {
+      throw EnvironmentException.refusal(lacking.get());
+    }
     Map<String, String> address = new LinkedHashMap<>();
     if (!(target instanceof StartsItsNodes)) {
       target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));

@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.MissingPrograms;
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.Uninterrupted;
@@ -123,13 +124,7 @@ public final class LocalEnvironment implements Environment {
         return;
       }
     }
-    throw new EnvironmentException(
-        "target "
-            + target.name()
-            + " needs the program "
-            + program
-            + ", which is not installed"
-            + MissingPrograms.advice(target));
+    throw new EnvironmentException(MissingPrograms.message(target, program));
   }
 
   @Override

@@ -16,7 +16,6 @@ import dev.ordeal.harness.environment.traced.TracedHost;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.simulator.Simulation;
 import java.util.LinkedHashMap;
@@ -150,9 +149,7 @@ public final class SimEnvironment implements Environment {
    */
   @Override
   public Optional<String> refusal(Target target) {
-    if (target instanceof UnsimulatedTarget real) {
-      return Optional.of(real.whyNotSimulated());
-    }
+
     if (target.simulated().isPresent() && world.interleaving() != InterleavingKind.RANDOM) {
       return Optional.of(
           "the simulation of target %s runs no threads, so it has no interleaving"
@@ -189,9 +186,7 @@ public final class SimEnvironment implements Environment {
 
   @Override
   public void check(Target target) throws EnvironmentException {
-    if (target instanceof UnsimulatedTarget real) {
-      throw EnvironmentException.refusal(real.whyNotSimulated());
-    }
+
     if (target.messageProgram().isPresent()) {
       TracedHost.check();
     } else if (target.simulated().isEmpty()) {
@@ -199,10 +194,7 @@ public final class SimEnvironment implements Environment {
     }
   }
 
-  /**
-   * Simulates the target's own model of a node if it has one, and otherwise its program: in any
-   * language if it speaks over standard input and output, and in Java if it uses sockets.
-   */
+  /** Simulates the target's own model of a node if it has one, and otherwise its program. */
   @Override
   public Deployment launch(Target target, ClusterPlan plan) throws EnvironmentException {
     Optional<MessageProgram> program = target.messageProgram();

@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
@@ -13,7 +14,6 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.UnsimulatedTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
@@ -43,12 +43,7 @@ record FileTarget(
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget, JoiningTarget, NodePortsTarget, UnsimulatedTarget {
-  @Override
-  public String whyNotSimulated() {
-    return name
-        + " cannot be simulated, since a target file needs real nodes: use test with --compose, --on docker or --on local, and --nemesis walk to search; to simulate a Java program, write a Target in Java";
-  }
+    implements CheckedTarget, JoiningTarget, NodePortsTarget {
 
   @Override
   public String description() {
@@ -95,8 +90,12 @@ record FileTarget(
 
   @Override
   public Launch launch(NodeView view) {
-    return node.orElseThrow(() -> new IllegalStateException(name + " has no section 'node'"))
-        .launch(view, port.name());
+    Launch launch =
+        node.orElseThrow(() -> new IllegalStateException(name + " has no section 'node'"))
+            .launch(view, port.name());
+    return clients instanceof InstalledTarget installed
+        ? installed.fromChosenFolder(view, launch)
+        : launch;
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Target;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -89,13 +90,7 @@ final class JdbcDriver {
   }
 
   private Driver load() throws IOException, SQLException {
-    List<URL> urls = new ArrayList<>();
-    for (Path jar : jars()) {
-      urls.add(jar.toUri().toURL());
-    }
-    ClassLoader loader =
-        new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-    for (Driver each : ServiceLoader.load(Driver.class, loader)) {
+    for (Driver each : ServiceLoader.load(Driver.class, loader())) {
       if (each.acceptsURL(url(new HostPort("localhost", 1)))) {
         return each;
       }
@@ -103,7 +98,20 @@ final class JdbcDriver {
     throw url.wrong(artifact.text() + " has no JDBC driver for such a URL");
   }
 
-  private List<Path> jars() {
+  private ClassLoader loader() throws IOException {
+    ClassLoader own = JdbcDriver.class.getClassLoader();
+    if (own != Target.class.getClassLoader()) {
+      // A simulation has loaded this class again, with the jars first on its class path.
+      return own;
+    }
+    List<URL> urls = new ArrayList<>();
+    for (Path jar : jars()) {
+      urls.add(jar.toUri().toURL());
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+  }
+
+  List<Path> jars() {
     if (artifact.text().endsWith(".jar")) {
       Path jar = folder.resolve(artifact.text());
       if (!Files.isRegularFile(jar)) {

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,8 @@ record OwnClients(
     Set<String> functions,
     boolean storesAnyValue,
     Function<ClientView, Client> clients,
-    Supplier<Optional<String>> unusable)
+    Supplier<Optional<String>> unusable,
+    Supplier<List<Path>> libraries)
     implements Target {
   static final String PORT = "client";
 

@@ -47,11 +47,30 @@ public final class TargetFile {
     return target instanceof FileTarget file && !(file.clients() instanceof OwnClients);
   }
 
-  /** Returns which file is missing for the command that starts a node on this machine. */
-  public static Optional<String> missingFile(Target target) {
-    return target instanceof FileTarget file
-        ? file.node().flatMap(node -> node.beside().missing())
+  /** Returns what a target file lacks to start a node on this machine: a section or a file. */
+  public static Optional<String> whyNoNodeStarts(Target target) {
+    if (!(target instanceof FileTarget file)) {
+      return Optional.empty();
+    }
+    return file.node().isPresent()
+        ? file.node().get().beside().missing()
+        : Optional.of(
+            file.name()
+                + " does not say how nodes start: add the section 'node', or use test with --compose");
+  }
+
+  /** Returns the target whose client a file takes; empty for all other targets. */
+  public static Optional<Target> builtInClient(Target target) {
+    return hasBuiltInClient(target)
+        ? Optional.of(((FileTarget) target).clients())
         : Optional.empty();
+  }
+
+  /** Returns the jars that a file names for its clients, and downloads them if need be. */
+  public static List<Path> libraries(Target target) {
+    return target instanceof FileTarget file && file.clients() instanceof OwnClients own
+        ? own.libraries().get()
+        : List.of();
   }
 
   /**
@@ -134,7 +153,8 @@ public final class TargetFile {
           api.functions(),
           !numbers,
           view -> new HttpStoreClient(api, numbers, view.address(OwnClients.PORT)),
-          Optional::empty);
+          Optional::empty,
+          List::of);
     }
     if (file.optional("sql").isPresent()) {
       SqlApi api = SqlApi.read(file.required("sql"), folder);
@@ -143,7 +163,8 @@ public final class TargetFile {
           api.functions(),
           !numbers,
           view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT)),
-          api.driver()::refusal);
+          api.driver()::refusal,
+          api.driver()::jars);
     }
     ClientProgram program = ClientProgram.read(file.required("program"), folder);
     return new OwnClients(
@@ -151,6 +172,7 @@ public final class TargetFile {
         program.functions(),
         !numbers,
         view -> new ProgramClient(program.process(view)),
-        program::refusal);
+        program::refusal,
+        List::of);
   }
 }

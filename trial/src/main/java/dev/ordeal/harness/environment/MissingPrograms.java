@@ -1,18 +1,18 @@
-package dev.ordeal.harness.environment.local;
+package dev.ordeal.harness.environment;
 
 import dev.ordeal.harness.target.Target;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Says how to install the programs of a target: as its image does. */
-final class MissingPrograms {
+public final class MissingPrograms {
   private static final Pattern INSTALL =
       Pattern.compile("apt-get install(?: -\\S+)*((?: \\w\\S*)+)");
 
   private MissingPrograms() {}
 
   /** Returns the advice to append to a message, or nothing if the target has no such image. */
-  static String advice(Target target) {
+  public static String advice(Target target) {
     try {
       Matcher packages = INSTALL.matcher(target.image().dockerfile());
       return packages.find()
@@ -21,5 +21,11 @@ final class MissingPrograms {
     } catch (RuntimeException noImage) {
       return "";
     }
+  }
+
+  /** Returns the line for a program that is not there. */
+  public static String message(Target target, String program) {
+    return "target %s needs the program %s, which is not installed%s"
+        .formatted(target.name(), program, advice(target));
   }
 }
