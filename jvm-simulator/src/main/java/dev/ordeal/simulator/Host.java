@@ -1,7 +1,9 @@
 package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.event.ProgramDefect;
+import dev.ordeal.simulator.linux.ChildProgram;
 import dev.ordeal.simulator.linux.Command;
+import dev.ordeal.simulator.linux.HostFiles;
 import dev.ordeal.simulator.linux.Kernel;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.Assertions;
@@ -39,6 +41,7 @@ public final class Host {
   private final HostNetwork network;
   private final HostClock clock = new HostClock();
   private final HostDisk disk;
+  private final HostFiles files;
 
   /** Those of its earlier processes, and the stuck threads of one that was killed. */
   private final List<ProgramDefect> defects = new ArrayList<>();
@@ -61,6 +64,7 @@ public final class Host {
     this.loop = loop;
     this.network = network;
     this.disk = disk;
+    this.files = new HostFiles(disk);
   }
 
   /** Returns the host's name, by which other hosts find it. */
@@ -176,8 +180,22 @@ public final class Host {
           kernel.close();
           whenEnded.accept(code);
         });
-    kernel = new Kernel(loop, process, process::end);
-    kernel.start(command);
+    kernel = new Kernel(loop, process, files, command, process::end);
+    kernel.start();
+  }
+
+  /**
+   * Lets the present process start Linux programs with {@link ProcessBuilder}. They get only these
+   * variables.
+   */
+  public void allowChildren(Map<String, String> environment) {
+    process.setChildStarter(
+        builder -> new ChildProgram(loop, process, files, builder, environment));
+  }
+
+  /** Returns the real programs, scripts and libraries that its Linux programs have run. */
+  public List<Path> binaries() {
+    return files.binaries();
   }
 
   private SystemProperties propertiesOfProgram() {

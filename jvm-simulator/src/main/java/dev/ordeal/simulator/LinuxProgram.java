@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.linux.Command;
 import dev.ordeal.simulator.linux.Tracing;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,9 @@ import java.util.Optional;
  * @param log receives its standard output and error
  */
 public record LinuxProgram(List<String> command, Map<String, String> environment, Path log) {
+  /** The path under which it sees the folder of its host. */
+  public static final Path HOME = Path.of(Command.HOME);
+
   /** Copies the collections. */
   public LinuxProgram {
     command = List.copyOf(command);

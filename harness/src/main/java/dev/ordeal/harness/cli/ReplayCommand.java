@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.confirm.Confirming;
+import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -166,6 +167,11 @@ final class ReplayCommand implements Callable<Integer> {
         return followedUp.getAsInt();
       }
       Repetition again = repetition();
+      // The new run may take over the link "latest".
+      Optional<Path> recorded =
+          Files.isDirectory(Path.of(what)) || Files.isRegularFile(Path.of(what))
+              ? Optional.of(Path.of(what).toRealPath())
+              : Optional.empty();
       if (!json && again.note().isPresent()) {
         out.println(again.note().get());
       }
@@ -177,6 +183,9 @@ final class ReplayCommand implements Callable<Integer> {
               ? JsonLine.of(summary.json())
               : summary.text() + (until == null ? compared(again, result) : ""));
       if (!json) {
+        if (recorded.isPresent()) {
+          changedBinaries(recorded.get(), result).ifPresent(out::println);
+        }
         unconfirmed.ifPresent(
             why -> out.println("this was one plain trial, which clears nothing: " + why));
       }
@@ -219,6 +228,16 @@ final class ReplayCommand implements Callable<Integer> {
                   + "\n");
     }
     return text.toString();
+  }
+
+  /** Compares with the run that was named, or in which the named file lies. */
+  private Optional<String> changedBinaries(Path recorded, TrialResult result) throws IOException {
+    Path run = Files.isDirectory(recorded) ? recorded : recorded.getParent();
+    Path nodes = result.run().nodes();
+    List<String> changed = BinaryHashes.changed(run.resolve(nodes.getFileName()), nodes);
+    return changed.isEmpty()
+        ? Optional.empty()
+        : Optional.of("NOT the same binaries as recorded: " + String.join(", ", changed));
   }
 
   private void checkArguments() throws IOException {

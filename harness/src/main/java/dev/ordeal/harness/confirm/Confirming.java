@@ -233,6 +233,9 @@ public final class Confirming {
 
   /** Returns what the real nodes did, if it is the failure of the simulation. */
   private Optional<String> seen(TrialResult result, Performance performance) throws IOException {
+    if (rehearsal.wanted().kind().equals(Failure.CRASH)) {
+      return sameCrash(result);
+    }
     if (rehearsal.standstill().isEmpty()) {
       return Failure.of(result.violations(), result.verdict(), result.history())
           .filter(rehearsal.wanted()::isShownBy)
@@ -248,6 +251,20 @@ public final class Confirming {
     return exceptions.stream().allMatch(exception -> printed.contains(withoutNumbers(exception)))
         ? Optional.of(real.get().words() + " Its log has the same exception.")
         : Optional.empty();
+  }
+
+  /** Looks for the message of a simulated crash in the logs of the real nodes. */
+  private Optional<String> sameCrash(TrialResult result) throws IOException {
+    String[] message = rehearsal.wanted().cause().split(": ", 2);
+    for (String node : scenario.plan().nodeNames()) {
+      Path log = result.run().nodes().resolve(node).resolve(Deployment.NODE_LOG);
+      if (message.length == 2
+          && Failure.withoutNumbers(new String(Files.readAllBytes(log), UTF_8))
+              .contains(message[1])) {
+        return Optional.of("The log of " + node + " has the same crash.");
+      }
+    }
+    return Optional.empty();
   }
 
   private static String withoutNumbers(String text) {

@@ -22,6 +22,10 @@ public record ProgramDefect(String host, Kind kind, long atNanos, String sentenc
     /** A thread has neither waited nor made a system call for a minute, and still does not. */
     SPIN,
     /** An {@code assert} has failed, even if the program has caught the error. */
-    ASSERT
+    ASSERT,
+    /**
+     * A process of a Linux program has panicked or got a fatal signal, and its disk had not failed.
+     */
+    CRASH
   }
 }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Subprocesses that a program starts. None really runs, but commands that only query the host are
- * harmless and are not refused.
+ * Subprocesses that a program starts. Unless its host allows them, none really runs; but commands
+ * that only query the host are harmless and are not refused.
  */
 public final class HelperHooks {
   /**
@@ -74,6 +74,10 @@ public final class HelperHooks {
     SimulatedProcess process = Running.process();
     if (process == null) {
       return null;
+    }
+    Optional<Process> child = process.startChild(builder);
+    if (child.isPresent()) {
+      return child.get();
     }
     List<String> words = new ArrayList<>(builder.command());
     if (words.size() > 1 && nameOf(words.get(0)).equals("env")) {

@@ -29,6 +29,12 @@ final class CallTable {
     handlers.put(list(call), handler);
   }
 
+  /** Simulates a call if an argument has any of these bits; without them it is harmless. */
+  void simulateWith(Sys call, int argument, int bits, Handler handler) {
+    simulate(call, handler);
+    filter.allowWithout(call, argument, bits);
+  }
+
   /**
    * Lists calls that the real kernel runs, since they never wait, and neither show nor change the
    * real machine.

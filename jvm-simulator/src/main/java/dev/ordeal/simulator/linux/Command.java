@@ -3,9 +3,12 @@ package dev.ordeal.simulator.linux;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
 import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,10 +18,17 @@ import java.util.stream.Stream;
  * What the first process of a program runs. Nothing in it depends on the environment of this JVM.
  */
 public final class Command {
+  /** The path under which a program sees the folder of its host. */
+  public static final String HOME = "/node";
+
   private static final Map<String, String> USUAL_ENVIRONMENT =
       Map.of(
           "PATH",
           "/usr/local/bin:/usr/bin:/bin",
+          "HOME",
+          HOME,
+          "PYTHONDONTWRITEBYTECODE",
+          "1",
           "TZ",
           "UTC",
           "LANG",
@@ -30,6 +40,7 @@ public final class Command {
   private final List<String> words;
   private final Map<String, String> environment = new TreeMap<>(USUAL_ENVIRONMENT);
   private final String file;
+  private final String folder;
 
   /**
    * Finds the program of a command.
@@ -38,7 +49,14 @@ public final class Command {
    *     variables
    */
   public Command(List<String> words, Map<String, String> variables) throws FileNotFoundException {
+    this(words, variables, HOME);
+  }
+
+  /** The same for a program that starts in another folder. */
+  Command(List<String> words, Map<String, String> variables, String folder)
+      throws FileNotFoundException {
     this.words = words;
+    this.folder = folder;
     environment.putAll(variables);
     file = words.get(0).contains("/") ? words.get(0) : find(words.get(0), environment.get("PATH"));
   }
@@ -50,6 +68,11 @@ public final class Command {
         .findFirst()
         .orElseThrow(() -> new FileNotFoundException("there is no program " + name + " in " + path))
         .toString();
+  }
+
+  /** Returns all texts that may name files. */
+  Stream<String> texts() {
+    return Stream.of(words, environment.values(), List.of(folder)).flatMap(Collection::stream);
   }
 
   String name() {
@@ -64,7 +87,10 @@ public final class Command {
     Stream<String> variables =
         environment.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
     try {
+      call.process().files().setFolder(call.kernel().files().find(call, folder));
       call.process().exec(call, file, array(call, words.stream()), array(call, variables));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } catch (ErrnoException e) {
       throw new TracingException(
           file

@@ -47,7 +47,7 @@ final class DescriptorCalls {
         continue;
       }
       if (call.has(2, CLOSE_RANGE_CLOEXEC)) {
-        descriptors.put(number, descriptors.get(number), true);
+        descriptors.setClosesOnExec(number, true);
       } else {
         descriptors.remove(number);
       }
@@ -83,7 +83,7 @@ final class DescriptorCalls {
   }
 
   private long setClosesOnExec(Call call, boolean closes) {
-    call.descriptors().put(call.intArg(0), call.description(0), closes);
+    call.descriptors().setClosesOnExec(call.intArg(0), closes);
     return call.pass();
   }
 

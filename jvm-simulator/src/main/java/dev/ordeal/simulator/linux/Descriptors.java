@@ -13,6 +13,11 @@ final class Descriptors {
   private record Entry(Description description, boolean closesOnExec) {}
 
   private final Map<Integer, Entry> entries = new TreeMap<>();
+  private final LinuxProcess process;
+
+  Descriptors(LinuxProcess process) {
+    this.process = process;
+  }
 
   Optional<Description> find(int number) {
     return Optional.ofNullable(entries.get(number)).map(Entry::description);
@@ -40,14 +45,26 @@ final class Descriptors {
     description.retain();
     Entry old = entries.put(number, new Entry(description, closesOnExec));
     if (old != null) {
-      old.description.release();
+      release(old.description);
     }
   }
 
   void remove(int number) {
     Description old = get(number);
     entries.remove(number);
-    old.release();
+    release(old);
+  }
+
+  /** A process loses its locks on a file when it closes any descriptor of it. */
+  private void release(Description closed) {
+    if (closed instanceof OpenFile file) {
+      file.unlock(process);
+    }
+    closed.release();
+  }
+
+  void setClosesOnExec(int number, boolean closes) {
+    entries.put(number, new Entry(get(number), closes));
   }
 
   List<Integer> numbers() {

@@ -1,102 +1,214 @@
 package dev.ordeal.simulator.linux;
 
+import static dev.ordeal.simulator.linux.Description.O_CLOEXEC;
+import static dev.ordeal.simulator.linux.Description.O_WRONLY;
+import static dev.ordeal.simulator.linux.OpenFile.O_ACCMODE;
+import static dev.ordeal.simulator.linux.OpenFile.O_APPEND;
+import static dev.ordeal.simulator.linux.OpenFile.O_CREAT;
+import static dev.ordeal.simulator.linux.OpenFile.O_DIRECTORY;
+import static dev.ordeal.simulator.linux.OpenFile.O_EXCL;
+import static dev.ordeal.simulator.linux.OpenFile.O_NOFOLLOW;
+import static dev.ordeal.simulator.linux.OpenFile.O_PATH;
+import static dev.ordeal.simulator.linux.OpenFile.O_TRUNC;
+import static dev.ordeal.simulator.linux.PathArgument.at;
+import static dev.ordeal.simulator.linux.PathArgument.plain;
+
+import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.LongSupplier;
 
-/** Calls on files and paths, which the real kernel runs. */
+/** Calls that open files, and those on their contents. */
 final class FileCalls {
-  private final Kernel kernel;
+  private static final int O_TMPFILE = 0x400000;
 
-  FileCalls(Kernel kernel) {
-    this.kernel = kernel;
+  /** The other flags have their effect in the simulation. */
+  private static final int REAL_FLAGS =
+      O_ACCMODE | O_CREAT | O_TRUNC | O_APPEND | O_PATH | O_CLOEXEC;
+
+  private static final int F_DUPFD = 0;
+  private static final int F_DUPFD_CLOEXEC = 1030;
+
+  private final HostFiles files;
+  private final PathResolver paths;
+  private final FileChanges changes;
+
+  FileCalls(HostFiles files, PathResolver paths, FileChanges changes) {
+    this.files = files;
+    this.paths = paths;
+    this.changes = changes;
   }
 
   void register(CallTable table) {
-    table.simulate(Sys.OPEN, call -> open(call, 0));
-    table.simulate(Sys.OPENAT, call -> open(call, 1));
-    table.harmless(
-        Sys.MMAP,
-        Sys.MUNMAP,
-        Sys.MPROTECT,
-        Sys.MREMAP,
-        Sys.MADVISE,
-        Sys.PREAD64,
-        Sys.PREADV,
-        Sys.PWRITE64,
-        Sys.PWRITEV,
-        Sys.LSEEK,
-        Sys.UMASK,
-        Sys.FCHMOD,
-        Sys.FCHDIR,
-        Sys.FLOCK,
-        Sys.STAT,
-        Sys.LSTAT,
-        Sys.FSTAT,
-        Sys.NEWFSTATAT,
-        Sys.STATFS,
-        Sys.FSTATFS,
+    table.simulate(Sys.OPEN, call -> open(call, plain(call, 0), call.intArg(1), call.intArg(2)));
+    table.simulate(Sys.OPENAT, call -> open(call, at(call, 0), call.intArg(2), call.intArg(3)));
+    table.simulate(
+        Sys.CREAT,
+        call -> open(call, plain(call, 0), O_CREAT | O_TRUNC | O_WRONLY, call.intArg(1)));
+    table.simulate(Sys.PREAD64, call -> seekable(call).readAt(call, IoVector.single(call)));
+    table.simulate(Sys.PREADV, call -> seekable(call).readAt(call, IoVector.several(call)));
+    table.simulate(
+        Sys.PWRITE64, call -> seekable(call).writeAt(call, IoVector.single(call), call.arg(3)));
+    table.simulate(
+        Sys.PWRITEV, call -> seekable(call).writeAt(call, IoVector.several(call), call.arg(3)));
+    table.simulate(Sys.LSEEK, call -> seekable(call).seek(call, call.arg(1), call.intArg(2)));
+    table.simulate(
         Sys.GETDENTS64,
-        Sys.GETCWD,
-        Sys.ACCESS,
-        Sys.FACCESSAT,
-        Sys.FACCESSAT2,
-        Sys.CHDIR,
-        Sys.MKDIR,
-        Sys.MKDIRAT,
-        Sys.READLINK,
-        Sys.READLINKAT,
-        Sys.CHMOD,
-        Sys.FCHMODAT,
-        Sys.FTRUNCATE,
+        call -> call.description(0, OpenFolder.class, Errno.ENOTDIR).list(call, files, paths));
+    table.simulate(Sys.TRUNCATE, this::truncate);
+    table.simulate(Sys.FTRUNCATE, this::truncate);
+    table.simulate(
         Sys.FALLOCATE,
-        Sys.UNLINK,
-        Sys.UNLINKAT,
-        Sys.RMDIR,
-        Sys.RENAME,
-        Sys.RENAMEAT,
-        Sys.LINK);
-    table.ignore(Sys.FSYNC, Sys.FDATASYNC, Sys.MSYNC, Sys.FADVISE64, Sys.SYNC_FILE_RANGE);
-    table.fail(Errno.ENOSYS, Sys.STATX, Sys.SENDFILE, Sys.SPLICE, Sys.COPY_FILE_RANGE);
+        call -> regular(call).allocate(call, call.intArg(1), call.arg(2), call.arg(3)));
+    table.simulate(Sys.FSYNC, this::force);
+    table.simulate(Sys.FDATASYNC, this::force);
+    table.simulate(Sys.SYNC, FileCalls::forceAll);
+    table.simulate(Sys.SYNCFS, FileCalls::forceAll);
+    table.simulate(Sys.FLOCK, LockCalls::flock);
+    table.ignore(Sys.FADVISE64, Sys.READAHEAD, Sys.SYNC_FILE_RANGE);
+    table.fail(
+        Errno.ENOSYS, Sys.OPENAT2, Sys.PREADV2, Sys.PWRITEV2, Sys.SPLICE, Sys.COPY_FILE_RANGE);
+    table.simulate(
+        Sys.SENDFILE,
+        call -> call.kernel().refuse("the system call sendfile", Errno.EINVAL).result());
   }
 
-  /** Returns the path that the real {@code execve} gets for the one that a program has named. */
-  String executable(Call call, String path) {
-    return path;
+  private static OpenFile seekable(Call call) {
+    return call.description(0, OpenFile.class, Errno.ESPIPE);
   }
 
-  /** Creates the file that stands for a Unix domain socket, or fails with EADDRINUSE. */
-  void createSocketFile(Call call, String path) {}
+  private static RegularFile regular(Call call) {
+    return call.description(0, RegularFile.class, Errno.EINVAL);
+  }
 
-  /** Called when all processes are gone, before a power failure takes effect. */
-  void programEnded() {}
+  private static boolean has(int flags, int wanted) {
+    return (flags & wanted) == wanted;
+  }
 
-  private long open(Call call, int pathIndex) {
-    String path = call.memory().readText(call.arg(pathIndex));
-    if (path.startsWith("/proc/") || path.startsWith("/sys/")) {
-      throw Errno.ENOENT.error();
+  private long open(Call call, PathArgument path, int given, int permissions) throws IOException {
+    int flags =
+        has(given, O_PATH) ? given & (O_PATH | O_CLOEXEC | O_DIRECTORY | O_NOFOLLOW) : given;
+    if (has(flags, O_TMPFILE)) {
+      throw Errno.EOPNOTSUPP.error();
     }
-    int number = (int) Errno.check(call.run());
+    boolean follows = !has(flags, O_NOFOLLOW) && !has(flags, O_CREAT | O_EXCL);
+    Location found = paths.resolve(call, path, follows);
+    Optional<Integer> descriptor = GeneratedFiles.descriptor(found.seen());
+    if (descriptor.isPresent()) {
+      return openAgain(call, descriptor.get(), has(flags, O_CLOEXEC));
+    }
+    FileEvent event =
+        found.inode().isEmpty()
+            ? FileEvent.before(ProgramEvent.Kind.CREATE, found.real(), has(flags, O_CREAT))
+            : FileEvent.before(
+                ProgramEvent.Kind.TRUNCATE,
+                found.real(),
+                has(flags, O_TRUNC) && found.existing().size > 0);
+    Location name = event.happens() ? paths.resolve(call, path, follows) : found;
+    int number = (int) openReally(call, name, flags, permissions);
     call.descriptors()
         .put(
             number,
-            new Description() {
-              @Override
-              long read(Call reading, IoVector into) {
-                return path.equals("/dev/urandom")
-                    ? into.scatter(kernel.randomBytes(into.length()))
-                    : reading.pass();
-              }
-
-              @Override
-              long write(Call writing, IoVector from) {
-                return writing.pass();
-              }
-
-              @Override
-              long control(Call control) {
-                return control.pass();
-              }
-            },
-            call.has(pathIndex + 1, Description.O_CLOEXEC));
+            describe(call.kernel(), files.find(name.real()).orElseThrow(), flags),
+            has(flags, O_CLOEXEC));
+    event.after();
     return number;
+  }
+
+  private long openReally(Call call, Location name, int flags, int permissions) throws IOException {
+    int mode = Inode.S_IFREG | call.process().files().masked(permissions);
+    int realFlags = (flags & REAL_FLAGS & ~(name.inode().isPresent() ? O_CREAT : 0)) | O_NOFOLLOW;
+    LongSupplier real =
+        () ->
+            call.run(
+                Sys.OPEN, call.scratch(name.real().text()), realFlags, Inode.realPermissions(mode));
+    if (has(flags, O_CREAT) && (name.inode().isEmpty() || has(flags, O_EXCL))) {
+      return changes.create(name, mode, real);
+    }
+    Inode file = name.existing();
+    if (has(flags, O_DIRECTORY) && !file.isFolder()) {
+      throw Errno.ENOTDIR.error();
+    }
+    if (!has(flags, O_PATH) && !Device.NAMES.contains(name.seen())) {
+      checkAccess(file, flags);
+    }
+    if (file.isRegular()
+        && (name.seen().endsWith(".so") || name.seen().contains(".so."))
+        && !name.seen().startsWith("/etc/")) {
+      files.addBinary(name.real());
+    }
+    return file.isRegular() && has(flags, O_TRUNC)
+        ? changes.resize(file, 0, real)
+        : Errno.check(real.getAsLong());
+  }
+
+  private void checkAccess(Inode file, int flags) {
+    if (!file.isRegular() && !file.isFolder()) {
+      throw (file.isLink() ? Errno.ELOOP : Errno.ENXIO).error();
+    }
+    if (file.isFolder() && (flags & (O_ACCMODE | O_TRUNC | O_CREAT)) != 0) {
+      throw Errno.EISDIR.error();
+    }
+    if ((flags & (O_ACCMODE | O_TRUNC)) != 0) {
+      changes.requireWritable(file.name);
+      file.require(Inode.OWNER_WRITES);
+    }
+    if ((flags & O_ACCMODE) != O_WRONLY) {
+      file.require(Inode.OWNER_READS);
+    }
+  }
+
+  private OpenFile describe(Kernel kernel, Inode file, int flags) {
+    return switch (file.type()) {
+      case Inode.S_IFDIR -> new OpenFolder(kernel, file, flags);
+      case Inode.S_IFCHR -> new Device(kernel, file, flags);
+      default -> new RegularFile(kernel, changes, file, flags);
+    };
+  }
+
+  /** Opens a pipe or the console by a path such as {@code /dev/stderr}. */
+  private static long openAgain(Call call, int old, boolean closesOnExec) {
+    Description description = call.descriptors().find(old).orElseThrow(Errno.ENOENT::error);
+    int number =
+        (int) Errno.check(call.run(Sys.FCNTL, old, closesOnExec ? F_DUPFD_CLOEXEC : F_DUPFD, 0));
+    call.descriptors().put(number, description, closesOnExec);
+    return number;
+  }
+
+  private long truncate(Call call) throws IOException {
+    Inode before = toTruncate(call);
+    FileEvent event =
+        FileEvent.before(ProgramEvent.Kind.TRUNCATE, before.name, call.arg(1) < before.size);
+    Inode file = toTruncate(call);
+    if (call.sys() == Sys.TRUNCATE) {
+      call.setArg(0, call.scratch(file.name.text()));
+    }
+    changes.resize(file, call.arg(1), call::run);
+    event.after();
+    return 0;
+  }
+
+  private Inode toTruncate(Call call) throws IOException {
+    if (call.sys() == Sys.FTRUNCATE) {
+      return regular(call).inode;
+    }
+    Location name = paths.target(call, plain(call, 0));
+    checkAccess(name.existing(), O_WRONLY);
+    return name.existing();
+  }
+
+  private long force(Call call) throws IOException {
+    changes.force(
+        call.description(0, OpenFile.class, Errno.EINVAL).inode,
+        0,
+        Long.MAX_VALUE,
+        call.sys() == Sys.FSYNC);
+    return 0;
+  }
+
+  private static long forceAll(Call call) throws IOException {
+    Unsimulated.run(call.kernel().disk()::sync);
+    return 0;
   }
 }

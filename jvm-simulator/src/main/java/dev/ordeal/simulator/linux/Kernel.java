@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
@@ -8,6 +9,7 @@ import dev.ordeal.simulator.process.HostDisk;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.Draw;
 import dev.ordeal.simulator.thread.ThreadLoop;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,14 +27,15 @@ public final class Kernel {
 
   private final ThreadLoop loop;
   private final SimulatedProcess owner;
+  private final Command command;
   private final IntConsumer whenEnded;
   private final SplittableRandom random;
   private final Clocks clocks;
   private final ProgramOutput output;
   private final int processors;
   private final CallTable table = new CallTable();
-  private final FileCalls files;
   private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
+  private final FileSystem files;
 
   /** Those that run, and those that their parents have not waited for yet. */
   private final List<LinuxProcess> processes = new ArrayList<>();
@@ -49,7 +52,14 @@ public final class Kernel {
    *
    * @param whenEnded told the exit code if the first process ends by itself
    */
-  public Kernel(ThreadLoop loop, SimulatedProcess owner, IntConsumer whenEnded) {
+  public Kernel(
+      ThreadLoop loop,
+      SimulatedProcess owner,
+      HostFiles hostFiles,
+      Command command,
+      IntConsumer whenEnded)
+      throws IOException {
+    this.command = command;
     this.whenEnded = whenEnded;
     this.loop = loop;
     this.owner = owner;
@@ -58,7 +68,7 @@ public final class Kernel {
     output = new ProgramOutput(owner.out());
     // A second processor lets goroutines interleave, but idle ones then cost more.
     processors = random.nextInt(3) == 0 ? 2 : 1;
-    files = new FileCalls(this);
+    files = new FileSystem(this, hostFiles, command);
     files.register(table);
     new DescriptorCalls().register(table);
     new PollCalls().register(table);
@@ -73,22 +83,22 @@ public final class Kernel {
   }
 
   /** Starts the first process with the next steps. It prints to the owner's output. */
-  public void start(Command command) {
-    start(command, Collections.nCopies(3, new Console(this)));
+  public void start() {
+    start(Collections.nCopies(3, new Console(this)));
   }
 
   /** The same, with these descriptors 0, 1 and 2. */
-  void start(Command command, List<Description> streams) {
+  void start(List<Description> streams) {
     startThread(
         command.name(),
         () -> {
           if (!closed) {
-            new TaskRunner(launch(command, streams)).run();
+            new TaskRunner(launch(streams)).run();
           }
         });
   }
 
-  private Task launch(Command command, List<Description> streams) {
+  private Task launch(List<Description> streams) {
     Tracing.watchdog();
     Tracing.spawner().confine();
     confined = true;
@@ -152,7 +162,7 @@ public final class Kernel {
     return table;
   }
 
-  FileCalls files() {
+  FileSystem files() {
     return files;
   }
 
@@ -215,9 +225,23 @@ public final class Kernel {
     } else if (first && status.shellCode() != 0 && failure == null) {
       failure = output.lastWords().orElse(null);
     }
+    if (status.isCrash()) {
+      crashed(failure);
+    } else {
+      output.panic(status).ifPresent(line -> crashed(process.name() + " ended with: " + line));
+    }
     if (first) {
       close();
       whenEnded.accept(status.shellCode());
+    }
+  }
+
+  /** To abort is a proper answer to an error of the disk. */
+  private void crashed(String how) {
+    if (owner.failedAssert().isEmpty() && !files.hasFailed()) {
+      owner.setFailedAssert(
+          new ProgramDefect(
+              owner.toString(), ProgramDefect.Kind.CRASH, loop.now(), "on " + owner + ", " + how));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.linux;
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,8 @@ final class LinuxProcess {
   private final Kernel kernel;
   private final int id;
   private final int realId;
-  private final Descriptors descriptors = new Descriptors();
+  private final Descriptors descriptors = new Descriptors(this);
+  private final ProcessFiles files = new ProcessFiles();
   private final ProcessSignals signals = new ProcessSignals(this);
   private final List<Task> tasks = new ArrayList<>();
   private final List<Runnable> atExit = new ArrayList<>();
@@ -41,6 +43,7 @@ final class LinuxProcess {
     child.group = group;
     child.session = session;
     child.descriptors.inherit(descriptors);
+    child.files.inherit(files);
     child.signals.inherit(signals);
     return child;
   }
@@ -77,6 +80,10 @@ final class LinuxProcess {
 
   Descriptors descriptors() {
     return descriptors;
+  }
+
+  ProcessFiles files() {
+    return files;
   }
 
   ProcessSignals signals() {
@@ -143,10 +150,11 @@ final class LinuxProcess {
   }
 
   /** Replaces its program, or fails as execve(2) does. */
-  void exec(Call call, String path, long arguments, long environment) {
+  void exec(Call call, String path, long arguments, long environment) throws IOException {
+    Executable program = kernel.files().executable(call, path, arguments);
     Tracee tracee = call.task().tracee();
     Errno.check(
-        tracee.exec(call.scratch(kernel.files().executable(call, path)), arguments, environment));
+        tracee.exec(call.scratch(program.file().name.text()), program.arguments(), environment));
     AuxiliaryVector vector =
         new AuxiliaryVector(tracee.ptrace(), tracee.id(), tracee.registers().get(Registers.STACK));
     vector.replaceVdso();
@@ -157,6 +165,7 @@ final class LinuxProcess {
     name = Command.nameOf(path);
     hasExecuted = true;
     descriptors.closeForExec();
+    files.executed(program.file());
     signals.forgetHandlers();
     kernel.wakeReady();
   }

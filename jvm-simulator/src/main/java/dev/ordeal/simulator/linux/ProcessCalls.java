@@ -5,6 +5,7 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -110,7 +111,7 @@ final class ProcessCalls {
     return id;
   }
 
-  private long exec(Call call) {
+  private long exec(Call call) throws IOException {
     call.process().exec(call, call.memory().readText(call.arg(0)), call.arg(1), call.arg(2));
     Thread.currentThread().setName(call.process().name());
     return 0;

@@ -28,6 +28,8 @@ final class ProgramOutput {
   private static final List<String> FATAL_ERRORS =
       List.of("FATAL", "Fatal", "\"fatal\"", "[FTL]", " C | ");
 
+  private static final int GO_PANIC = 2;
+  private static final int RUST_PANIC = 101;
   private static final int RECENT_LINES = 5;
   private static final int LONGEST_MESSAGE = 400;
 
@@ -74,6 +76,18 @@ final class ProgramOutput {
   /** Returns the line that reported the last crash. */
   Optional<String> crash() {
     return Optional.ofNullable(crash).map(ProgramOutput::shortened);
+  }
+
+  /** Returns that line if a process has exited as after a panic of Go or Rust. */
+  Optional<String> panic(ExitStatus status) {
+    return crash()
+        .filter(
+            line ->
+                switch (status.shellCode()) {
+                  case GO_PANIC -> line.startsWith("panic: ") || line.startsWith("fatal error: ");
+                  case RUST_PANIC -> line.contains(" panicked at ");
+                  default -> false;
+                });
   }
 
   /** Returns the line that best explains an exit with an error. */

@@ -1,6 +1,8 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.process.DiskAction;
 import dev.ordeal.simulator.thread.CurrentLoop;
+import java.io.IOException;
 
 /** Lets a simulated thread use the JDK's real files and threads, without events or faults. */
 final class Unsimulated {
@@ -18,5 +20,13 @@ final class Unsimulated {
     } finally {
       CurrentLoop.endForJvm();
     }
+  }
+
+  static void run(DiskAction work) throws IOException {
+    get(
+        () -> {
+          work.run();
+          return null;
+        });
   }
 }

@@ -163,14 +163,22 @@ public final class HostDisk {
 
   /** Forces data or a folder's names, which takes virtual time. Call it in a simulated thread. */
   public void force(ForceRequest request) throws IOException {
+    if (!tryForce(request)) {
+      throw new IOException("Input/output error");
+    }
+  }
+
+  /** The same, but it returns false if the simulated device fails. */
+  public boolean tryForce(ForceRequest request) throws IOException {
     String name = String.valueOf(request.name().getFileName());
     Events.before(ProgramEvent.Kind.FSYNC, name);
     Optional<DiskFile> file =
         remembers ? files.opened(request.key(), request.name()) : Optional.empty();
     if (!(file.isPresent() ? forceData(file.get(), request) : forceNames(request.name()))) {
-      throw new IOException("Input/output error");
+      return false;
     }
     Events.after(ProgramEvent.Kind.FSYNC, name);
+    return true;
   }
 
   private boolean forceData(DiskFile file, ForceRequest request) throws IOException {

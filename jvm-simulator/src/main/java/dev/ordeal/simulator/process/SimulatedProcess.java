@@ -69,6 +69,14 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private boolean exiting;
   private boolean mainFailed;
   private boolean endsWithoutThreads = true;
+  private Optional<ChildStarter> childStarter = Optional.empty();
+  private final List<Process> children = new ArrayList<>();
+
+  /** Starts other programs for a process. */
+  public interface ChildStarter {
+    /** Starts one. */
+    Process start(ProcessBuilder builder) throws IOException;
+  }
 
   /**
    * Creates a process without threads.
@@ -294,7 +302,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     assertions = newAssertions;
   }
 
-  /** Returns the first {@code assert} that has failed. */
+  /** Returns the first {@code assert} that has failed, or the first crash of a Linux program. */
   public Optional<ProgramDefect> failedAssert() {
     return Optional.ofNullable(failedAssert);
   }
@@ -312,6 +320,22 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Hides an object from the garbage collector until the process ends. */
   public void keepAlive(Object object) {
     keptAlive.add(object);
+  }
+
+  /** Lets it start other programs, which end with it. */
+  public void setChildStarter(ChildStarter starter) {
+    childStarter = Optional.of(starter);
+  }
+
+  /** Starts another program; empty if it may not. */
+  public Optional<Process> startChild(ProcessBuilder builder) throws IOException {
+    if (childStarter.isEmpty()) {
+      return Optional.empty();
+    }
+    Process child = childStarter.get().start(builder);
+    children.removeIf(each -> !each.isAlive());
+    children.add(child);
+    return Optional.of(child);
   }
 
   /** Remembers a file lock, which ends with the process. */
@@ -423,6 +447,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   }
 
   private void release() {
+    children.forEach(Process::destroy);
     for (FileLock lock : locks) {
       try {
         if (lock.acquiredBy().isOpen()) {

@@ -25,6 +25,9 @@ import java.util.Set;
  *     exception; may be empty
  */
 public record Failure(String kind, String words, String cause) {
+  /** The kind for a panic or a fatal signal of a Linux program. */
+  public static final String CRASH = "crash";
+
   private static final String CLIENTS = "nonlinearizable-";
 
   /** The kind for workloads that are not about linearizability. */
@@ -41,7 +44,7 @@ public record Failure(String kind, String words, String cause) {
 
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
-      List.of(Standstill.CANNOT_START, "assert", "deadlock", "spin");
+      List.of(Standstill.CANNOT_START, "assert", "deadlock", "spin", CRASH);
 
   /** Creates a failure that only its kind tells from others. */
   public Failure(String kind, String words) {

@@ -1,7 +1,9 @@
 package dev.ordeal.simulator.linux.ptrace;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /** Says which system calls need no tracer. All others stop the thread; see seccomp(2). */
@@ -10,11 +12,13 @@ public final class SeccompFilter {
 
   private static final int LOAD = 0x20;
   private static final int JUMP_IF_EQUAL = 0x15;
+  private static final int JUMP_IF_ANY_BIT = 0x45;
   private static final int RETURN = 0x06;
   private static final int NUMBER = 0;
   private static final int ARCHITECTURE = 4;
   private static final int ADDRESS_LOW = 8;
   private static final int ADDRESS_HIGH = 12;
+  private static final int ARGUMENTS = 16;
   private static final int X86_64 = 0xc000_003e;
   private static final int TRAP = 0x0003_0000;
   private static final int ERRNO = 0x0005_0000;
@@ -22,6 +26,15 @@ public final class SeccompFilter {
   private static final int ALLOW = 0x7fff_0000;
 
   private final Map<Sys, Integer> actions = new EnumMap<>(Sys.class);
+
+  private final List<Condition> conditions = new ArrayList<>();
+
+  private record Condition(Sys call, int argument, int bits) {}
+
+  /** Lets the kernel run a call, unless an argument has any of these bits. */
+  public void allowWithout(Sys call, int argument, int bits) {
+    conditions.add(new Condition(call, argument, bits));
+  }
 
   /** Lets the kernel run a call. */
   public void allow(Sys call) {
@@ -46,6 +59,13 @@ public final class SeccompFilter {
     add(code, JUMP_IF_EQUAL, (int) afterOwnCall, 0, 1);
     add(code, RETURN, ALLOW, 0, 0);
     add(code, LOAD, NUMBER, 0, 0);
+    for (Condition each : conditions) {
+      add(code, JUMP_IF_EQUAL, each.call.number(), 0, 4);
+      add(code, LOAD, ARGUMENTS + each.argument * Long.BYTES, 0, 0);
+      add(code, JUMP_IF_ANY_BIT, each.bits, 0, 1);
+      add(code, RETURN, TRACE, 0, 0);
+      add(code, RETURN, ALLOW, 0, 0);
+    }
     actions.forEach(
         (call, action) -> {
           add(code, JUMP_IF_EQUAL, call.number(), 0, 1);

@@ -61,8 +61,7 @@ record JavaCommand(
    * Takes a node's command apart; its files need not be written yet.
    *
    * @param home the node's folder, where relative paths begin
-   * @throws IllegalArgumentException with one line, if it starts no Java program or has an option
-   *     that cannot be simulated
+   * @throws IllegalArgumentException with one line, if it has an option that cannot be simulated
    */
   static JavaCommand parse(Launch launch, Path home) {
     Deque<String> rest = words(launch);
@@ -101,15 +100,14 @@ record JavaCommand(
     throw new IllegalArgumentException("its command names no main class: " + launch.command());
   }
 
+  static boolean isJava(Launch launch) {
+    return List.of("java", "java.exe")
+        .contains(String.valueOf(Path.of(launch.command().get(0)).getFileName()));
+  }
+
   /** Returns what follows {@code java}, behind the options from the environment. */
   private static Deque<String> words(Launch launch) {
-    Path program = Path.of(launch.command().get(0)).getFileName();
-    if (!program.toString().equals("java") && !program.toString().equals("java.exe")) {
-      throw new IllegalArgumentException(
-          "its nodes are started by "
-              + program
-              + ", but only Java programs can be simulated: use --on local or --on docker");
-    }
+
     Deque<String> words = new ArrayDeque<>();
     for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
       words.addAll(ArgumentFile.words(launch.environment().getOrDefault(variable, "")));

@@ -14,6 +14,7 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.ProgramPath;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.file.TargetFile;
@@ -41,7 +42,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A simulated cluster of Java programs, from its launch until it is closed. */
+/** A simulated cluster of Java and Linux programs, from its launch until it is closed. */
 public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeFiles {
   /** A JVM runs one simulation at a time, so other trials wait. */
   private static final Semaphore TURN = new Semaphore(1);
@@ -100,6 +101,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         fresh = roles;
       } else {
         clientHost.start(System.out, variables);
+        TargetFile.clientProgram(target)
+            .map(program -> Map.of(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program))))
+            .ifPresent(clientHost::allowChildren);
         this.testBed = Optional.empty();
         List<Path> libraries = simulation.outside(() -> TargetFile.libraries(target));
         fresh = clientHost.load(() -> FreshTarget.of(target, libraries));
@@ -131,13 +135,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     for (String node : nodes) {
       Path home = directory.nodeDirectory(node);
       SimulatedView view = new SimulatedView(node, addresses, target.ports(), home);
-      Launch launch = simulation.outside(() -> NodeLaunch.of(target, view));
-      directory.makeNode(node, launch.files());
-      Host host = hosts.get(node);
-      JavaCommand command = JavaCommand.parse(launch, home);
-      host.setAssertions(world.assertions(command));
+      NodeCommand command =
+          simulation.outside(
+              () -> NodeCommand.of(target, view, NodeLaunch.of(target, view), world));
+      directory.makeNode(node, command.launch().files());
       List<Port> ports = RoleTarget.clientPorts(target, node);
-      machines.put(node, new JvmMachine(loop, host, launch, command, home, ports, clients));
+      machines.put(node, new JvmMachine(loop, hosts.get(node), command, home, ports, clients));
     }
     nodes.forEach(node -> machines.get(node).start());
   }
@@ -189,6 +192,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     if (lacking.isPresent()) {
       throw EnvironmentException.refusal(lacking.get());
     }
+    if (TargetFile.clientProgram(target).isPresent()) {
+      LinuxCommand.checkMachine(target);
+    }
     Map<String, String> address = new LinkedHashMap<>();
     if (!(target instanceof StartsItsNodes)) {
       target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));
@@ -202,15 +208,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       throws EnvironmentException {
     Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
     String cannot = "target " + target.name() + " cannot be simulated: ";
+    SimulatedView view = new SimulatedView(node, address, target.ports(), nowhere);
     Launch launch;
     try {
-      launch = target.launch(new SimulatedView(node, address, target.ports(), nowhere));
+      launch = target.launch(view);
     } catch (RuntimeException e) {
       throw NodeLaunch.missingArtifact(target, e)
           .orElse(new EnvironmentException(cannot + e.getMessage(), e));
     }
     try {
-      JavaCommand.parse(launch, nowhere);
+      NodeCommand.of(target, view, launch, ProgramWorld.DEFAULT);
     } catch (RuntimeException e) {
       throw EnvironmentException.refusal(cannot + e.getMessage(), e);
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.machine.Machine;
@@ -8,7 +9,6 @@ import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.simulator.Host;
-import dev.ordeal.simulator.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ final class JvmMachine implements Machine {
   private final Path directory;
   private final List<Port> clientPorts;
   private final ClientHost clients;
-  private final Program program;
+  private final NodeCommand command;
   private final List<String> endings = new ArrayList<>();
 
   /** A log of process starts and unprompted exits, which the history does not record. */
@@ -55,26 +55,18 @@ final class JvmMachine implements Machine {
   JvmMachine(
       SimulationLoop loop,
       Host host,
-      Launch launch,
-      JavaCommand command,
+      NodeCommand command,
       Path directory,
       List<Port> clientPorts,
       ClientHost clients) {
     this.loop = loop;
     this.host = host;
-    this.launch = launch;
+    this.launch = command.launch();
     this.directory = directory;
     this.clientPorts = clientPorts;
     this.clients = clients;
-    host.setOptions(command.options());
-    this.program =
-        new Program(
-            command.classPath(),
-            command.mainClass(),
-            command.arguments(),
-            command.properties(),
-            launch.environment(SdkAssertions.VARIABLE, assertions().toString()).environment(),
-            log());
+    this.command = command;
+    command.prepare(host);
   }
 
   private Path log() {
@@ -203,7 +195,7 @@ final class JvmMachine implements Machine {
       if (number == 1 || host.isPoweredOff()) {
         host.disk().sync();
       }
-      host.start(program, code -> ended(number, code));
+      command.start(host, log(), code -> ended(number, code));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start node " + name(), e);
     }
@@ -251,7 +243,7 @@ final class JvmMachine implements Machine {
   private void keepLogFiles() {
     try {
       for (String file : launch.logFiles()) {
-        host.disk().writeThrough(directory.resolve(file));
+        host.disk().writeThrough(command.realFile(file));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the logs of " + name(), e);
@@ -337,7 +329,7 @@ final class JvmMachine implements Machine {
   /** Returns the node's logs; some may not exist. */
   List<Path> logs() {
     List<Path> logs = new ArrayList<>(List.of(log()));
-    launch.logFiles().forEach(file -> logs.add(directory.resolve(file)));
+    launch.logFiles().forEach(file -> logs.add(command.realFile(file)));
     return logs;
   }
 
@@ -350,6 +342,7 @@ final class JvmMachine implements Machine {
     }
     DeletedData.append(name(), erased, to.resolve(Deployment.NODE_LOG));
     Files.writeString(to.resolve("process.log"), lives);
+    BinaryHashes.write(host.binaries(), to);
     Files.writeString(to.resolve(THREADS), host.threadDump());
   }
 

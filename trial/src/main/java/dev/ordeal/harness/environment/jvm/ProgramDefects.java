@@ -8,7 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** What has gone wrong within simulated nodes, as violations of invariants of any Java program. */
+/** What has gone wrong within simulated nodes, as violations of invariants of any program. */
 final class ProgramDefects {
   private ProgramDefects() {}
 
@@ -31,6 +31,7 @@ final class ProgramDefects {
     return switch (defect.kind()) {
       case DEADLOCK -> new Violation("deadlock", "No threads wait for each other.", observed);
       case SPIN -> new Violation("spin", "No thread spins without end.", observed);
+      case CRASH -> new Violation("crash", "No process panics or gets a fatal signal.", observed);
       case ASSERT -> new Violation("assert", "No assert of the program fails.", observed);
     };
   }

@@ -22,6 +22,8 @@ import java.util.function.Supplier;
  * The clients that a file describes itself, instead of using a built-in target's.
  *
  * @param unusable returns why the clients cannot be created, such as a missing driver
+ * @param libraries returns the jars that they load
+ * @param program what each of them starts
  */
 record OwnClients(
     int port,
@@ -29,7 +31,8 @@ record OwnClients(
     boolean storesAnyValue,
     Function<ClientView, Client> clients,
     Supplier<Optional<String>> unusable,
-    Supplier<List<Path>> libraries)
+    Supplier<List<Path>> libraries,
+    Optional<String> program)
     implements Target {
   static final String PORT = "client";
 

@@ -66,6 +66,13 @@ public final class TargetFile {
         : Optional.empty();
   }
 
+  /** Returns the program that a file names as its client. */
+  public static Optional<String> clientProgram(Target target) {
+    return target instanceof FileTarget file && file.clients() instanceof OwnClients own
+        ? own.program()
+        : Optional.empty();
+  }
+
   /** Returns the jars that a file names for its clients, and downloads them if need be. */
   public static List<Path> libraries(Target target) {
     return target instanceof FileTarget file && file.clients() instanceof OwnClients own
@@ -154,7 +161,8 @@ public final class TargetFile {
           !numbers,
           view -> new HttpStoreClient(api, numbers, view.address(OwnClients.PORT)),
           Optional::empty,
-          List::of);
+          List::of,
+          Optional.empty());
     }
     if (file.optional("sql").isPresent()) {
       SqlApi api = SqlApi.read(file.required("sql"), folder);
@@ -164,7 +172,8 @@ public final class TargetFile {
           !numbers,
           view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT)),
           api.driver()::refusal,
-          api.driver()::jars);
+          api.driver()::jars,
+          Optional.empty());
     }
     ClientProgram program = ClientProgram.read(file.required("program"), folder);
     return new OwnClients(
@@ -173,6 +182,7 @@ public final class TargetFile {
         !numbers,
         view -> new ProgramClient(program.process(view)),
         program::refusal,
-        List::of);
+        List::of,
+        Optional.of(program.beside().words().get(0).scalar()));
   }
 }

@@ -72,8 +72,7 @@ class JavaCommandTests {
 
   @Test
   void what_cannot_be_simulated_is_named() {
-    assertThatThrownBy(() -> parse("/usr/sbin/etcd --name n1"))
-        .hasMessageContaining("started by etcd, but only Java programs can be simulated");
+
     assertThatThrownBy(() -> parse("java -p modules -m main"))
         .hasMessageContaining("java with -p, which cannot be simulated");
     assertThatThrownBy(() -> parse("java @missing Main")).hasMessageContaining("/nodes/n1/missing");

@@ -1,0 +1,189 @@
+package dev.ordeal.simulator.linux;
+
+import static dev.ordeal.simulator.linux.PathArgument.AT_EMPTY_PATH;
+import static dev.ordeal.simulator.linux.PathArgument.AT_FDCWD;
+import static dev.ordeal.simulator.linux.PathArgument.AT_SYMLINK_NOFOLLOW;
+import static dev.ordeal.simulator.linux.PathArgument.at;
+import static dev.ordeal.simulator.linux.PathArgument.plain;
+
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.stream.IntStream;
+
+/** Calls that read or set what stat(2) shows. None shows the real file system. */
+final class AttributeCalls {
+  private static final int STAT_BYTES = 144;
+  private static final int STATFS_BYTES = 120;
+  private static final int TIME_BYTES = 16;
+  private static final int TIME_STAMPS = 3;
+  private static final int SECTOR_BYTES = 512;
+  private static final long DEVICE = 1;
+  private static final long EXT4_MAGIC = 0xef53;
+  private static final long BLOCKS = 1 << 28;
+  private static final long INODES = 1 << 20;
+  private static final long NAME_MAX = 255;
+  private static final long NANOS = 1_000_000_000;
+  private static final long UTIME_NOW = (1 << 30) - 1;
+  private static final long UTIME_OMIT = (1 << 30) - 2;
+  private static final int UNCHANGED_ID = -1;
+  private static final int W_OK = 2;
+
+  /** Turns the mode of access(2) into the owner's permissions. */
+  private static final int OWNER_SHIFT = 6;
+
+  private final HostFiles files;
+  private final PathResolver paths;
+  private final FileChanges changes;
+
+  AttributeCalls(HostFiles files, PathResolver paths, FileChanges changes) {
+    this.files = files;
+    this.paths = paths;
+    this.changes = changes;
+  }
+
+  void register(CallTable table) {
+    table.simulate(Sys.STAT, call -> stat(call, named(call, 0), call.arg(1)));
+    table.simulate(Sys.LSTAT, call -> stat(call, named(call, AT_SYMLINK_NOFOLLOW), call.arg(1)));
+    table.simulate(Sys.FSTAT, call -> stat(call, opened(call), call.arg(1)));
+    table.simulate(Sys.NEWFSTATAT, call -> stat(call, namedAt(call, call.intArg(3)), call.arg(2)));
+    table.simulate(Sys.STATFS, call -> space(call, named(call, 0)));
+    table.simulate(Sys.FSTATFS, call -> space(call, opened(call)));
+    table.simulate(Sys.ACCESS, call -> access(named(call, 0), call.intArg(1)));
+    table.simulate(Sys.FACCESSAT, call -> access(namedAt(call, 0), call.intArg(2)));
+    table.simulate(Sys.FACCESSAT2, call -> access(namedAt(call, call.intArg(3)), call.intArg(2)));
+    table.simulate(Sys.CHMOD, call -> setMode(call, named(call, 0), call.intArg(1)));
+    table.simulate(Sys.FCHMOD, call -> setMode(call, opened(call), call.intArg(1)));
+    table.simulate(Sys.FCHMODAT, call -> setMode(call, namedAt(call, 0), call.intArg(2)));
+    table.simulate(Sys.CHOWN, call -> setOwner(call, named(call, 0), 1));
+    table.simulate(Sys.LCHOWN, call -> setOwner(call, named(call, AT_SYMLINK_NOFOLLOW), 1));
+    table.simulate(Sys.FCHOWN, call -> setOwner(call, opened(call), 1));
+    table.simulate(Sys.FCHOWNAT, call -> setOwner(call, namedAt(call, call.intArg(4)), 2));
+    table.simulate(Sys.UTIMENSAT, this::setTime);
+    table.fail(Errno.ENOSYS, Sys.STATX, Sys.FCHMODAT2);
+    table.fail(Errno.EOPNOTSUPP, EnumSet.range(Sys.SETXATTR, Sys.FREMOVEXATTR).toArray(Sys[]::new));
+  }
+
+  private Inode named(Call call, int flags) throws IOException {
+    return find(call, plain(call, 0), flags);
+  }
+
+  private Inode namedAt(Call call, int flags) throws IOException {
+    PathArgument path = at(call, 0);
+    if (path.text().isEmpty() && (flags & AT_EMPTY_PATH) != 0) {
+      return path.folder() == AT_FDCWD ? call.process().files().folder() : opened(call);
+    }
+    return find(call, path, flags);
+  }
+
+  private Inode find(Call call, PathArgument path, int flags) throws IOException {
+    Location found = paths.resolve(call, path, (flags & AT_SYMLINK_NOFOLLOW) == 0);
+    if (found.inode().isPresent()) {
+      return found.existing();
+    }
+    if (paths.link(call, found).isPresent()) {
+      return withoutFile(Inode.S_IFLNK);
+    }
+    return GeneratedFiles.descriptor(found.seen())
+        .flatMap(call.descriptors()::find)
+        .map(AttributeCalls::inode)
+        .orElseThrow(Errno.ENOENT::error);
+  }
+
+  private static Inode opened(Call call) {
+    return inode(call.description(0));
+  }
+
+  private static Inode inode(Description description) {
+    return description instanceof OpenFile file
+        ? file.inode
+        : withoutFile(((Pollable) description).fileType());
+  }
+
+  /** Describes a pipe, a socket or a link in {@code /proc}. */
+  private static Inode withoutFile(int type) {
+    Inode inode = new Inode(type, 1, new RealPath(RealPath.Area.MEMORY, ""));
+    inode.mode = type | Inode.OWNER_READS | Inode.OWNER_WRITES;
+    return inode;
+  }
+
+  private static long stat(Call call, Inode file, long address) {
+    ByteBuffer stat =
+        Struct.of(STAT_BYTES).putLong(DEVICE).putLong(file.number).putLong(file.links);
+    stat.putInt(file.mode).putInt(Kernel.USER).putInt(Kernel.USER).putInt(0).putLong(0);
+    stat.putLong(file.size)
+        .putLong(Inode.BLOCK_BYTES)
+        .putLong((file.size + SECTOR_BYTES - 1) / SECTOR_BYTES);
+    for (int i = 0; i < TIME_STAMPS; i++) {
+      stat.putLong(Math.floorDiv(file.changedNanos, NANOS))
+          .putLong(Math.floorMod(file.changedNanos, NANOS));
+    }
+    call.memory().write(address, stat.array());
+    return 0;
+  }
+
+  private long space(Call call, Inode file) {
+    long free = changes.isFull(file.name) ? 0 : BLOCKS / 2;
+    byte[] fields =
+        Struct.longs(
+            EXT4_MAGIC,
+            Inode.BLOCK_BYTES,
+            BLOCKS,
+            free,
+            free,
+            INODES,
+            INODES / 2,
+            DEVICE,
+            NAME_MAX,
+            Inode.BLOCK_BYTES);
+    call.memory().write(call.arg(1), Arrays.copyOf(fields, STATFS_BYTES));
+    return 0;
+  }
+
+  private static long access(Inode file, int mode) {
+    if ((mode & W_OK) != 0 && !file.name.isWritable() && file.type() != Inode.S_IFCHR) {
+      throw Errno.EROFS.error();
+    }
+    file.require(mode << OWNER_SHIFT);
+    return 0;
+  }
+
+  private long setMode(Call call, Inode file, int permissions) {
+    changes.requireWritable(file.name);
+    if (file.isLink()) {
+      throw Errno.EOPNOTSUPP.error();
+    }
+    file.mode = file.type() | (permissions & Inode.PERMISSIONS);
+    return files.isNamed(file)
+        ? call.run(Sys.CHMOD, call.scratch(file.name.text()), Inode.realPermissions(file.mode))
+        : 0;
+  }
+
+  /** There is only one user, and one group. */
+  private long setOwner(Call call, Inode file, int userIndex) {
+    changes.requireWritable(file.name);
+    return IntStream.of(call.intArg(userIndex), call.intArg(userIndex + 1))
+            .allMatch(id -> id == UNCHANGED_ID || id == Kernel.USER)
+        ? 0
+        : Errno.EPERM.result();
+  }
+
+  private long setTime(Call call) throws IOException {
+    Inode file = call.arg(1) == 0 ? opened(call) : namedAt(call, call.intArg(3));
+    changes.requireWritable(file.name);
+    ByteBuffer time =
+        call.arg(2) == 0
+            ? Struct.wrap(Struct.longs(0, UTIME_NOW))
+            : call.memory().struct(call.arg(2) + TIME_BYTES, TIME_BYTES);
+    long seconds = time.getLong();
+    long nanos = time.getLong();
+    if (nanos != UTIME_OMIT) {
+      file.changedNanos =
+          nanos == UTIME_NOW ? call.kernel().clocks().wall() : seconds * NANOS + nanos;
+    }
+    return 0;
+  }
+}

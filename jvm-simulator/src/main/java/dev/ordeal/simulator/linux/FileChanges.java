@@ -1,0 +1,239 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import dev.ordeal.simulator.process.DiskAction;
+import dev.ordeal.simulator.process.DiskChanges;
+import dev.ordeal.simulator.process.ForceRequest;
+import dev.ordeal.simulator.process.HostDisk;
+import java.io.IOException;
+import java.util.function.LongSupplier;
+
+/**
+ * Changes real files for a program, and tells the disk. It lets nothing change outside the host.
+ */
+final class FileChanges {
+  /** Tells a disk of a change that is about to be made. */
+  private interface Announcement {
+    DiskAction to(DiskChanges disk) throws IOException;
+  }
+
+  private final Kernel kernel;
+  private final HostFiles files;
+  private final HostDisk disk;
+  private boolean hasRefused;
+  private boolean hasFailed;
+
+  FileChanges(Kernel kernel, HostFiles files) {
+    this.kernel = kernel;
+    this.files = files;
+    this.disk = kernel.disk();
+  }
+
+  /** Returns whether the program has got an error of a full or failing disk. */
+  boolean hasFailed() {
+    return hasFailed;
+  }
+
+  /** Fails with EROFS outside the host's own folders. */
+  void requireWritable(RealPath name) {
+    if (!name.isWritable()) {
+      boolean isNews = !hasRefused && name.area() == RealPath.Area.OUTSIDE;
+      hasRefused |= isNews;
+      throw isNews
+          ? kernel.refuse(
+              "changes outside the node's folder, such as in " + name.text() + ",", Errno.EROFS)
+          : Errno.EROFS.error();
+    }
+  }
+
+  private void requireWritable(Location name) {
+    requireWritable(name.folder().name);
+    requireWritable(name.real());
+    name.folder().require(Inode.OWNER_WRITES);
+  }
+
+  private void requireFree(Location name) {
+    if (name.inode().isPresent()) {
+      throw Errno.EEXIST.error();
+    }
+    requireWritable(name);
+  }
+
+  // ---- names
+
+  /** Creates a file of any type by a real call, and returns the result of that. */
+  long create(Location name, int mode, LongSupplier realCall) throws IOException {
+    requireFree(name);
+    if ((mode & Inode.S_IFMT) == Inode.S_IFDIR) {
+      requireSpace(name.real());
+    }
+    long result =
+        change(name.real(), changes -> changes.creating(files.path(name.real())), realCall);
+    Inode file = files.find(name.real()).orElseThrow();
+    file.mode = mode;
+    touch(file);
+    touch(name.folder());
+    return result;
+  }
+
+  void link(Call call, Location from, Location to) throws IOException {
+    Inode file = from.existing();
+    requireFree(to);
+    requireSameArea(from, to);
+    change(
+        to.real(),
+        changes -> changes.creating(files.path(to.real())),
+        () -> run(call, Sys.LINK, from, to));
+    files.linked(file, to.real());
+    touch(to.folder());
+  }
+
+  void delete(Call call, Sys how, Location name) throws IOException {
+    name.existing();
+    requireWritable(name);
+    change(
+        name.real(),
+        changes -> changes.deleting(files.path(name.real())),
+        () -> call.run(how, call.scratch(name.real().text())));
+    files.deleted(name.real());
+    touch(name.folder());
+  }
+
+  void rename(Call call, Location from, Location to) throws IOException {
+    from.existing();
+    requireSameArea(from, to);
+    requireWritable(from);
+    requireWritable(to);
+    if (!from.inode().equals(to.inode())) {
+      change(
+          to.real(),
+          changes -> changes.renaming(files.path(from.real()), files.path(to.real())),
+          () -> run(call, Sys.RENAME, from, to));
+      files.renamed(from.real(), to.real());
+      touch(from.folder());
+      touch(to.folder());
+    }
+  }
+
+  private static long run(Call call, Sys how, Location from, Location to) {
+    return call.run(how, call.scratch(from.real().text()), call.scratch(to.real().text()));
+  }
+
+  private static void requireSameArea(Location from, Location to) {
+    if (from.real().area() != to.real().area()) {
+      throw Errno.EXDEV.error();
+    }
+  }
+
+  private long change(RealPath name, Announcement announcement, LongSupplier realCall)
+      throws IOException {
+    DiskAction done =
+        name.isOnDisk() && disk.canLosePower()
+            ? Unsimulated.get(() -> announcement.to(disk.changes()))
+            : () -> {};
+    long result = checked(realCall.getAsLong());
+    Unsimulated.run(done);
+    return result;
+  }
+
+  /** A failure of the real disk must not pass for one that the program has to survive. */
+  private static long checked(long result) throws IOException {
+    if (result == Errno.ENOSPC.result() || result == Errno.EIO.result()) {
+      throw new IOException("the real disk is full or fails");
+    }
+    return Errno.check(result);
+  }
+
+  private void touch(Inode file) {
+    file.changedNanos = kernel.clocks().wall();
+  }
+
+  // ---- contents
+
+  /** Gives a file a length by a real call, and returns the result of that. */
+  long resize(Inode file, long size, LongSupplier realCall) throws IOException {
+    requireWritable(file.name);
+    long result =
+        change(
+            file.name,
+            changes ->
+                files.isNamed(file)
+                    ? changes.resizing(files.path(file.name), size)
+                    : changes::commit,
+            realCall);
+    file.reserved = size < file.size ? Math.min(file.reserved, size) : file.reserved;
+    file.size = size;
+    touch(file);
+    return result;
+  }
+
+  /** Writes by a real call, and returns the number of bytes. */
+  long write(Inode file, long position, LongSupplier realCall) throws IOException {
+    boolean isFollowed = follow(file);
+    long end = position + checked(realCall.getAsLong());
+    file.size = Math.max(file.size, end);
+    touch(file);
+    if (isFollowed) {
+      Unsimulated.run(() -> disk.changes().wrote(file.key, position, end));
+    }
+    return end - position;
+  }
+
+  /** From now on, the program may write to the file through memory. */
+  void mapped(Inode file) throws IOException {
+    if (file.links > 0 && follow(file)) {
+      disk.changes().maps(file.key);
+    }
+  }
+
+  private boolean follow(Inode file) throws IOException {
+    if (!file.name.isOnDisk() || !disk.canLosePower()) {
+      return false;
+    }
+    if (file.links > 0 && !disk.changes().follows(file.key)) {
+      Unsimulated.run(() -> disk.changes().beginsToWrite(file.key, files.path(file.name)));
+    }
+    return disk.changes().follows(file.key);
+  }
+
+  /** Forces a range of a file, or the names in a folder. That takes time, and may fail with EIO. */
+  void force(Inode file, long from, long to, boolean withMetadata) throws IOException {
+    if (file.name.isOnDisk()
+        && !disk.tryForce(
+            new ForceRequest(files.path(file.name), file.key, from, to, withMetadata))) {
+      hasFailed = true;
+      throw Errno.EIO.error();
+    }
+  }
+
+  /** Returns how many bytes of a write the disk has space for, or fails with ENOSPC. */
+  int fitting(Inode file, long position, int length) {
+    if (!isFull(file.name)) {
+      return length;
+    }
+    long space =
+        Math.max(disk.allocatedFrom(file.key, file.size, position), file.reserved - position);
+    if (space == 0) {
+      requireSpace(file.name);
+    } else if (space < length) {
+      countRefusal();
+    }
+    return (int) Math.min(space, length);
+  }
+
+  void requireSpace(RealPath name) {
+    if (isFull(name)) {
+      countRefusal();
+      throw Errno.ENOSPC.error();
+    }
+  }
+
+  private void countRefusal() {
+    hasFailed = true;
+    disk.trouble().countRefusal();
+  }
+
+  boolean isFull(RealPath name) {
+    return name.isOnDisk() && disk.trouble().isFull();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.simulator.linux;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** The files of one program, as the rest of its kernel uses them. */
+final class FileSystem {
+  private final HostFiles files;
+  private final PathResolver paths;
+  private final FileChanges changes;
+  private final NameCalls names;
+
+  FileSystem(Kernel kernel, HostFiles files, Command command) throws IOException {
+    this.files = files;
+    paths = new PathResolver(files, command);
+    changes = new FileChanges(kernel, files);
+    names = new NameCalls(paths, changes);
+    files.programStarted();
+  }
+
+  void register(CallTable table) {
+    new FileCalls(files, paths, changes).register(table);
+    names.register(table);
+    new AttributeCalls(files, paths, changes).register(table);
+    new MappingCalls(changes).register(table);
+  }
+
+  /** Returns the file at a path, or fails as stat(2) does. */
+  Inode find(Call call, String path) throws IOException {
+    return paths.target(call, PathArgument.of(path)).existing();
+  }
+
+  Executable executable(Call call, String path, long arguments) throws IOException {
+    return Executable.find(call, files, paths, path, arguments);
+  }
+
+  /** Creates the file that stands for a Unix domain socket, or fails with EADDRINUSE. */
+  void createSocketFile(Call call, String path) {
+    try {
+      names.makeSocket(call, PathArgument.of(path));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns whether the program has got an error of a full or failing disk. */
+  boolean hasFailed() {
+    return changes.hasFailed();
+  }
+
+  /** Called when all processes are gone. */
+  void programEnded() {
+    files.programEnded();
+  }
+}

@@ -1,0 +1,178 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.process.HostDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What the Linux programs of a host know of its files. While one runs, all changes go through the
+ * simulator, so each real file is looked at only once.
+ */
+public final class HostFiles {
+  private static final int USUAL_PERMISSIONS = 0644;
+  private static final int ALL_EXECUTE = 0111;
+
+  private final HostDisk disk;
+  private final Map<RealPath, Inode> byName = new LinkedHashMap<>();
+  private final Map<Object, Inode> byKey = new HashMap<>();
+
+  /** Those of earlier programs. A fault may have changed the real files since. */
+  private final Map<RealPath, Inode> earlier = new LinkedHashMap<>();
+
+  private final SortedSet<Path> binaries = new TreeSet<>();
+  private long nextNumber = 2;
+  private int programs;
+
+  /** Begins without any knowledge of the files. */
+  public HostFiles(HostDisk disk) {
+    this.disk = disk;
+  }
+
+  /** Returns the programs, scripts and libraries of the real machine that have run on the host. */
+  public List<Path> binaries() {
+    return List.copyOf(binaries);
+  }
+
+  void addBinary(RealPath name) {
+    if (name.area() == RealPath.Area.OUTSIDE) {
+      binaries.add(path(name));
+    }
+  }
+
+  /** Returns the folder beside the disk that has the host's other files. */
+  RealPath machineFolder() {
+    return new RealPath(
+        RealPath.Area.GENERATED, "../." + disk.directory().getFileName() + "-machine");
+  }
+
+  void programStarted() throws IOException {
+    if (programs++ > 0) {
+      return;
+    }
+    byName.keySet().removeIf(name -> !name.isOnDisk());
+    earlier.putAll(byName);
+    byName.clear();
+    byKey.clear();
+    Unsimulated.run(
+        () -> {
+          try (Stream<Path> old = Files.walk(Files.createDirectories(path(machineFolder())))) {
+            for (Path file : old.sorted(Comparator.reverseOrder()).toList()) {
+              Files.delete(file);
+            }
+          }
+        });
+  }
+
+  void programEnded() {
+    programs--;
+  }
+
+  Path path(RealPath name) {
+    return Unsimulated.get(() -> name.toPath(disk.directory()));
+  }
+
+  /** Returns whether a file still has its {@link Inode#name}. */
+  boolean isNamed(Inode file) {
+    return byName.get(file.name) == file;
+  }
+
+  Optional<Inode> find(RealPath name) throws IOException {
+    Inode known = byName.get(name);
+    if (known != null) {
+      return Optional.of(known);
+    }
+    Optional<Inode> found = Unsimulated.get(() -> read(name));
+    found.ifPresent(file -> name(file, name));
+    return found;
+  }
+
+  private Optional<Inode> read(RealPath name) throws IOException {
+    Optional<Inode> before = Optional.ofNullable(earlier.remove(name));
+    Path path = path(name);
+    if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      return Optional.empty();
+    }
+    Map<String, Object> real =
+        Files.readAttributes(path, "unix:fileKey,mode,size,nlink", LinkOption.NOFOLLOW_LINKS);
+    Object key = real.get("fileKey");
+    if (name.isWritable() && byKey.containsKey(key)) {
+      return Optional.of(byKey.get(key));
+    }
+    int mode = (int) real.get("mode");
+    int type = mode & Inode.S_IFMT;
+    before =
+        before.filter(
+            old -> type == (old.type() == Description.S_IFSOCK ? Inode.S_IFREG : old.type()));
+    Inode file = new Inode(key, before.isPresent() ? before.get().number : nextNumber++, name);
+    // The real permissions depend on the caller's umask.
+    file.mode =
+        before
+            .map(old -> old.mode)
+            .orElse(type | USUAL_PERMISSIONS | ((mode & ALL_EXECUTE) == 0 ? 0 : ALL_EXECUTE));
+    file.size = file.isFolder() ? Inode.BLOCK_BYTES : (long) real.get("size");
+    file.reserved = before.map(old -> Math.min(old.reserved, file.size)).orElse(0L);
+    file.changedNanos = before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
+    if (name.isWritable() && !file.isFolder()) {
+      // The disk has a name of its own for each file that it follows.
+      file.links = (int) real.get("nlink") - (disk.changes().follows(key) ? 1 : 0);
+      byKey.put(key, file);
+    }
+    return Optional.of(file);
+  }
+
+  private void name(Inode file, RealPath name) {
+    byName.put(name, file);
+    file.name = name;
+  }
+
+  // ---- each is called after the real change
+
+  void linked(Inode file, RealPath name) {
+    file.links++;
+    name(file, name);
+  }
+
+  void deleted(RealPath name) {
+    Inode file = byName.remove(name);
+    if (file == null) {
+      return;
+    }
+    if (--file.links == 0) {
+      byKey.remove(file.key);
+    } else {
+      byName.forEach((other, each) -> file.name = each == file ? other : file.name);
+    }
+  }
+
+  void renamed(RealPath from, RealPath to) {
+    deleted(to);
+    Inode file = byName.remove(from);
+    name(file, to);
+    if (file.isFolder()) {
+      moveAll(byName, from, to);
+      moveAll(earlier, from, to);
+    }
+  }
+
+  private static void moveAll(Map<RealPath, Inode> files, RealPath from, RealPath to) {
+    for (RealPath name : List.copyOf(files.keySet())) {
+      if (RealPath.isWithin(name.text(), from.text())) {
+        Inode file = files.remove(name);
+        file.name =
+            new RealPath(to.area(), to.text() + name.text().substring(from.text().length()));
+        files.put(file.name, file);
+      }
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.simulator.linux;
+
+/** A file, folder or link as programs see it. Only its type and size come from the real one. */
+final class Inode {
+  static final int S_IFMT = 0xf000;
+  static final int S_IFCHR = 0x2000;
+  static final int S_IFDIR = 0x4000;
+  static final int S_IFREG = 0x8000;
+  static final int S_IFLNK = 0xa000;
+  static final int PERMISSIONS = 07777;
+  static final int OWNER_READS = 0400;
+  static final int OWNER_WRITES = 0200;
+  static final int OWNER_EXECUTES = 0100;
+  static final int BLOCK_BYTES = 4096;
+
+  /** The key of the real file system. */
+  final Object key;
+
+  final long number;
+  final FileLocks locks = new FileLocks();
+
+  /** One of its names, or the last one that it had. */
+  RealPath name;
+
+  int links = 1;
+  int mode;
+  long size;
+
+  /** Up to here, fallocate(2) has reserved space. */
+  long reserved;
+
+  long changedNanos;
+
+  Inode(Object key, long number, RealPath name) {
+    this.key = key;
+    this.number = number;
+    this.name = name;
+  }
+
+  int type() {
+    return mode & S_IFMT;
+  }
+
+  boolean isFolder() {
+    return type() == S_IFDIR;
+  }
+
+  boolean isRegular() {
+    return type() == S_IFREG;
+  }
+
+  boolean isLink() {
+    return type() == S_IFLNK;
+  }
+
+  /** Fails with EACCES unless its owner has these permissions, even if Ordeal runs as root. */
+  void require(int permissions) {
+    if ((mode & permissions) != permissions) {
+      throw Errno.EACCES.error();
+    }
+  }
+
+  /**
+   * Returns the permissions of the real file, which the harness must be able to read and delete.
+   */
+  static int realPermissions(int mode) {
+    return (mode & 0755)
+        | OWNER_READS
+        | OWNER_WRITES
+        | ((mode & S_IFMT) == S_IFDIR ? OWNER_EXECUTES : 0);
+  }
+}

@@ -1,0 +1,111 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableMap;
+
+/**
+ * Calls that map memory. The real kernel runs them, and the disk learns which files they can
+ * change.
+ */
+final class MappingCalls {
+  private static final int PROT_WRITE = 2;
+  private static final int MAP_SHARED = 1;
+  private static final int MAP_ANONYMOUS = 0x20;
+  private static final int MS_SYNC = 4;
+
+  /** Memory that is shared with a file that is open for writing. */
+  record Mapping(Inode file, long start, long end, long offset) {
+    private Mapping within(long from, long to) {
+      long first = Math.max(start, from);
+      return new Mapping(file, first, Math.min(end, to), offset + first - start);
+    }
+
+    private long length() {
+      return end - start;
+    }
+  }
+
+  private final FileChanges changes;
+
+  MappingCalls(FileChanges changes) {
+    this.changes = changes;
+  }
+
+  void register(CallTable table) {
+    table.simulateWith(Sys.MMAP, 3, MAP_SHARED, this::map);
+    table.simulateWith(Sys.MPROTECT, 2, PROT_WRITE, this::protect);
+    table.simulate(Sys.MREMAP, this::move);
+    table.simulate(Sys.MSYNC, this::force);
+    table.harmless(Sys.MUNMAP, Sys.MADVISE);
+  }
+
+  private long map(Call call) throws IOException {
+    long start = Errno.check(call.run());
+    long end = start + call.arg(1);
+    forget(call, start, end);
+    if (!call.has(3, MAP_ANONYMOUS)
+        && call.description(4) instanceof RegularFile open
+        && open.writes()) {
+      add(call, new Mapping(open.inode, start, end, call.arg(5)));
+      if (call.has(2, PROT_WRITE)) {
+        changes.mapped(open.inode);
+      }
+    }
+    return start;
+  }
+
+  private long protect(Call call) throws IOException {
+    for (Mapping part : named(call)) {
+      changes.mapped(part.file);
+    }
+    return call.pass();
+  }
+
+  private long move(Call call) {
+    List<Mapping> old = named(call);
+    long start = Errno.check(call.run());
+    forget(call, call.arg(0), call.arg(0) + call.arg(1));
+    forget(call, start, start + call.arg(2));
+    old.stream()
+        .findFirst()
+        .ifPresent(
+            part -> add(call, new Mapping(part.file, start, start + call.arg(2), part.offset)));
+    return start;
+  }
+
+  private long force(Call call) throws IOException {
+    // Without flags, the real call only checks the range.
+    Errno.check(call.run(Sys.MSYNC, call.arg(0), call.arg(1), 0));
+    for (Mapping part : named(call)) {
+      if (call.has(2, MS_SYNC) && part.file.links > 0) {
+        changes.force(part.file, part.offset, part.offset + part.length(), false);
+      }
+    }
+    return 0;
+  }
+
+  /** Returns the parts of mappings within the range in the first two arguments. */
+  private static List<Mapping> named(Call call) {
+    return call.process().files().mappings().values().stream()
+        .map(each -> each.within(call.arg(0), call.arg(0) + call.arg(1)))
+        .filter(part -> part.length() > 0)
+        .toList();
+  }
+
+  private static void add(Call call, Mapping mapping) {
+    if (mapping.length() > 0) {
+      call.process().files().mappings().put(mapping.start, mapping);
+    }
+  }
+
+  private static void forget(Call call, long from, long to) {
+    NavigableMap<Long, Mapping> all = call.process().files().mappings();
+    for (Mapping old : List.copyOf(all.headMap(to).values())) {
+      all.remove(old.start);
+      add(call, old.within(old.start, from));
+      add(call, old.within(to, old.end));
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.simulator.linux;
+
+import java.nio.file.Files;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Maps the paths that a program sees, which are the same in every run, to real ones. */
+final class Mounts {
+  static final String HOME = Command.HOME;
+  private static final String TEMPORARY = "/tmp";
+  private static final List<String> IN_MEMORY = List.of("/dev/shm", "/run");
+  private static final List<String> GENERATED = List.of("/proc", "/sys", "/dev");
+  private static final Pattern PRIVATE = Pattern.compile("(?<![\\w.])(/tmp|/run|/dev/shm)/[^/:]+");
+
+  private final String machine;
+
+  /** What the command names within private folders, since programs are installed there too. */
+  private final List<String> shown;
+
+  Mounts(HostFiles files, Command command) {
+    machine = files.machineFolder().text();
+    shown =
+        Unsimulated.get(
+            () ->
+                command
+                    .texts()
+                    .flatMap(text -> PRIVATE.matcher(text).results())
+                    .map(MatchResult::group)
+                    .distinct()
+                    .filter(
+                        path -> Files.exists(files.path(new RealPath(RealPath.Area.OUTSIDE, path))))
+                    .toList());
+  }
+
+  /** Returns the real path for an absolute one without links and dots. */
+  RealPath real(String seen) {
+    if (RealPath.isWithin(seen, HOME)) {
+      return new RealPath(RealPath.Area.DISK, "." + seen.substring(HOME.length()));
+    }
+    if (isWithin(seen, shown) || Device.NAMES.contains(seen)) {
+      return new RealPath(RealPath.Area.OUTSIDE, seen);
+    }
+    if (RealPath.isWithin(seen, TEMPORARY)) {
+      return new RealPath(RealPath.Area.DISK, "." + seen);
+    }
+    if (isWithin(seen, IN_MEMORY)) {
+      return new RealPath(RealPath.Area.MEMORY, machine + seen);
+    }
+    return isWithin(seen, GENERATED) || GeneratedFiles.has(seen)
+        ? new RealPath(RealPath.Area.GENERATED, machine + seen)
+        : new RealPath(RealPath.Area.OUTSIDE, seen);
+  }
+
+  String seen(RealPath real) {
+    return switch (real.area()) {
+      case DISK ->
+          (RealPath.isWithin(real.text(), "." + TEMPORARY) ? "" : HOME) + real.text().substring(1);
+      case MEMORY, GENERATED -> real.text().substring(machine.length());
+      case OUTSIDE -> real.text();
+    };
+  }
+
+  private static boolean isWithin(String path, List<String> folders) {
+    for (String folder : folders) {
+      if (RealPath.isWithin(path, folder)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

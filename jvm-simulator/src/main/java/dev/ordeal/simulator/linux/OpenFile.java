@@ -1,0 +1,83 @@
+package dev.ordeal.simulator.linux;
+
+import java.io.IOException;
+
+/** A file, folder or device that is open, in the real process too. */
+abstract class OpenFile extends Description {
+  static final int O_ACCMODE = 3;
+  static final int O_CREAT = 0x40;
+  static final int O_EXCL = 0x80;
+  static final int O_TRUNC = 0x200;
+  static final int O_APPEND = 0x400;
+  static final int O_DSYNC = 0x1000;
+  static final int O_DIRECT = 0x4000;
+  static final int O_DIRECTORY = 0x10000;
+  static final int O_NOFOLLOW = 0x20000;
+  static final int O_SYNC = 0x101000;
+  static final int O_PATH = 0x200000;
+  static final int SEEK_SET = 0;
+  static final int SEEK_CUR = 1;
+  static final int SEEK_END = 2;
+  private static final int O_LARGEFILE = 0x8000;
+  private static final int CHANGEABLE = O_APPEND | O_NONBLOCK | O_DIRECT;
+
+  final Kernel kernel;
+  final Inode inode;
+  private int flags;
+
+  OpenFile(Kernel kernel, Inode inode, int flags) {
+    this.kernel = kernel;
+    this.inode = inode;
+    this.flags = (flags | O_LARGEFILE) & ~(O_CREAT | O_EXCL | O_TRUNC | O_CLOEXEC);
+  }
+
+  final boolean has(int flag) {
+    return (flags & flag) == flag;
+  }
+
+  final boolean writes() {
+    return (flags & O_ACCMODE) != O_RDONLY;
+  }
+
+  final boolean reads() {
+    return (flags & O_ACCMODE) != O_WRONLY;
+  }
+
+  /** Answers {@code lseek}. */
+  abstract long seek(Call call, long offset, int whence);
+
+  /** Answers {@code pread} or {@code preadv}. */
+  long readAt(Call call, IoVector into) throws IOException {
+    return read(call, into);
+  }
+
+  /** Answers {@code pwrite} or {@code pwritev}. */
+  long writeAt(Call call, IoVector from, long offset) throws IOException {
+    return write(call, from);
+  }
+
+  @Override
+  final long control(Call call) {
+    return switch (call.intArg(1)) {
+      case F_GETFL -> flags;
+      case F_SETFL -> {
+        flags = (flags & ~CHANGEABLE) | (call.intArg(2) & CHANGEABLE);
+        call.setArg(2, flags & O_APPEND);
+        yield call.run();
+      }
+      default -> LockCalls.control(call, this);
+    };
+  }
+
+  /** Ends the locks of a process or of this description. */
+  final void unlock(Object owner) {
+    if (inode.locks.releaseAll(owner)) {
+      kernel.wakeReady();
+    }
+  }
+
+  @Override
+  final void closed() {
+    unlock(this);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** An open folder, which lists its entries in the order of their names. */
+final class OpenFolder extends OpenFile {
+  /** Where the name begins in a {@code struct linux_dirent64}. */
+  private static final int NAME_OFFSET = 19;
+
+  private static final int TYPE_SHIFT = 12;
+
+  private record Entry(String name, long number, int type) {}
+
+  private List<Entry> entries = List.of();
+  private int position;
+
+  OpenFolder(Kernel kernel, Inode inode, int flags) {
+    super(kernel, inode, flags);
+  }
+
+  @Override
+  long read(Call call, IoVector into) {
+    throw Errno.EISDIR.error();
+  }
+
+  @Override
+  long write(Call call, IoVector from) {
+    throw Errno.EBADF.error();
+  }
+
+  @Override
+  long seek(Call call, long offset, int whence) {
+    long wanted = offset + (whence == SEEK_CUR ? position : 0);
+    if (wanted < 0 || wanted > Integer.MAX_VALUE || whence > SEEK_CUR) {
+      throw Errno.EINVAL.error();
+    }
+    position = (int) wanted;
+    return position;
+  }
+
+  /** Answers {@code getdents64}. */
+  long list(Call call, HostFiles files, PathResolver paths) throws IOException {
+    if (position == 0 || entries.isEmpty()) {
+      entries = entries(call, files, paths);
+    }
+    ByteArrayOutputStream listed = new ByteArrayOutputStream();
+    for (; position < entries.size(); position++) {
+      Entry entry = entries.get(position);
+      byte[] name = Struct.text(entry.name);
+      int length = (NAME_OFFSET + name.length + Long.BYTES - 1) & -Long.BYTES;
+      if (listed.size() + length > call.intArg(2)) {
+        break;
+      }
+      listed.writeBytes(
+          Struct.of(length)
+              .putLong(entry.number)
+              .putLong(position + 1L)
+              .putShort((short) length)
+              .put((byte) (entry.type >> TYPE_SHIFT))
+              .put(name)
+              .array());
+    }
+    call.memory().write(call.arg(1), listed.toByteArray());
+    return listed.size() == 0 && position < entries.size() ? Errno.EINVAL.result() : listed.size();
+  }
+
+  private List<Entry> entries(Call call, HostFiles files, PathResolver paths) throws IOException {
+    if (paths.seen(inode).equals(GeneratedFiles.DESCRIPTORS)) {
+      return call.descriptors().numbers().stream()
+          .map(number -> new Entry(number.toString(), 1, Inode.S_IFLNK))
+          .toList();
+    }
+    List<Entry> found = new ArrayList<>();
+    for (String name : Unsimulated.get(() -> names(files.path(inode.name)))) {
+      paths
+          .name(call, new PathArgument(call.intArg(0), name))
+          .inode()
+          .ifPresent(file -> found.add(new Entry(name, file.number, file.type())));
+    }
+    return found;
+  }
+
+  private static List<String> names(Path folder) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return Stream.concat(
+              Stream.of(".", ".."), all.map(Path::getFileName).map(RealPath::textOf).sorted())
+          .toList();
+    }
+  }
+}

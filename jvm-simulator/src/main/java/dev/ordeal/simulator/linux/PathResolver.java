@@ -1,0 +1,133 @@
+package dev.ordeal.simulator.linux;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Follows paths as path_resolution(7) describes. The real kernel gets only the results, so no link
+ * leads it out of a host's folder.
+ */
+final class PathResolver {
+  private static final String ROOT = "/";
+  private static final int MOST_LINKS = 40;
+
+  private final HostFiles files;
+  private final Mounts mounts;
+  private final GeneratedFiles generated;
+
+  PathResolver(HostFiles files, Command command) {
+    this.files = files;
+    mounts = new Mounts(files, command);
+    generated = new GeneratedFiles(files, mounts);
+  }
+
+  /** Follows all links. */
+  Location target(Call call, PathArgument path) throws IOException {
+    return resolve(call, path, true);
+  }
+
+  /** Follows all links but one at the end. */
+  Location name(Call call, PathArgument path) throws IOException {
+    return resolve(call, path, false);
+  }
+
+  Location resolve(Call call, PathArgument path, boolean followsLast) throws IOException {
+    if (path.text().isEmpty()) {
+      throw Errno.ENOENT.error();
+    }
+    boolean wantsFolder = path.text().endsWith("/");
+    Deque<String> rest = new ArrayDeque<>();
+    push(path.text(), rest);
+    Location at =
+        locate(call, path.text().startsWith(ROOT) ? ROOT : seen(folder(call, path.folder())));
+    int links = 0;
+    while (!rest.isEmpty()) {
+      Location next = step(call, at, rest.pop());
+      Optional<String> link =
+          followsLast || wantsFolder || !rest.isEmpty() ? link(call, next) : Optional.empty();
+      if (link.isEmpty()) {
+        at = next;
+      } else if (++links > MOST_LINKS) {
+        throw Errno.ELOOP.error();
+      } else {
+        push(link.get(), rest);
+        at = link.get().startsWith(ROOT) ? locate(call, ROOT) : at;
+      }
+    }
+    if (wantsFolder && at.inode().filter(file -> !file.isFolder()).isPresent()) {
+      throw Errno.ENOTDIR.error();
+    }
+    return at;
+  }
+
+  private static void push(String path, Deque<String> rest) {
+    String[] parts = path.split("/", -1);
+    for (int i = parts.length - 1; i >= 0; i--) {
+      if (!parts[i].isEmpty()) {
+        rest.push(parts[i]);
+      }
+    }
+  }
+
+  private Location step(Call call, Location from, String name) throws IOException {
+    if (!from.existing().isFolder()) {
+      throw Errno.ENOTDIR.error();
+    }
+    return switch (name) {
+      case "." -> from;
+      case ".." -> locate(call, parent(from.seen()));
+      default ->
+          locate(call, (from.seen().equals(ROOT) ? "" : from.seen()) + "/" + name, from.existing());
+    };
+  }
+
+  private static String parent(String seen) {
+    return seen.substring(0, Math.max(1, seen.lastIndexOf('/')));
+  }
+
+  private Location locate(Call call, String seen) throws IOException {
+    return locate(
+        call, seen, files.find(mounts.real(parent(seen))).orElseThrow(Errno.ENOENT::error));
+  }
+
+  private Location locate(Call call, String seen, Inode folder) throws IOException {
+    RealPath real = mounts.real(seen);
+    if (real.area() == RealPath.Area.GENERATED || real.area() == RealPath.Area.MEMORY) {
+      generated.prepare(call.process(), seen);
+    }
+    return new Location(seen, real, folder, files.find(real));
+  }
+
+  /** Returns the text of a symbolic link; empty if there is none. */
+  Optional<String> link(Call call, Location at) throws IOException {
+    if (at.real().area() == RealPath.Area.GENERATED) {
+      return generated.link(call.process(), at.seen());
+    }
+    return at.inode().filter(Inode::isLink).isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Unsimulated.get(() -> RealPath.textOf(Files.readSymbolicLink(files.path(at.real())))));
+  }
+
+  /** Returns the folder behind a descriptor or AT_FDCWD. */
+  Inode folder(Call call, int descriptor) {
+    if (descriptor == PathArgument.AT_FDCWD) {
+      return call.process().files().folder();
+    }
+    if (call.descriptors().get(descriptor) instanceof OpenFolder open) {
+      return open.inode;
+    }
+    throw Errno.ENOTDIR.error();
+  }
+
+  /** Returns the path of a file, or fails with ENOENT if it has been deleted. */
+  String seen(Inode file) {
+    if (!files.isNamed(file)) {
+      throw Errno.ENOENT.error();
+    }
+    return mounts.seen(file.name);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.ordeal.simulator.linux;
+
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HexFormat;
+
+/**
+ * A path of the real machine that leads through no link.
+ *
+ * @param text absolute, or relative to the host's folder, which the real processes never leave
+ */
+record RealPath(Area area, String text) {
+  /** Says what programs may do with a file. */
+  enum Area {
+    /** On the host's disk. */
+    DISK,
+    /** In {@code /dev/shm} or {@code /run}, which are empty at each start. */
+    MEMORY,
+    /** Written by the simulator, such as {@code /etc/hosts}; read-only. */
+    GENERATED,
+    /** Any other file of the real machine; read-only. */
+    OUTSIDE
+  }
+
+  boolean isWritable() {
+    return area == Area.DISK || area == Area.MEMORY;
+  }
+
+  boolean isOnDisk() {
+    return area == Area.DISK;
+  }
+
+  String fileName() {
+    return Command.nameOf(text);
+  }
+
+  /** Returns whether a path is a folder or lies below it. */
+  static boolean isWithin(String path, String folder) {
+    return path.startsWith(folder)
+        && (path.length() == folder.length() || path.charAt(folder.length()) == '/');
+  }
+
+  /** Returns it for the JDK, whose own conversion from text depends on the caller's locale. */
+  Path toPath(Path hostFolder) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    if (bytes.length == text.length()) {
+      return hostFolder.resolve(text).normalize();
+    }
+    String escaped = HexFormat.of().withPrefix("%").formatHex(bytes).replace("%2f", "/");
+    return Path.of(URI.create((text.startsWith("/") ? "file://" : hostFolder.toUri()) + escaped))
+        .normalize();
+  }
+
+  /** Converts in the other direction. */
+  static String textOf(Path path) {
+    if (path.toString().chars().allMatch(each -> each <= Byte.MAX_VALUE && each != '?')) {
+      return path.toString();
+    }
+    String absolute = Path.of("/").resolve(path).toUri().getPath().replaceFirst("/$", "");
+    return path.isAbsolute() ? absolute : absolute.substring(1);
+  }
+}

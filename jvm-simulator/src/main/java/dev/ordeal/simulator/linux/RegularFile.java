@@ -1,0 +1,117 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.io.IOException;
+
+/** An open file. The real kernel moves its data, and the disk is told where it is written. */
+final class RegularFile extends OpenFile {
+  private static final int SEEK_DATA = 3;
+  private static final int SEEK_HOLE = 4;
+  private static final int FALLOC_FL_KEEP_SIZE = 1;
+  private static final int LONGEST_SHORT_WRITE = 1 << 16;
+
+  /** One write in so many waits, as for the journal. Go runs other goroutines only then. */
+  private static final int SLOW_ONE_IN = 32;
+
+  private static final long SLOW_NANOS = 2_000_000;
+
+  private final FileChanges changes;
+
+  /** A copy of the real position, if it is open for writing. */
+  private long position;
+
+  RegularFile(Kernel kernel, FileChanges changes, Inode inode, int flags) {
+    super(kernel, inode, flags);
+    this.changes = changes;
+  }
+
+  @Override
+  long read(Call call, IoVector into) {
+    if (!writes()) {
+      return call.pass();
+    }
+    long count = Errno.check(call.run());
+    position += count;
+    return count;
+  }
+
+  @Override
+  long readAt(Call call, IoVector into) {
+    return call.pass();
+  }
+
+  @Override
+  long write(Call call, IoVector from) throws IOException {
+    return put(call, from, Sys.WRITE, position);
+  }
+
+  @Override
+  long writeAt(Call call, IoVector from, long offset) throws IOException {
+    return offset < 0 ? Errno.EINVAL.result() : put(call, from, Sys.PWRITE64, offset);
+  }
+
+  private long put(Call call, IoVector from, Sys how, long offset) throws IOException {
+    if (!writes()) {
+      throw Errno.EBADF.error();
+    }
+    if (from.length() == 0) {
+      return 0;
+    }
+    long start = has(O_APPEND) ? inode.size : offset;
+    int fitting = changes.fitting(inode, start, from.length());
+    int part = Math.min(fitting, LONGEST_SHORT_WRITE);
+    long count =
+        changes.write(
+            inode,
+            start,
+            () ->
+                fitting == from.length()
+                    ? call.run()
+                    : call.run(how, call.arg(0), call.scratch(from.gather(0, part)), part, start));
+    if (how == Sys.WRITE) {
+      position = start + count;
+    }
+    if (has(O_DSYNC)) {
+      changes.force(inode, start, start + count, has(O_SYNC));
+    } else if (kernel.random().nextInt(SLOW_ONE_IN) == 0) {
+      call.task()
+          .awaitUninterruptibly(
+              () -> false, kernel.clocks().after(kernel.random().nextLong(SLOW_NANOS)));
+    }
+    return count;
+  }
+
+  @Override
+  long seek(Call call, long offset, int whence) {
+    // Real holes depend on the real file system, so none shows.
+    if (whence == SEEK_DATA || whence == SEEK_HOLE) {
+      return offset < 0 || offset >= inode.size
+          ? Errno.ENXIO.result()
+          : seek(call, whence == SEEK_DATA ? offset : inode.size, SEEK_SET);
+    }
+    position = Errno.check(call.run(Sys.LSEEK, call.arg(0), offset, whence));
+    return position;
+  }
+
+  /** Answers {@code fallocate}. A hole reads the same, and servers ask for many megabytes. */
+  long allocate(Call call, int mode, long offset, long length) throws IOException {
+    long end = offset + length;
+    if (offset < 0 || end <= offset) {
+      throw Errno.EINVAL.error();
+    }
+    if (!writes()) {
+      throw Errno.EBADF.error();
+    }
+    if ((mode & ~FALLOC_FL_KEEP_SIZE) != 0) {
+      throw kernel.refuse("fallocate in mode " + mode, Errno.EOPNOTSUPP);
+    }
+    if (end > Math.max(inode.size, inode.reserved)) {
+      changes.requireSpace(inode.name);
+    }
+    if (mode == 0 && end > inode.size) {
+      changes.resize(inode, end, () -> call.run(Sys.FTRUNCATE, call.arg(0), end));
+    }
+    inode.reserved = Math.max(inode.reserved, end);
+    return 0;
+  }
+}

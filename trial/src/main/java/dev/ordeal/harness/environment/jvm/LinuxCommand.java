@@ -1,0 +1,77 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.MissingPrograms;
+import dev.ordeal.harness.environment.NodeLaunch;
+import dev.ordeal.harness.target.InstalledTarget;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.ProgramPath;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/**
+ * A command that starts any Linux program.
+ *
+ * @param home the node's real folder, which the program sees as {@link LinuxProgram#HOME}
+ */
+record LinuxCommand(Launch launch, Path home) implements NodeCommand {
+  /**
+   * Asks the target for the launch, and finds its programs.
+   *
+   * @throws EnvironmentException with one line, if one is missing or this machine cannot run them
+   */
+  static LinuxCommand of(Target target, SimulatedView view) throws EnvironmentException {
+    checkMachine(target);
+    Launch launch =
+        NodeLaunch.of(
+            target,
+            new SimulatedView(view.node(), view.addresses(), view.ports(), LinuxProgram.HOME));
+    List<String> programs = new ArrayList<>(launch.command().subList(0, 1));
+    // The node's own files are not written yet.
+    programs.removeIf(
+        program ->
+            program.contains("/")
+                && LinuxProgram.HOME.resolve(program).startsWith(LinuxProgram.HOME));
+    List<Path> folders = new ArrayList<>();
+    if (target instanceof InstalledTarget installed) {
+      programs.addAll(installed.executables());
+      folders.addAll(installed.otherFolders());
+    }
+    String path =
+        launch.environment().getOrDefault(ProgramPath.VARIABLE, ProgramPath.finding(programs));
+    folders.addAll(ProgramPath.folders(path));
+    for (String program : programs) {
+      if (ProgramPath.folderOf(program, folders).isEmpty()) {
+        throw EnvironmentException.refusal(MissingPrograms.message(target, program));
+      }
+    }
+    return new LinuxCommand(launch.environment(ProgramPath.VARIABLE, path), view.directory());
+  }
+
+  static void checkMachine(Target target) throws EnvironmentException {
+    Optional<String> unsupported = LinuxProgram.unsupported();
+    if (unsupported.isPresent()) {
+      throw EnvironmentException.refusal(
+          "target " + target.name() + " cannot be simulated: " + unsupported.get());
+    }
+  }
+
+  @Override
+  public void start(Host host, Path log, IntConsumer whenEnded) throws IOException {
+    host.start(new LinuxProgram(launch.command(), launch.environment(), log), whenEnded);
+  }
+
+  @Override
+  public Path realFile(String path) {
+    Path seen = LinuxProgram.HOME.resolve(path).normalize();
+    return home.resolve(
+        (seen.startsWith(LinuxProgram.HOME) ? LinuxProgram.HOME : seen.getRoot()).relativize(seen));
+  }
+}

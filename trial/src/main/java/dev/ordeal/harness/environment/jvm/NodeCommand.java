@@ -1,0 +1,73 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.Program;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.IntConsumer;
+
+/**
+ * How a simulated node is started: within this JVM if its command is {@code java}, else as a Linux
+ * program.
+ */
+interface NodeCommand {
+  /** Returns the launch, with paths as the node sees them. */
+  Launch launch();
+
+  /** Sets the host up, before its first process. */
+  default void prepare(Host host) {}
+
+  /** Starts a process on the host. */
+  void start(Host host, Path log, IntConsumer whenEnded) throws IOException;
+
+  /** Returns where a file of the node is on this machine. */
+  Path realFile(String path);
+
+  /**
+   * Chooses by the command.
+   *
+   * @param launch what the target has returned for this view
+   * @throws IllegalArgumentException with one line, if a Java command cannot be simulated
+   */
+  static NodeCommand of(Target target, SimulatedView view, Launch launch, ProgramWorld world)
+      throws EnvironmentException {
+    Path home = view.directory();
+    if (JavaCommand.isJava(launch)) {
+      return new OfJava(launch, JavaCommand.parse(launch, home), home, world);
+    }
+    return LinuxCommand.of(target, view);
+  }
+
+  /** A Java program, which sees the real paths of its files. */
+  record OfJava(Launch launch, JavaCommand command, Path home, ProgramWorld world)
+      implements NodeCommand {
+    @Override
+    public void prepare(Host host) {
+      host.setAssertions(world.assertions(command));
+      host.setOptions(command.options());
+    }
+
+    @Override
+    public void start(Host host, Path log, IntConsumer whenEnded) throws IOException {
+
+      String assertions = JvmMachine.assertions(home).toString();
+      host.start(
+          new Program(
+              command.classPath(),
+              command.mainClass(),
+              command.arguments(),
+              command.properties(),
+              launch.environment(SdkAssertions.VARIABLE, assertions).environment(),
+              log),
+          whenEnded);
+    }
+
+    @Override
+    public Path realFile(String path) {
+      return home.resolve(path);
+    }
+  }
+}
