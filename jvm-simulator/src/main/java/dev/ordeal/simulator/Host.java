@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 
 /**
@@ -41,6 +42,7 @@ public final class Host {
   private final HostNetwork network;
   private final HostClock clock = new HostClock();
   private final HostDisk disk;
+  private final SplittableRandom kernelSeeds;
   private final HostFiles files;
 
   /** Those of its earlier processes, and the stuck threads of one that was killed. */
@@ -60,7 +62,8 @@ public final class Host {
   /** The output of the last program; null before the first one. */
   private TimedLines log;
 
-  Host(ThreadLoop loop, HostNetwork network, HostDisk disk) {
+  Host(ThreadLoop loop, HostNetwork network, HostDisk disk, long seed) {
+    this.kernelSeeds = new SplittableRandom(seed);
     this.loop = loop;
     this.network = network;
     this.disk = disk;
@@ -180,7 +183,7 @@ public final class Host {
           kernel.close();
           whenEnded.accept(code);
         });
-    kernel = new Kernel(loop, process, files, command, process::end);
+    kernel = new Kernel(loop, process, files, command, kernelSeeds.nextLong(), process::end);
     kernel.start();
   }
 

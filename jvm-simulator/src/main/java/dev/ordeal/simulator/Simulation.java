@@ -35,11 +35,13 @@ public final class Simulation implements AutoCloseable {
   private final StepWatchdog watchdog;
   private final Internet internet;
   private final SplittableRandom random;
+  private final SplittableRandom hostSeeds;
   private final List<Host> hosts = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
 
   private Simulation(long seed, Interleaving interleaving) {
     random = new SplittableRandom(seed);
+    hostSeeds = new SplittableRandom(~seed);
     loop = new ThreadLoop(random.nextLong(), interleaving, this::report);
     internet = new Internet(loop, random.nextLong());
     watchdog = new StepWatchdog(loop);
@@ -87,7 +89,7 @@ public final class Simulation implements AutoCloseable {
     HostNetwork network = internet.addHost(name);
     Path links = directory.resolveSibling("." + directory.getFileName() + "-forced");
     HostDisk disk = new HostDisk(directory.toRealPath(), links, random.split());
-    Host host = new Host(loop, network, disk);
+    Host host = new Host(loop, network, disk, hostSeeds.nextLong());
     hosts.add(host);
     writeBack(disk);
     return host;

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.Draw;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,7 @@ public final class ChildProgram extends Process {
       throws IOException {
     String folder = builder.directory() == null ? Command.HOME : builder.directory().getPath();
     Command command = Unsimulated.get(() -> new Command(builder.command(), environment, folder));
-    kernel = new Kernel(loop, parent, files, command, this::ended);
+    kernel = new Kernel(loop, parent, files, command, loop.draw(Draw.SECURE), this::ended);
     input = new ChildStream(kernel);
     output = new ChildStream(kernel);
     errors = new ChildStream(kernel);

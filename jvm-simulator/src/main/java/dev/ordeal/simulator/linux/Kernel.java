@@ -7,7 +7,6 @@ import dev.ordeal.simulator.linux.ptrace.TracingException;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.HostDisk;
 import dev.ordeal.simulator.process.SimulatedProcess;
-import dev.ordeal.simulator.thread.Draw;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,13 +56,14 @@ public final class Kernel {
       SimulatedProcess owner,
       HostFiles hostFiles,
       Command command,
+      long seed,
       IntConsumer whenEnded)
       throws IOException {
     this.command = command;
     this.whenEnded = whenEnded;
     this.loop = loop;
     this.owner = owner;
-    random = new SplittableRandom(loop.draw(Draw.SECURE));
+    random = new SplittableRandom(seed);
     clocks = new Clocks(loop, owner.clock());
     output = new ProgramOutput(owner.out());
     // A second processor lets goroutines interleave, but idle ones then cost more.

@@ -10,7 +10,9 @@ import java.util.function.BooleanSupplier;
 abstract class Pollable extends Description {
   private static final int FIONREAD = 0x541b;
   private static final int FIONBIO = 0x5421;
+  private static final int F_GETLK = 5;
   private static final int F_SETOWN = 8;
+  private static final int F_OFD_GETLK = 36;
 
   final Kernel kernel;
   private boolean nonBlocking;
@@ -55,6 +57,9 @@ abstract class Pollable extends Description {
       }
       case F_SETFL -> nonBlocking = call.has(2, O_NONBLOCK);
       case F_SETOWN -> {}
+      case F_GETLK, F_OFD_GETLK -> {
+        return call.pass();
+      }
       default ->
           throw kernel.refuse("fcntl " + call.intArg(1) + " on a pipe or socket", Errno.EINVAL);
     }

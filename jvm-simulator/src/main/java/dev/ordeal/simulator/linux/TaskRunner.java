@@ -35,7 +35,7 @@ final class TaskRunner {
   private static final int MOST_SPINS = 16;
 
   private static final long LONGEST_RUN_SECONDS =
-      Unsimulated.get(() -> Long.getLong("ordeal.longest-step", 10));
+      Unsimulated.get(() -> Long.getLong("ordeal.longest-native-step", 10));
   private static final int SI_CODE = 8;
 
   private final Task task;

@@ -50,6 +50,9 @@ final class UnixSocket extends LinuxSocket {
 
   @Override
   void bind(Call call, byte[] address) {
+    if (address.length <= PATH + 1) {
+      return; // It asks for any name, by which nobody will look for it.
+    }
     if (type == SOCK_DGRAM) {
       throw kernel.refuse("names for Unix datagram sockets", Errno.EOPNOTSUPP);
     }
@@ -146,6 +149,9 @@ final class UnixSocket extends LinuxSocket {
 
   @Override
   int put(byte[] data, byte[] address) {
+    if (peer == null && address.length > 0) {
+      throw Errno.ENOENT.error();
+    }
     if (peer == null || peer.inputOver) {
       throw (peer == null ? Errno.ENOTCONN : Errno.EPIPE).error();
     }

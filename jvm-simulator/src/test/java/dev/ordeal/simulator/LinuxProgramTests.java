@@ -1,0 +1,195 @@
+package dev.ordeal.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Linux program shares the clock, network and faults of the simulation, and cannot leave it. */
+class LinuxProgramTests {
+  @TempDir static Path programs;
+  private static String behaves;
+
+  @BeforeAll
+  static void compile() throws Exception {
+    behaves = LinuxSources.compile("behaves.c", programs).toString();
+  }
+
+  private static String exec(String host, String what) {
+    return "exec " + host + " " + behaves + " " + what;
+  }
+
+  @Test
+  void runs_repeat_exactly_and_crashes_have_their_messages() throws Exception {
+    List<String> once =
+        List.of(
+            exec("n1", "chance"),
+            "exec n2 " + LinuxSources.compile("panics.go", programs),
+            exec("n3", "assert"),
+            "exec n4 env",
+            "wait 1000",
+            "exception n2",
+            "exception n3",
+            "trace");
+    List<String> lines =
+        Script.run(
+            Stream.of(once, List.of("again"), once).flatMap(List::stream).toArray(String[]::new));
+
+    assertThat(lines.subList(0, lines.size() / 2))
+        .isEqualTo(lines.subList(lines.size() / 2, lines.size()))
+        .contains(
+            "n1 ended with 0",
+            "n2 ended with 2",
+            "n3 ended with 134",
+            "n4: PATH=/usr/local/bin:/usr/bin:/bin")
+        .anyMatch(
+            line -> line.matches("exception: .*panic: runtime error: invalid memory address.*"))
+        .anyMatch(line -> line.matches("exception: behaves was killed by SIGABRT: .*count == 0.*"));
+  }
+
+  @Test
+  void it_talks_with_java_programs_and_not_with_the_real_machine() throws Exception {
+    try (ServerSocket real = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      List<String> lines =
+          Script.run(
+              "start java Sockets greet",
+              exec("linux", "serve"),
+              "wait 100",
+              "start n1 Sockets half linux",
+              exec("n2", "dial 10.0.0.1 7"),
+              "cut n3 linux",
+              exec("n3", "dial 10.0.0.2 7"),
+              exec("n4", "dial 127.0.0.1 " + real.getLocalPort()),
+              exec("n5", "refused"),
+              "watch linux",
+              "wait 200000",
+              "notes");
+
+      assertThat(lines)
+          .contains(
+              "n1: 42",
+              "after SEND behaves",
+              "n2: got 1",
+              "n3: Connection timed out",
+              "n4: Connection refused",
+              "n5: Function not implemented",
+              "note: the simulation refuses the system call sysfs with ENOSYS");
+    }
+  }
+
+  @Test
+  void faults_of_its_host_reach_it() throws Exception {
+    List<String> lines =
+        Script.run(
+            exec("paused", "tick"),
+            exec("jumped", "tick"),
+            exec("wrong", "tick"),
+            exec("slow", "tick"),
+            exec("killed", "tick"),
+            "wait 1000",
+            "pause paused",
+            "jump jumped 60000",
+            "wall wrong -3000",
+            "skew slow -500000",
+            "kill killed",
+            "wait 13500",
+            "resume paused",
+            exec("killed", "tick"),
+            "wait 12000");
+
+    assertThat(lines)
+        .filteredOn(line -> line.contains(": "))
+        .containsExactly(
+            "paused: 14 s, wall 14 s",
+            "paused: 24 s, wall 24 s",
+            "jumped: 61 s, wall 61 s",
+            "jumped: 71 s, wall 71 s",
+            "jumped: 81 s, wall 81 s",
+            "wrong: 10 s, wall 7 s",
+            "wrong: 20 s, wall 17 s",
+            "slow: 10 s, wall 10 s",
+            "killed: 10 s, wall 10 s");
+  }
+
+  @Test
+  void a_program_that_spins_or_cannot_start_ends_the_simulation() throws Exception {
+    List<String> lines =
+        SimulatorTester.run(
+            Script.class,
+            List.of("-Dordeal.longest-native-step=1"),
+            exec("n1", "spin"),
+            "wait 100000",
+            "again",
+            exec("n2", "count"),
+            "wait 1",
+            "again",
+            "exec n3 /missing",
+            "wait 1");
+
+    assertThat(lines)
+        .contains(
+            "problem: n1: behaves cannot be simulated: its thread 100 spins without a system call",
+            "problem: n2: behaves cannot be simulated: its thread 100 spins without a system call",
+            "problem: n3: missing cannot be simulated: /missing or its interpreter does not exist");
+  }
+
+  /** Runs a program twice, killing the first run; then says so, and waits. */
+  static final class Abandoning {
+    private Abandoning() {}
+
+    public static void main(String[] arguments) throws Exception {
+      Path folder = Path.of(arguments[1]);
+      Simulation simulation = Simulation.begin(1);
+      Host host = simulation.addHost("n1", folder.resolve("n1"));
+      for (int i = 0; i < 2; i++) {
+        host.kill();
+        host.start(
+            new LinuxProgram(List.of(arguments[0], "family"), Map.of(), folder.resolve("log")),
+            code -> {});
+        simulation.run(simulation.now() + 1_000_000_000);
+      }
+      System.out.println("obstacle: " + LinuxProgram.unsupported().orElse("none"));
+      System.exit(System.in.read());
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void no_process_outlives_its_host_or_a_killed_jvm(@TempDir Path folder) throws Exception {
+    Process jvm =
+        SimulatorTester.jvm()
+            .start(
+                List.of(),
+                Abandoning.class,
+                List.of(behaves, folder.toString()),
+                streams -> streams.redirectErrorStream(true));
+    try (BufferedReader output = jvm.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(output.readLine()).isEqualTo("obstacle: none");
+      List<ProcessHandle> processes = jvm.descendants().toList();
+      assertThat(processes).hasSize(2).allMatch(LinuxProgramTests::runs);
+
+      jvm.toHandle().destroyForcibly();
+
+      while (processes.stream().anyMatch(LinuxProgramTests::runs)) {
+        Thread.sleep(20);
+      }
+    } finally {
+      jvm.destroyForcibly();
+    }
+  }
+
+  /** A zombie counts as alive, but has no command. */
+  private static boolean runs(ProcessHandle process) {
+    return process.info().command().isPresent();
+  }
+}

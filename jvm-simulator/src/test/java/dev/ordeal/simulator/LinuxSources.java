@@ -1,0 +1,48 @@
+package dev.ordeal.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.testing.Needs;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+
+/** Compiles and runs the programs in the folder {@code linux} of the test resources. */
+final class LinuxSources {
+  private LinuxSources() {}
+
+  /**
+   * Compiles a file in C or Go into a folder; aborts the test if the compiler or Linux is missing.
+   */
+  static Path compile(String file, Path folder) throws Exception {
+    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    String source = Path.of(LinuxSources.class.getResource("/linux/" + file).toURI()).toString();
+    Path program = folder.resolve(file.substring(0, file.indexOf('.')));
+    List<String> command =
+        file.endsWith(".go")
+            ? List.of("go", "build", "-o", program.toString(), source)
+            : List.of("gcc", "-w", "-pthread", "-o", program.toString(), source);
+    outputOf(Needs.tool(IOException.class, () -> start(command, folder)));
+    return program;
+  }
+
+  /** Returns what a program prints on the real Linux. */
+  static List<String> runOnLinux(Path program, Path folder) throws Exception {
+    return outputOf(start(List.of(program.toString()), folder));
+  }
+
+  private static Process start(List<String> command, Path folder) throws IOException {
+    return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+  }
+
+  private static List<String> outputOf(Process process) throws Exception {
+    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+      List<String> lines = output.lines().toList();
+      assertThat(process.waitFor()).as("%s", lines).isZero();
+      return lines;
+    }
+  }
+}

@@ -1,0 +1,72 @@
+// Does what only the simulation can show. The first argument says what.
+#include "check.h"
+#include <arpa/inet.h>
+#include <assert.h>
+#include <sys/auxv.h>
+#include <sys/random.h>
+
+static long millis(clockid_t clock) {
+  struct timespec time;
+  clock_gettime(clock, &time);
+  return time.tv_sec * 1000 + time.tv_nsec / 1000000;
+}
+
+static void *draw(void *unused) {
+  for (int i = 0; i < 20; i++) {
+    long number;
+    getrandom(&number, sizeof number, 0);
+    dprintf(1, "%d %lx %lx %p %llu\n", gettid(), number, *(long *) getauxval(AT_RANDOM),
+            malloc(1), __builtin_ia32_rdtsc());
+  }
+  return NULL;
+}
+
+static void chance(void) {
+  pid_t child = CHILD(draw(NULL));
+  pthread_t thread = start(draw);
+  // Long enough for the watchdog to stop it somewhere.
+  for (long i = 0, x = 3; i < 20000000; i++) x = (x + 12345) / (i % 7 + 1);
+  draw(NULL);
+  pthread_join(thread, NULL);
+  status_of(child);
+}
+
+static void tick(void) {
+  long monotonic = millis(CLOCK_MONOTONIC), wall = millis(CLOCK_REALTIME);
+  for (;;) {
+    sleep(10);
+    dprintf(1, "%ld s, wall %ld s\n", (millis(CLOCK_MONOTONIC) - monotonic) / 1000,
+            (millis(CLOCK_REALTIME) - wall) / 1000);
+  }
+}
+
+static void serve(void) {
+  int server = socket(AF_INET, SOCK_STREAM, 0);
+  bind(server, &(struct sockaddr_in) {AF_INET, htons(7)}, sizeof(struct sockaddr_in));
+  listen(server, 5);
+  for (;;) write(accept(server, NULL, NULL), "*", 1);
+}
+
+static void dial(const char *host, int port) {
+  struct sockaddr_in to = {AF_INET, htons(port), {inet_addr(host)}};
+  int client = socket(AF_INET, SOCK_STREAM, 0);
+  char byte;
+  if (connect(client, &to, sizeof to) < 0 || read(client, &byte, 1) < 0) {
+    puts(strerror(errno));
+  } else {
+    printf("got %d\n", byte);
+  }
+}
+
+int main(int count, char **words) {
+  const char *what = words[1];
+  if (!strcmp(what, "chance")) chance();
+  if (!strcmp(what, "tick")) tick();
+  if (!strcmp(what, "serve")) serve();
+  if (!strcmp(what, "dial")) dial(words[2], atoi(words[3]));
+  if (!strcmp(what, "assert")) assert(count == 0);
+  if (!strcmp(what, "refused")) puts(syscall(SYS_sysfs, 3) < 0 ? strerror(errno) : "passed");
+  if (!strcmp(what, "spin")) for (;;) {}
+  if (!strcmp(what, "count")) for (unsigned long i = 0;; i++) {}
+  if (!strcmp(what, "family")) CHILD(setsid(); CHILD(pause())), pause();
+}

@@ -1,0 +1,27 @@
+#include "check.h"
+#include <sys/auxv.h>
+#include <sys/prctl.h>
+#include <sys/random.h>
+#include <sys/resource.h>
+#include <sys/sysinfo.h>
+#include <sys/utsname.h>
+
+int main(void) {
+  long one, other;
+  SHOW(getrandom(&one, 8, 0) + getrandom(&other, 8, 0));
+  SHOW(one != other);
+  struct utsname names;
+  SHOW(uname(&names), strcmp(names.sysname, "Linux") || strcmp(names.machine, "x86_64"));
+  struct sysinfo info;
+  SHOW(sysinfo(&info), info.totalram * info.mem_unit > info.freeram && info.uptime > 0);
+  cpu_set_t processors;
+  SHOW(sched_getaffinity(0, sizeof processors, &processors), CPU_ISSET(sched_getcpu(), &processors));
+  struct rlimit limit;
+  SHOW(getrlimit(RLIMIT_NOFILE, &limit), dup2(1, limit.rlim_cur));
+  SHOW(setrlimit(RLIMIT_NOFILE, &limit));
+  SHOW(setrlimit(RLIMIT_NOFILE, &(struct rlimit) {2, 1}));
+  SHOW(getauxval(AT_UID) == getuid());
+  SHOW(setuid(getuid()));
+  char name[16];
+  SHOW(prctl(PR_SET_NAME, "worker"), prctl(PR_GET_NAME, name), strcmp(name, "worker"));
+}
