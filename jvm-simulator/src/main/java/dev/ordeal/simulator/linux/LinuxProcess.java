@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.GoClock;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import java.io.IOException;
@@ -160,6 +161,17 @@ final class LinuxProcess {
     vector.replaceVdso();
     vector.seed(kernel.random());
     vector.setUser(Kernel.USER);
+    if (!Tracing.spawner().trapsCycleCounter()) {
+      kernel
+          .loop()
+          .note(
+              "this machine lets programs read the real cycle counter; only that of Go is stopped");
+      Unsimulated.get(
+          () -> {
+            GoClock.stop(tracee.ptrace(), tracee.id());
+            return tracee;
+          });
+    }
     List.copyOf(tasks).stream().filter(task -> task != call.task()).forEach(this::removeTask);
     call.task().becomeFirst();
     name = Command.nameOf(path);

@@ -21,6 +21,9 @@ public final class Ptrace implements AutoCloseable {
   /** The size of a {@code siginfo_t}. */
   public static final int SIGNAL_INFO_BYTES = 128;
 
+  public static final int SIGKILL = 9;
+  public static final int SIGCONT = 18;
+
   private static final int PEEKTEXT = 1;
   private static final int POKETEXT = 4;
   private static final int GETREGS = 12;

@@ -43,6 +43,7 @@ public final class Spawner {
   private final SharedPages pages = new SharedPages(linux, createMemory(SharedPages.BYTES));
   private final long fileActions = buffer.rest();
   private boolean fixesAddresses;
+  private boolean trapsCycleCounter;
   private int users;
   private int tracerThread;
   private BitSet processors;
@@ -67,6 +68,11 @@ public final class Spawner {
    */
   public boolean fixesAddresses() {
     return fixesAddresses;
+  }
+
+  /** Returns whether the last process gets its {@link CycleCounter} from virtual time. */
+  public boolean trapsCycleCounter() {
+    return trapsCycleCounter;
   }
 
   /**
@@ -151,6 +157,7 @@ public final class Spawner {
     limit(tracee, RLIMIT_CORE, 0);
     fixesAddresses = tracee.runAt(Vdso.RUN_CALL_ADDRESS, Sys.PERSONALITY, ADDR_NO_RANDOMIZE) >= 0;
     require(tracee, Sys.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
+    trapsCycleCounter = CycleCounter.faults(tracee, pages);
   }
 
   private void limit(Tracee tracee, int resource, long value) {

@@ -8,7 +8,6 @@ import java.util.Optional;
  * methods.
  */
 public final class Tracee {
-  static final int SIGKILL = 9;
 
   /** Only the {@link SpinWatchdog} sends it, and no thread ever gets it. */
   static final int SIGSTOP = 19;
@@ -275,7 +274,7 @@ public final class Tracee {
 
   /** Kills its process, which has these threads, and waits until it is gone. */
   public void killProcess(List<Tracee> threads) {
-    ptrace.signal(process, SIGKILL);
+    ptrace.signal(process, Ptrace.SIGKILL);
     threads.stream().filter(thread -> thread.id != process).forEach(thread -> reap(thread.id));
     reap(process);
   }

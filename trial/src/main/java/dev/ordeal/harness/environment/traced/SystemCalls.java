@@ -1,5 +1,10 @@
 package dev.ordeal.harness.environment.traced;
 
+import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.GoClock;
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
+import dev.ordeal.simulator.linux.ptrace.Registers;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -69,24 +74,27 @@ final class SystemCalls {
   private static final long MONOTONIC_NANOS = NANOS_PER_SECOND;
 
   private static final int NO_RANDOM_ADDRESSES = 0x004_0000;
-  private static final int SYSTEM_CALL_BYTES = 2;
-  private static final int NO_CALL = -1;
+
   private static final long TRY_AGAIN = -11;
   private static final long TIMED_OUT = -110;
   private static final int FD_SETS_BYTES_MAX = 128;
 
+  private final Ptrace ptrace;
   private final LongSupplier now;
   private final Registers registers = new Registers();
 
-  SystemCalls(LongSupplier now) {
+  SystemCalls(Ptrace ptrace, LongSupplier now) {
+    this.ptrace = ptrace;
     this.now = now;
   }
 
   /** Prepares a program that a thread is about to begin. */
   void prepareProgram(TracedThread thread) {
-    Ptrace.read(thread.id, registers);
-    thread.memory.prepareProgram(registers.get(Registers.STACK), thread.program.random());
-    GoClock.stop(thread.id, thread.memory);
+    ptrace.read(thread.id, registers);
+    AuxiliaryVector vector = new AuxiliaryVector(ptrace, thread.id, registers.get(Registers.STACK));
+    vector.hideVdso();
+    vector.seed(thread.program.random());
+    GoClock.stop(ptrace, thread.id);
   }
 
   private static boolean isCalendar(long clock) {
@@ -99,7 +107,7 @@ final class SystemCalls {
 
   /** Handles the begin of a call. */
   void enter(TracedThread thread) {
-    Ptrace.read(thread.id, registers);
+    ptrace.read(thread.id, registers);
     thread.inCall = true;
     thread.call = registers.get(Registers.CALL);
     thread.arguments[0] = registers.get(Registers.RDI);
@@ -114,17 +122,17 @@ final class SystemCalls {
       thread.interrupted = registers.copy();
       registers.set(Registers.CALL, PERSONALITY);
       registers.set(Registers.RDI, NO_RANDOM_ADDRESSES);
-      Ptrace.write(thread.id, registers);
+      ptrace.write(thread.id, registers);
       return;
     }
     if (change(thread)) {
-      Ptrace.write(thread.id, registers);
+      ptrace.write(thread.id, registers);
     }
   }
 
   /** Notes what the call waits for; returns whether registers have changed. */
   private boolean change(TracedThread thread) {
-    ProcessMemory memory = thread.memory;
+    ThreadMemory memory = thread.memory;
     String unknown = UNKNOWN.get(thread.call);
     if (unknown != null && thread.arguments[0] + thread.arguments[1] != 0) {
       thread.program.cannot("uses " + unknown);
@@ -171,7 +179,8 @@ final class SystemCalls {
 
   /** Makes the call fail if it opens a file that the program must not share; it can do without. */
   private boolean refuse(TracedThread thread, long path) {
-    return thread.memory.readText(path).startsWith(JVM_FILES) && changed(Registers.CALL, NO_CALL);
+    return thread.memory.readText(path).startsWith(JVM_FILES)
+        && changed(Registers.CALL, Registers.NO_CALL);
   }
 
   /** Turns a sleep into a pause, which only ends when it is woken. */
@@ -229,20 +238,18 @@ final class SystemCalls {
     if (thread.interrupted != null) {
       registers.restore(thread.interrupted);
       thread.interrupted = null;
-      registers.set(Registers.RESULT, registers.get(Registers.CALL));
-      registers.set(
-          Registers.INSTRUCTION, registers.get(Registers.INSTRUCTION) - SYSTEM_CALL_BYTES);
-      Ptrace.write(thread.id, registers);
+      registers.repeatCall(registers.get(Registers.CALL));
+      ptrace.write(thread.id, registers);
       return;
     }
     boolean waited = thread.deadline != TracedThread.NEVER || thread.isDue;
     if (!waited && !isAnswered(thread)) {
       return;
     }
-    Ptrace.read(thread.id, registers);
+    ptrace.read(thread.id, registers);
     boolean changed = waited ? endWait(thread) : answer(thread);
     if (changed) {
-      Ptrace.write(thread.id, registers);
+      ptrace.write(thread.id, registers);
     }
   }
 
@@ -323,7 +330,8 @@ final class SystemCalls {
 
   private static void tell(TracedThread thread, long address, long time, long unit) {
     if (address != 0) {
-      thread.memory.write(address, time / NANOS_PER_SECOND, time % NANOS_PER_SECOND / unit);
+      thread.memory.write(
+          address, Struct.longs(time / NANOS_PER_SECOND, time % NANOS_PER_SECOND / unit));
     }
   }
 

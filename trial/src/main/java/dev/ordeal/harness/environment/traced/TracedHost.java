@@ -1,14 +1,15 @@
 package dev.ordeal.harness.environment.traced;
 
-import com.sun.jna.Memory;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.harness.environment.stdio.ProgramHost;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -28,10 +29,12 @@ public final class TracedHost implements ProgramHost {
   private final Tracer tracer;
   private final Thread owner = Thread.currentThread();
   private final int processor;
-  private final Memory processors = Ptrace.processors(THIS_THREAD);
+  private final Ptrace ptrace = new Ptrace(new JnaAccess());
+  private final BitSet processors = ptrace.processors(THIS_THREAD);
   private final List<TracedProgram> programs = new ArrayList<>();
   private final Watchdog watchdog;
   private volatile String failure;
+  private boolean closed;
 
   /**
    * Creates a host that must be used in the calling thread only.
@@ -45,10 +48,10 @@ public final class TracedHost implements ProgramHost {
   TracedHost(TrialLoop loop, long seed, Duration patience) {
     this.loop = loop;
     this.seeds = new SplittableRandom(seed ^ PROGRAM_SEED);
-    this.tracer = new Tracer(loop::now);
+    this.tracer = new Tracer(ptrace, loop::now);
     this.processor = (int) (owner.getId() % Runtime.getRuntime().availableProcessors());
     // A program and its tracer take turns, which is quickest on one processor.
-    Ptrace.confine(THIS_THREAD, processor);
+    ptrace.confine(THIS_THREAD, processor);
     this.watchdog = new Watchdog(patience);
   }
 
@@ -71,6 +74,10 @@ public final class TracedHost implements ProgramHost {
     if (missing.isPresent()) {
       throw new EnvironmentException(missing.get());
     }
+  }
+
+  Ptrace ptrace() {
+    return ptrace;
   }
 
   Tracer tracer() {
@@ -117,9 +124,11 @@ public final class TracedHost implements ProgramHost {
   @Override
   public void close() {
     watchdog.close();
-    if (Thread.currentThread() == owner) {
+    if (Thread.currentThread() == owner && !closed) {
+      closed = true;
       programs.forEach(TracedProgram::kill);
-      Ptrace.use(THIS_THREAD, processors);
+      ptrace.use(THIS_THREAD, processors);
+      ptrace.close();
     } else {
       programs.forEach(TracedProgram::signalKill);
     }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -168,7 +169,7 @@ final class TracedProgram implements NodeProgram {
     while (!Processes.isStopped(pid)) {
       LockSupport.parkNanos(POLL_NANOS);
     }
-    Ptrace.confine(pid, host.processor());
+    host.ptrace().confine(pid, host.processor());
     exit = null;
     paused = false;
     personalityIsSet = false;
@@ -178,7 +179,7 @@ final class TracedProgram implements NodeProgram {
     output.reset();
     randomFiles.clear();
     if (!tracer.seize(pid, this)) {
-      Ptrace.signal(pid, Ptrace.SIGKILL);
+      host.ptrace().signal(pid, Ptrace.SIGKILL);
       throw new IOException("ptrace is not permitted here; use --on local");
     }
     lives = true;
@@ -343,7 +344,7 @@ final class TracedProgram implements NodeProgram {
   /** Kills the process from another thread than that of the trial. */
   void signalKill() {
     if (lives) {
-      Ptrace.signal(pid, Ptrace.SIGKILL);
+      host.ptrace().signal(pid, Ptrace.SIGKILL);
     }
   }
 

@@ -1,12 +1,22 @@
 package dev.ordeal.harness.environment.traced;
 
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
+import dev.ordeal.simulator.linux.ptrace.Registers;
+
 /** A thread of a traced program, and the system call that it makes. */
 final class TracedThread {
   static final long NEVER = -1;
 
+  /** What the threads of one process share. */
+  static final class Group {
+    /** Whether they are all about to end. */
+    boolean ending;
+  }
+
   final int id;
+  final Group group;
   final TracedProgram program;
-  final ProcessMemory memory;
+  final ThreadMemory memory;
   final ThreadState state;
 
   /** Whether it is stopped and may run on. */
@@ -36,12 +46,13 @@ final class TracedThread {
   boolean isDue;
 
   /** The program's registers while another call is made in place of its own; else null. */
-  byte[] interrupted;
+  Registers interrupted;
 
-  TracedThread(int id, TracedProgram program, ProcessMemory memory) {
+  TracedThread(int id, TracedProgram program, Group group, Ptrace ptrace) {
+    this.group = group;
     this.id = id;
     this.program = program;
-    this.memory = memory;
+    this.memory = new ThreadMemory(ptrace, id);
     this.state = new ThreadState(id);
   }
 }

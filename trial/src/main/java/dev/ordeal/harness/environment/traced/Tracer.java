@@ -1,9 +1,12 @@
 package dev.ordeal.harness.environment.traced;
 
+import dev.ordeal.simulator.linux.ptrace.Ptrace;
+import dev.ordeal.simulator.linux.ptrace.Stop;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -13,26 +16,26 @@ import java.util.function.Predicate;
  * must come from one thread.
  */
 final class Tracer {
-  private static final int STOPPED = 0x7f;
 
-  private final Ptrace ptrace = new Ptrace();
+  private final Ptrace ptrace;
   private final SystemCalls calls;
 
   /** By id, in the order of their first stops. */
   private final Map<Integer, TracedThread> threads = new LinkedHashMap<>();
 
-  Tracer(LongSupplier now) {
-    this.calls = new SystemCalls(now);
+  Tracer(Ptrace ptrace, LongSupplier now) {
+    this.ptrace = ptrace;
+    this.calls = new SystemCalls(ptrace, now);
   }
 
   /** Begins to trace a process, which must have stopped itself. */
   boolean seize(int pid, TracedProgram program) {
-    if (!Ptrace.seize(pid)) {
+    if (!ptrace.seize(pid, Ptrace.FOLLOW_ALL)) {
       return false;
     }
-    threads.put(pid, new TracedThread(pid, program, new ProcessMemory(pid)));
-    Ptrace.signal(pid, Ptrace.SIGCONT);
-    Ptrace.interrupt(pid);
+    threads.put(pid, new TracedThread(pid, program, new TracedThread.Group(), ptrace));
+    ptrace.signal(pid, Ptrace.SIGCONT);
+    ptrace.interrupt(pid);
     return true;
   }
 
@@ -57,7 +60,7 @@ final class Tracer {
     TracedThread current = null;
     while (true) {
       if (current != null && runs(current)) {
-        handle(ptrace.await(true)); // Its next stop is sure to come.
+        handle(ptrace.awaitAny(true)); // Its next stop is sure to come.
         if (isAlive(current)
             && current.held
             && !waits(current)
@@ -66,13 +69,13 @@ final class Tracer {
         }
         continue;
       }
-      while (handle(ptrace.await(false))) {}
+      while (handle(ptrace.awaitAny(false))) {}
       TracedThread first = null;
       boolean busy = false;
       for (TracedThread thread : threads(program)) {
         if (thread.held) {
           first = first == null ? thread : first;
-        } else if (thread.memory.isEnding() || !waits(thread) || !thread.state.isAsleep()) {
+        } else if (thread.group.ending || !waits(thread) || !thread.state.isAsleep()) {
           busy = true;
           break;
         }
@@ -81,7 +84,7 @@ final class Tracer {
         Thread.yield();
         continue;
       }
-      if (handle(ptrace.await(false))) {
+      if (handle(ptrace.awaitAny(false))) {
         continue;
       }
       if (first == null) {
@@ -122,22 +125,24 @@ final class Tracer {
     return thread.inCall && thread.mayWait;
   }
 
-  private static void run(TracedThread thread) {
+  private void run(TracedThread thread) {
     thread.held = false;
-    Ptrace.run(thread.id, thread.signal);
+    ptrace.run(thread.id, Ptrace.Until.CALL, thread.signal);
   }
 
-  /** Handles an event of this thread; returns false if there was no event. */
-  private boolean handle(int id) {
-    if (id <= 0) {
+  /** Handles an event of a thread; returns false if there was none. */
+  private boolean handle(Optional<Stop> event) {
+    if (event.isEmpty()) {
       return false;
     }
-    int status = ptrace.status();
+    Stop stop = event.get();
+    int id = stop.thread();
+    int status = stop.status();
     TracedThread thread = threads.get(id);
-    if ((status & 0xff) != STOPPED) {
+    if (stop.isEnd()) {
       if (thread != null) {
         forget(thread);
-        thread.memory.markEnding(thread.call == SystemCalls.EXIT_GROUP || (status & 0x7f) != 0);
+        thread.group.ending |= thread.call == SystemCalls.EXIT_GROUP || (status & 0x7f) != 0;
         thread.program.ended(thread, status);
       }
       return true;
@@ -148,25 +153,25 @@ final class Tracer {
         return true;
       }
     }
-    int signal = status >> 8 & 0xff;
+
     thread.signal = 0;
-    switch (status >> 16) {
-      case 0 -> {
-        if (signal != Ptrace.SYSTEM_CALL) {
-          thread.signal = signal;
+    switch (stop.event()) {
+      case Stop.NO_EVENT -> {
+        if (!stop.isAtCall()) {
+          thread.signal = stop.signal();
         } else if (thread.inCall) {
           calls.leave(thread);
         } else {
           calls.enter(thread);
         }
       }
-      case Ptrace.EVENT_CLONE, Ptrace.EVENT_FORK, Ptrace.EVENT_VFORK -> {
+      case Stop.CLONE, Stop.FORK, Stop.VFORK -> {
         int started = ptrace.started(id);
         if (!threads.containsKey(started)) {
           add(started, thread);
         }
       }
-      case Ptrace.EVENT_EXEC -> thread = replaced(thread);
+      case Stop.EXEC -> thread = replaced(thread);
       default -> {
         // It was interrupted, and goes on.
       }
@@ -188,22 +193,23 @@ final class Tracer {
 
   private TracedThread add(int id, TracedThread starter) {
     boolean isThread = Processes.groupOf(id) == Processes.groupOf(starter.id);
-    ProcessMemory memory = isThread ? starter.memory : new ProcessMemory(id);
-    TracedThread thread = new TracedThread(id, starter.program, memory);
+    TracedThread.Group group = isThread ? starter.group : new TracedThread.Group();
+    TracedThread thread = new TracedThread(id, starter.program, group, ptrace);
     threads.put(id, thread);
     return thread;
   }
 
   /** A program replaces itself by another: its other threads are gone, its memory is new. */
   private TracedThread replaced(TracedThread thread) {
-    TracedThread fresh = new TracedThread(thread.id, thread.program, new ProcessMemory(thread.id));
-    all(other -> other.memory == thread.memory && other != thread).forEach(this::forget);
+    TracedThread fresh =
+        new TracedThread(thread.id, thread.program, new TracedThread.Group(), ptrace);
+    all(other -> other.group == thread.group && other != thread).forEach(this::forget);
     threads.put(thread.id, fresh);
     fresh.inCall = true;
     fresh.call = thread.call;
     calls.prepareProgram(fresh);
     thread.state.close();
-    thread.memory.close();
+
     return fresh;
   }
 
@@ -211,30 +217,27 @@ final class Tracer {
   private void forget(TracedThread thread) {
     threads.remove(thread.id);
     thread.state.close();
-    if (all(other -> other.memory == thread.memory).isEmpty()) {
-      thread.memory.close();
-    }
   }
 
   /** Wakes a thread whose deadline has passed. */
   void wake(TracedThread thread) {
     thread.isDue = true;
     thread.deadline = TracedThread.NEVER;
-    Ptrace.interrupt(thread.id);
+    ptrace.interrupt(thread.id);
   }
 
   /** Kills all processes of a program and waits until they are gone. */
   void kill(TracedProgram program) {
     List<TracedThread> all = threads(program);
-    all.forEach(thread -> Ptrace.signal(thread.id, Ptrace.SIGKILL));
+    all.forEach(thread -> ptrace.signal(thread.id, Ptrace.SIGKILL));
     while (!threads(program).isEmpty()) {
-      int id = ptrace.await(true);
-      if (id < 0) {
+      Optional<Stop> stop = ptrace.awaitAny(true);
+      if (stop.isEmpty()) {
         threads(program).forEach(this::forget);
         return;
       }
-      handle(id);
-      TracedThread thread = threads.get(id);
+      handle(stop);
+      TracedThread thread = threads.get(stop.get().thread());
       if (thread != null && thread.held && thread.program == program) {
         run(thread);
       }

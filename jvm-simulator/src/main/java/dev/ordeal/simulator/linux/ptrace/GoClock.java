@@ -1,4 +1,4 @@
-package dev.ordeal.harness.environment.traced;
+package dev.ordeal.simulator.linux.ptrace;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +10,7 @@ import java.util.Arrays;
  * Stops the clock from which programs in Go draw the order of their maps. They read it from the
  * processor and not from the kernel, so its value is replaced in the program itself.
  */
-final class GoClock {
+public final class GoClock {
   /** The beginning of the note that Go's linker writes into the first page of each program. */
   private static final byte[] NOTE = {4, 0, 0, 0, 'G', 'o', 0, 0};
 
@@ -31,7 +31,7 @@ final class GoClock {
   private GoClock() {}
 
   /** Stops the clock in a process that has just begun a program, if this was written in Go. */
-  static void stop(int pid, ProcessMemory memory) {
+  public static void stop(Ptrace ptrace, int pid) {
     Path process = Path.of("/proc/" + pid);
     try (InputStream program = Files.newInputStream(process.resolve("exe"))) {
       if (find(NOTE, program.readNBytes(PAGE_BYTES), 0) < 0) {
@@ -41,7 +41,7 @@ final class GoClock {
       for (String area : Files.readAllLines(process.resolve("maps"))) {
         if (area.contains(" r-xp ") && area.endsWith(path)) {
           String[] bounds = area.substring(0, area.indexOf(' ')).split("-", -1);
-          stop(memory, Long.parseLong(bounds[0], 16), Long.parseLong(bounds[1], 16));
+          stop(ptrace, pid, Long.parseLong(bounds[0], 16), Long.parseLong(bounds[1], 16));
         }
       }
     } catch (IOException e) {
@@ -49,12 +49,13 @@ final class GoClock {
     }
   }
 
-  private static void stop(ProcessMemory memory, long begin, long end) {
-    byte[] code = memory.read(begin, Math.toIntExact(end - begin));
+  private static void stop(Ptrace ptrace, int pid, long begin, long end) {
+    byte[] code = new byte[Math.toIntExact(end - begin)];
+    ptrace.readMemory(pid, begin, code);
     for (int at = find(JOIN, code, 2); at >= 0; at = find(JOIN, code, at + 1)) {
       int before = ((code[at - 2] & 0xff) << Byte.SIZE) | (code[at - 1] & 0xff);
       if (before == RDTSC || before == RDTSCP) {
-        memory.write(begin + at, ZERO);
+        ptrace.patch(pid, begin + at, ZERO);
       }
     }
   }
