@@ -138,8 +138,8 @@ class LinuxProgramTests {
 
     assertThat(lines)
         .contains(
-            "problem: n1: behaves cannot be simulated: its thread 100 spins without a system call",
-            "problem: n2: behaves cannot be simulated: its thread 100 spins without a system call",
+            "problem: n1: thread behaves 100 spins without a system call",
+            "problem: n2: thread behaves 100 spins without a system call",
             "problem: n3: missing cannot be simulated: /missing or its interpreter does not exist");
   }
 

@@ -36,10 +36,13 @@ final class MachineCalls {
   private static final int PR_SET_NAME = 15;
   private static final int PR_GET_NAME = 16;
   private static final int PR_CAPBSET_READ = 23;
+  private static final int PR_GET_SECUREBITS = 27;
   private static final int PR_SET_TIMERSLACK = 29;
   private static final int PR_SET_NO_NEW_PRIVS = 38;
+  private static final int PR_GET_NO_NEW_PRIVS = 39;
   private static final int PR_SET_THP_DISABLE = 41;
   private static final int PR_GET_THP_DISABLE = 42;
+  private static final int PR_CAP_AMBIENT = 47;
   private static final int PR_SET_VMA = 0x5356_4d41;
 
   private final Kernel kernel;
@@ -170,7 +173,7 @@ final class MachineCalls {
     return switch (call.intArg(0)) {
       case PR_SET_NAME, PR_GET_NAME -> call.pass();
       case PR_SET_PDEATHSIG -> signalAtParentsEnd(call.process(), call.intArg(1));
-      case PR_GET_DUMPABLE -> 1;
+      case PR_GET_DUMPABLE, PR_GET_NO_NEW_PRIVS -> 1;
       case PR_SET_DUMPABLE,
           PR_SET_TIMERSLACK,
           PR_SET_NO_NEW_PRIVS,
@@ -178,7 +181,8 @@ final class MachineCalls {
           PR_GET_THP_DISABLE,
           PR_SET_VMA ->
           0;
-      case PR_CAPBSET_READ -> Errno.EINVAL.result();
+      // The library libcap tries these when it is loaded.
+      case PR_CAPBSET_READ, PR_GET_SECUREBITS, PR_CAP_AMBIENT -> Errno.EINVAL.result();
       default -> throw kernel.refuse("prctl " + call.intArg(0), Errno.EINVAL);
     };
   }

@@ -136,7 +136,12 @@ final class TaskRunner {
    */
   private Stop atLongRun() {
     if (run.usedNanos() > TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS) || spins == MOST_SPINS) {
-      throw new TracingException("its thread " + task.id() + " spins without a system call");
+      endRun();
+      kernel
+          .loop()
+          .budget()
+          .exhaust(kernel.network() + ": thread " + task + " spins without a system call");
+      throw new TaskEndedException();
     }
     boolean spinning = run.usedNanos() > 0 && SpinProbe.spins(task.tracee());
     if (!spinning) {

@@ -16,6 +16,7 @@ public final class Budget {
   private final Consumer<String> problems;
   private long steps = USUAL_STEPS;
   private long spent;
+  private boolean exhausted;
 
   Budget(Consumer<String> problems) {
     this.problems = problems;
@@ -28,12 +29,18 @@ public final class Budget {
 
   /** Returns whether there were more. */
   public boolean isSpent() {
-    return spent / Load.STEP_TICKS > steps;
+    return exhausted || spent / Load.STEP_TICKS > steps;
+  }
+
+  /** Uses up the rest, since a thread would work without end. */
+  public void exhaust(String problem) {
+    problems.accept(problem);
+    exhausted = true;
   }
 
   void spend(long ticks, SimulatedThread thread, long now) {
     spent += ticks;
-    if (isSpent()) {
+    if (!exhausted && isSpent()) {
       problems.accept(
           "%s of %s steps after %s ms, the last in thread %s"
               .formatted(USED_UP, steps, now / 1_000_000, thread));
