@@ -40,11 +40,16 @@ static void handlers(void) {
   SHOW(status_of(CHILD(abort())));
 }
 
+static int recurse(int depth) {
+  return recurse(depth + 1) + 1;
+}
+
 static void faults(void) {
   volatile char *page = mmap(NULL, 1, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   SHOW(status_of(CHILD(*page = 1)));
   handle(SIGSEGV, 0);
   SHOW(*page = 1, last.si_addr == page);
+  SHOW(status_of(CHILD(recurse(0))));
 }
 
 static void restarts(void) {

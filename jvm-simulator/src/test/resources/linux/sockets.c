@@ -107,9 +107,11 @@ static void unix_domain(void) {
   SHOW(connect(a, &name, sizeof name));
   SHOW(sendto(socket(AF_UNIX, SOCK_DGRAM, 0), "x", 1, 0, &name, sizeof name));
   SHOW(bind(server, &name, sizeof name), connect(a, &name, sizeof name));
+  strcpy(name.sun_path, "./socket");
   SHOW(listen(server, 1), connect(a, &name, sizeof name));
   b = accept(server, NULL, NULL);
   stream();
+  SHOW(unlink("socket"), connect(socket(AF_UNIX, SOCK_STREAM, 0), &name, sizeof name));
   socketpair(AF_UNIX, SOCK_SEQPACKET, 0, pair);
   SHOW(write(pair[0], "ab", 2), write(pair[0], "cde", 3), read(pair[1], data, 9));
 }

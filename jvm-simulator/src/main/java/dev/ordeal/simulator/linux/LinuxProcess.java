@@ -28,6 +28,7 @@ final class LinuxProcess {
   private int session = INIT;
   private boolean hasExecuted;
   private ExitStatus status;
+  private int childExits;
   private Optional<Signal> parentDeathSignal = Optional.empty();
 
   LinuxProcess(Kernel kernel, int id, int realId) {
@@ -115,6 +116,11 @@ final class LinuxProcess {
     parentDeathSignal = signal;
   }
 
+  /** Returns how many of its children have ended so far. */
+  int childExits() {
+    return childExits;
+  }
+
   int group() {
     return group;
   }
@@ -156,22 +162,7 @@ final class LinuxProcess {
     Tracee tracee = call.task().tracee();
     Errno.check(
         tracee.exec(call.scratch(program.file().name.text()), program.arguments(), environment));
-    AuxiliaryVector vector =
-        new AuxiliaryVector(tracee.ptrace(), tracee.id(), tracee.registers().get(Registers.STACK));
-    vector.replaceVdso();
-    vector.seed(kernel.random());
-    vector.setUser(Kernel.USER);
-    if (!Tracing.spawner().trapsCycleCounter()) {
-      kernel
-          .loop()
-          .note(
-              "this machine lets programs read the real cycle counter; only that of Go is stopped");
-      Unsimulated.get(
-          () -> {
-            GoClock.stop(tracee.ptrace(), tracee.id());
-            return tracee;
-          });
-    }
+    hideRealMachine(tracee);
     List.copyOf(tasks).stream().filter(task -> task != call.task()).forEach(this::removeTask);
     call.task().becomeFirst();
     name = Command.nameOf(path);
@@ -180,6 +171,18 @@ final class LinuxProcess {
     files.executed(program.file());
     signals.forgetHandlers();
     kernel.wakeReady();
+  }
+
+  private void hideRealMachine(Tracee tracee) throws IOException {
+    AuxiliaryVector vector =
+        new AuxiliaryVector(tracee.ptrace(), tracee.id(), tracee.registers().get(Registers.STACK));
+    vector.replaceVdso();
+    vector.seed(kernel.random());
+    vector.setUser(Kernel.USER);
+    if (!Tracing.spawner().trapsCycleCounter()) {
+      kernel.loop().note("programs can read this machine's cycle counter, unless they are in Go");
+      Unsimulated.run(() -> GoClock.stop(tracee.ptrace(), tracee.id()));
+    }
   }
 
   /** Ends it, and tells its parent. */
@@ -191,6 +194,7 @@ final class LinuxProcess {
       child.parentDeathSignal.ifPresent(child.signals::send);
     }
     if (parent != null) {
+      parent.childExits++;
       parent.signals.send(Signal.ofChild(id, how));
       if (parent.signals.disownsChildren()) {
         parent = null;

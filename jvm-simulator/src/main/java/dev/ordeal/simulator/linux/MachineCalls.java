@@ -81,7 +81,8 @@ final class MachineCalls {
     table.ignore(Sys.SCHED_SETAFFINITY, Sys.SCHED_GETSCHEDULER, Sys.SCHED_SETSCHEDULER);
     table.ignore(Sys.SCHED_SETPARAM, Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
     table.fail(Errno.EPERM, Sys.SETGROUPS, Sys.PERF_EVENT_OPEN);
-    table.fail(Errno.ENOSYS, Sys.GET_MEMPOLICY, Sys.SET_MEMPOLICY, Sys.MBIND, Sys.PKEY_ALLOC);
+    table.fail(Errno.ENOSYS, Sys.GET_MEMPOLICY, Sys.SET_MEMPOLICY, Sys.MBIND);
+    table.fail(Errno.ENOSYS, Sys.PKEY_ALLOC, Sys.CAPGET);
   }
 
   private long random(Call call) {

@@ -6,9 +6,8 @@ import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Calls that start, replace, end and wait for threads and processes. */
 final class ProcessCalls {
@@ -45,6 +44,9 @@ final class ProcessCalls {
   private static final int P_PGID = 2;
   private static final int ANY_CHILD = -1;
 
+  /** Keeps a program that forks without end from filling the real machine. */
+  private static final int MOST_TASKS = 2000;
+
   private final Kernel kernel;
   private final FutexCalls futexes;
 
@@ -80,6 +82,9 @@ final class ProcessCalls {
     if ((flags & ~(REAL_FLAGS | SIMULATED_FLAGS)) != 0
         || (flags & OF_THREAD) != (isThread ? OF_THREAD : 0)) {
       throw kernel.refuse("clone with the flags 0x" + Long.toHexString(flags), Errno.EINVAL);
+    }
+    if (kernel.tasks().size() >= MOST_TASKS) {
+      throw kernel.refuse("more than " + MOST_TASKS + " threads in a program", Errno.EAGAIN);
     }
     // Each real process is a child of this JVM, so programs get no real SIGCHLD and leave no
     // zombies.
@@ -164,25 +169,24 @@ final class ProcessCalls {
 
   private Optional<LinuxProcess> awaitChild(Call call, int target, int options) {
     LinuxProcess parent = call.process();
-    Supplier<Stream<LinuxProcess>> children =
-        () ->
-            parent.children().stream()
-                .filter(child -> target == ANY_CHILD || parent.means(target, child));
-    if ((options & WNOHANG) == 0) {
-      call.task()
-          .await(
-              () ->
-                  children.get().anyMatch(LinuxProcess::isEnded)
-                      || children.get().findAny().isEmpty());
+    while (true) {
+      List<LinuxProcess> children =
+          parent.children().stream()
+              .filter(child -> target == ANY_CHILD || parent.means(target, child))
+              .toList();
+      if (children.isEmpty()) {
+        throw Errno.ECHILD.error();
+      }
+      Optional<LinuxProcess> ended = children.stream().filter(LinuxProcess::isEnded).findFirst();
+      if ((options & WNOWAIT) == 0) {
+        ended.ifPresent(kernel.processes()::remove);
+      }
+      if (ended.isPresent() || (options & WNOHANG) != 0) {
+        return ended;
+      }
+      int exits = parent.childExits();
+      call.task().await(() -> parent.childExits() != exits);
     }
-    if (children.get().findAny().isEmpty()) {
-      throw Errno.ECHILD.error();
-    }
-    Optional<LinuxProcess> ended = children.get().filter(LinuxProcess::isEnded).findFirst();
-    if ((options & WNOWAIT) == 0) {
-      ended.ifPresent(kernel.processes()::remove);
-    }
-    return ended;
   }
 
   /** Returns the process in the first argument, where 0 is the caller. */

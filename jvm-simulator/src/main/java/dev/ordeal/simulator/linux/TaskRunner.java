@@ -53,6 +53,14 @@ final class TaskRunner {
 
   /** Runs the task until a {@link TaskEndedException} ends it. */
   void run() {
+    try {
+      serve();
+    } finally {
+      endRun();
+    }
+  }
+
+  private void serve() {
     Stop stop = resume();
     while (true) {
       if (stop.event() == Stop.SECCOMP) {
@@ -136,7 +144,6 @@ final class TaskRunner {
    */
   private Stop atLongRun() {
     if (run.usedNanos() > TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS) || spins == MOST_SPINS) {
-      endRun();
       kernel
           .loop()
           .budget()
@@ -154,8 +161,7 @@ final class TaskRunner {
 
   private Stop atFault(int signal) {
     byte[] info = task.tracee().signalInfo();
-    if (Struct.wrap(info).getInt(SI_CODE) <= Signal.SI_USER
-        || (Signal.bit(signal) & Signal.CRASHES) == 0) {
+    if (code(info) <= Signal.SI_USER || (Signal.bit(signal) & Signal.CRASHES) == 0) {
       throw new TracingException("it got " + Signal.name(signal) + " from outside the simulation");
     }
     work();
@@ -180,14 +186,33 @@ final class TaskRunner {
     SignalAction action = action(signal);
     long mask = task.signals().mask();
     if (!action.hasHandler()) {
-      endRun();
-      task.process().exit(ExitStatus.killedBy(signal));
-      throw new TaskEndedException();
+      throw die(signal);
     }
     if (action.has(SignalAction.SA_RESETHAND)) {
       task.process().signals().setAction(signal, SignalAction.DEFAULT);
     }
-    return letRun((tracee, until) -> tracee.deliver(signal, info, action.bytes(), mask, until));
+    long stack = registers.get(Registers.STACK);
+    long place = registers.get(Registers.INSTRUCTION);
+    Stop stop =
+        letRun((tracee, until) -> tracee.deliver(signal, info, action.bytes(), mask, until));
+    if (signal == Signal.SIGSEGV
+        && stop.signal() == signal
+        && registers.get(Registers.STACK) == stack
+        && registers.get(Registers.INSTRUCTION) == place
+        && code(task.tracee().signalInfo()) == Signal.SI_KERNEL) {
+      throw die(signal); // The stack has no room for the handler.
+    }
+    return stop;
+  }
+
+  private TaskEndedException die(int signal) {
+    endRun();
+    task.process().exit(ExitStatus.killedBy(signal));
+    return new TaskEndedException();
+  }
+
+  private static int code(byte[] signalInfo) {
+    return Struct.wrap(signalInfo).getInt(SI_CODE);
   }
 
   private SignalAction action(int signal) {

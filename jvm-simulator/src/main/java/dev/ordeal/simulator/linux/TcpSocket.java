@@ -72,6 +72,7 @@ final class TcpSocket extends LinuxSocket {
           : e;
     }
     connectPending = false;
+    port.finishConnect();
     if (!port.isConnected()) {
       Errno error = takeError().orElse(Errno.ECONNABORTED);
       port.disconnect();
@@ -128,6 +129,7 @@ final class TcpSocket extends LinuxSocket {
 
   @Override
   Optional<Errno> takeError() {
+    port.finishConnect();
     if (errorReported || port.failure().isEmpty()) {
       return Optional.empty();
     }

@@ -1,15 +1,14 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Struct;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 
-/**
- * A Unix domain socket. It reaches only sockets of the same program, by the name with which they
- * were bound.
- */
+/** A Unix domain socket. It reaches only sockets of the same program. */
 final class UnixSocket extends LinuxSocket {
   private static final int CAPACITY = 212_992;
   private static final int PATH = 2;
@@ -43,6 +42,15 @@ final class UnixSocket extends LinuxSocket {
     return text.indexOf('\0') > 0 ? text.substring(0, text.indexOf('\0')) : text;
   }
 
+  /** Returns what identifies a name, since several paths can lead to one file. */
+  private String key(Call call, String wanted) {
+    try {
+      return isPath(wanted) ? Long.toString(kernel.files().find(call, wanted).number) : wanted;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** An abstract name begins with a zero, and has no file. */
   private static boolean isPath(String name) {
     return !name.isEmpty() && name.charAt(0) != '\0';
@@ -63,7 +71,7 @@ final class UnixSocket extends LinuxSocket {
       throw Errno.EADDRINUSE.error();
     }
     name = wanted;
-    bound.put(name, this);
+    bound.put(key(call, name), this);
   }
 
   @Override
@@ -90,9 +98,9 @@ final class UnixSocket extends LinuxSocket {
       throw Errno.EISCONN.error();
     }
     String wanted = nameIn(address);
-    UnixSocket server = bound.get(wanted);
+    UnixSocket server = bound.get(key(call, wanted));
     if (server == null || !server.listens) {
-      throw (server == null && isPath(wanted) ? Errno.ENOENT : Errno.ECONNREFUSED).error();
+      throw Errno.ECONNREFUSED.error();
     }
     server.backlog.add(createPeer());
     peer.name = wanted;

@@ -104,6 +104,19 @@ public final class TcpPort {
     endpoint.observe(observer);
   }
 
+  /**
+   * Tells that the program learns of its connection, if that stands. The first time is an event.
+   */
+  public void finishConnect() {
+    try {
+      if (isConnected()) {
+        endpoint.finishConnect();
+      }
+    } catch (IOException e) {
+      // Another thread has closed it.
+    }
+  }
+
   /** Returns whether the connection stands. */
   public boolean isConnected() {
     return endpoint.isConnected() && failure().isEmpty();
@@ -141,7 +154,6 @@ public final class TcpPort {
 
   /** Takes at most so many of the available bytes. */
   public byte[] read(int most) throws IOException {
-    endpoint.finishConnect();
     byte[] data = new byte[Math.min(most, available())];
     return endpoint.read(data, 0, data.length, false, 0) < 0 ? new byte[0] : data;
   }

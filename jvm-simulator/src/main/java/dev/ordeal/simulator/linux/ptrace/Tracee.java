@@ -88,7 +88,9 @@ public final class Tracee {
   }
 
   private Stop proceed(Ptrace.Until until, int signal) {
-    Stop stop = go(until, signal);
+    start(until, signal);
+    // If the process is killed, the end of its first thread is reported only after all others.
+    Stop stop = await(id == process ? -group : id);
     ptrace.read(id, registers);
     moved = false;
     return stop;
@@ -132,7 +134,11 @@ public final class Tracee {
   }
 
   Stop await() {
-    return ptrace.await(id).filter(stop -> !stop.isEnd()).orElseThrow(Tracee::lost);
+    return await(id);
+  }
+
+  private Stop await(int whom) {
+    return ptrace.await(whom).filter(stop -> !stop.isEnd()).orElseThrow(Tracee::lost);
   }
 
   private static TracingException lost() {
