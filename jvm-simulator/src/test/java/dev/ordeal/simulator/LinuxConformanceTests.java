@@ -16,6 +16,7 @@ class LinuxConformanceTests {
   static final List<String> FAMILIES =
       List.of(
           "descriptors",
+          "files",
           "polls",
           "sockets",
           "times",

@@ -6,12 +6,16 @@ import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -119,10 +123,125 @@ class TargetFileCommandTests {
   }
 
   @Test
-  void a_search_is_refused_with_what_works_instead() throws IOException {
-    Result result = Result.of("explore", "--target=" + file(STORE), "--store=" + folder);
+  @Tag("nightly")
+  void a_search_finds_that_the_store_forgets() throws IOException {
+    Needs.tool(SimulatorJvm::find);
+    Result result =
+        Result.of(
+            "explore",
+            "--target=" + file(STORE),
+            "--nemesis=kill",
+            "--seed=1",
+            "--stop-after=1",
+            "--threads=1",
+            "--store=" + folder);
 
-    assertThat(result.err()).hasLineCount(1).contains("cannot be simulated", "--on local");
+    assertThat(result.out()).as(result.err()).contains("Lost write", "shrunk:");
+    assertThat(
+            Result.of("replay", folder + "/explore/latest/shrunk.scenario", "--store=" + folder)
+                .out())
+        .contains("failed as expected");
+  }
+
+  private Result simulate(String yaml) throws IOException {
+    Needs.tool(SimulatorJvm::find);
+    return Result.of(
+        "test",
+        "--target=" + file(yaml),
+        "--on=sim",
+        "--nemesis=none",
+        "--time-limit=1s",
+        "--rate=20",
+        "--clients=2",
+        "--seed=1",
+        "--twice",
+        "--store=" + folder,
+        "--name=t");
+  }
+
+  @Test
+  void a_store_and_its_client_program_are_simulated() throws IOException {
+    try (InputStream in = getClass().getResourceAsStream("client.sh")) {
+      Files.copy(in, folder.resolve("client.sh"));
+    }
+
+    Result result =
+        simulate(
+            STORE.substring(0, STORE.indexOf("http:"))
+                + "program: {command: [bash, client.sh, '${host}', '${port}'], functions: [read, write]}");
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+    assertThat(result.out()).contains("100%", "the same in a second run");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_replay_says_which_binary_has_changed() throws IOException {
+    Path start = Files.writeString(folder.resolve("start"), "#!/bin/sh\nexec python3 \"$@\"\n");
+    Files.setPosixFilePermissions(start, PosixFilePermissions.fromString("rwx------"));
+    assertThat(simulate(STORE.replace("python3", "./start")).exitCode()).isZero();
+    String[] replay = {"replay", folder + "/t/latest", "--store=" + folder};
+
+    assertThat(Result.of(replay).out()).contains("same trace as recorded").doesNotContain("NOT");
+    Files.writeString(start, "# changed", StandardOpenOption.APPEND);
+    assertThat(Result.of(replay).out())
+        .contains("NOT the same binaries as recorded: " + start + "\n");
+  }
+
+  @Test
+  @Tag("nightly")
+  void the_simulation_checks_the_client_and_names_a_node_that_has_ended() throws IOException {
+    assertThat(simulate(STORE.replace("absent: 404", "absent: 410") + "start-limit: 2s").err())
+        .hasLineCount(1)
+        .contains("answer: HTTP 404 no such key");
+    assertThat(simulate(STORE.replace("'${port}'", "port")).err())
+        .hasLineCount(1)
+        .contains("n1 has ended", "ValueError");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_fatal_signal_fails_the_trial() throws IOException {
+    Files.writeString(
+        folder.resolve("start.sh"), "sh -c 'sleep 1; kill -SEGV $$' & python3 \"$@\"");
+
+    Result result = simulate(STORE.replace("python3", "sh, start.sh"));
+
+    assertThat(result.out()).as(result.err()).contains("on n1, sh was killed by SIGSEGV");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_jar_beside_the_file_is_simulated_with_a_client_over_sql() throws IOException {
+    Files.copy(
+        ClassPath.maven("com.h2database:h2:2.5.252").entries().get(0), folder.resolve("h2.jar"));
+
+    Result result =
+        simulate(
+            """
+     port: 9092
+     node:
+       command: [java, -jar, h2.jar, -tcp, -tcpAllowOthers, -ifNotExists, -baseDir, '${data}']
+     sql:
+       driver: h2.jar
+       url: jdbc:h2:tcp://${host}:${port}/db;DB_CLOSE_DELAY=-1
+       setup: ['CREATE TABLE r (k VARCHAR PRIMARY KEY, v VARCHAR)']
+       read: SELECT v FROM r WHERE k = ${key}
+       write: MERGE INTO r VALUES (${key}, ${value})
+     """);
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  }
+
+  @Test
+  void a_missing_program_is_refused_with_its_package() throws IOException {
+    String yaml =
+        STORE.replace("python3", "no-store").replace("node:", "node:\n  debian: [a-store]");
+
+    Result result = Result.of("explore", "--target=" + file(yaml), "--store=" + folder);
+
+    assertThat(result.err()).hasLineCount(1).contains("program no-store", "install a-store");
     assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
   }
 
@@ -155,8 +274,8 @@ class TargetFileCommandTests {
 
   @Test
   void what_a_file_lacks_for_an_environment_is_named() throws IOException {
-    assertThat(Result.of("test", "--on=sim", "--target=" + file(STORE)).err())
-        .contains("needs real nodes");
+    assertThat(Result.of("explore", "--target=" + file("built-in: paxos")).err())
+        .contains("does not say how nodes start");
     assertThat(Result.of("test", "--on=docker", "--target=" + file(STORE)).err())
         .contains("needs 'image' or 'debian'");
     assertThat(test(STORE, "--nodes=3").err()).contains("needs 'peer-ports'");

@@ -16,7 +16,7 @@ class TargetsOfFilesTests {
   @TempDir Path store;
 
   private void assertRefused(String command, String yaml) throws IOException {
-    assertRefused(command, yaml, "target etcd cannot be simulated");
+    assertRefused(command, yaml, "must name the folder of etcd, but /none has no such program");
   }
 
   private void assertRefused(String command, String yaml, String why) throws IOException {
@@ -35,7 +35,9 @@ class TargetsOfFilesTests {
 
   @Test
   void a_night_is_refused() throws IOException {
-    assertRefused("nightly", "{budget: 1m, matrix: [{targets: [etcd], environments: [sim]}]}");
+    assertRefused(
+        "nightly",
+        "{budget: 1m, trial: {set: {programs: /none}}, matrix: [{targets: [etcd], environments: [sim]}]}");
   }
 
   @Test
@@ -52,7 +54,7 @@ class TargetsOfFilesTests {
     assertRefused(
         "experiment",
         """
-        {name: e, hypothesis: h, repetitions: 1, target: etcd, environment: sim,
+        {name: e, hypothesis: h, repetitions: 1, target: etcd, environment: sim, trial: {set: {programs: /none}},
          schedule: [{fault: 'kill:one', at: 1s, for: 1s}], steady-state: {verdict: valid}}
         """);
   }

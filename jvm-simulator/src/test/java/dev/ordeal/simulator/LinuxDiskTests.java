@@ -1,0 +1,144 @@
+package dev.ordeal.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The files of a Linux program are on the disk of its host. Each test has hosts of its own in one
+ * simulation.
+ */
+class LinuxDiskTests {
+  private static final String SHOW = " grep -r .";
+  private static final int EXT4_HOSTS = 8;
+  @TempDir static Path programs;
+  @TempDir static Path outside;
+  private static List<String> lines;
+
+  @BeforeAll
+  static void simulate() throws Exception {
+    String stores = " " + LinuxSources.compile("stores.c", programs) + " ";
+    Files.writeString(outside.resolve("mine"), "mine");
+    Path script =
+        Files.writeString(
+            programs.resolve("lists"),
+            """
+      #!/bin/sh -e
+      cd /tmp; sleep 1
+      printf '#!/bin/sh\\necho $0 $1' > b; : > c; : > a
+      chmod 700 b; ./b word; ls -U; pwd -P
+      """);
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    List<String> steps =
+        new ArrayList<>(
+            List.of(
+                "watch events",
+                "exec events" + stores + "replaces",
+                "exec power" + stores + "writes",
+                "exec kill" + stores + "writes",
+                "exec errors" + stores + "suffers",
+                "exec strays" + stores + "strays " + outside,
+                "exec aborts" + stores + "aborts",
+                "exec lists " + script,
+                "wait 500",
+                "full errors",
+                "unable errors",
+                "power-off power",
+                "exec power" + SHOW,
+                "exec kill" + SHOW,
+                "wait 2000",
+                "exec lists stat -c %a,%U,%Y /tmp/b"));
+    for (int i = 0; i < EXT4_HOSTS; i++) {
+      String host = "ext" + i;
+      steps.addAll(
+          List.of(
+              "ext4 " + host,
+              "exec " + host + stores + "replaces",
+              "wait 100",
+              "power-off " + host,
+              "exec " + host + SHOW,
+              "wait 100"));
+    }
+    steps.add("notes");
+    lines = Script.run(steps.toArray(String[]::new));
+    assertThat(lines).noneMatch(line -> line.startsWith("problem: "));
+  }
+
+  private static List<String> printedBy(String hosts) {
+    return lines.stream()
+        .filter(line -> line.matches(hosts + ": .*"))
+        .map(line -> line.split(": ", 2)[1])
+        .toList();
+  }
+
+  @Test
+  void a_power_failure_takes_back_what_was_not_forced() {
+    assertThat(printedBy("power"))
+        .containsExactly(
+            "dsync:new", "mapped:old", "mprotect:old", "msync:new", "truncated:old", "written:old");
+    assertThat(printedBy("kill"))
+        .containsExactly(
+            "dsync:new", "mapped:new", "mprotect:new", "msync:new", "unforced:new", "written:new");
+  }
+
+  @Test
+  void ext4_may_forget_the_last_changes_of_names() {
+    assertThat(printedBy("ext\\d"))
+        .hasSizeBetween(1, EXT4_HOSTS - 1)
+        .isSubsetOf("next:old", "state:old");
+  }
+
+  @Test
+  void changes_are_events() {
+    assertThat(lines)
+        .containsSubsequence(
+            Stream.of("CREATE next", "FSYNC next", "TRUNCATE next", "RENAME state", "DELETE state")
+                .flatMap(event -> Stream.of("before " + event, "after " + event))
+                .toList());
+  }
+
+  @Test
+  void a_full_disk_takes_only_what_has_space_and_a_failing_one_does_not_force() {
+    assertThat(printedBy("errors"))
+        .containsExactly("4092", "No space left on device", "8192", "Input/output error");
+  }
+
+  @Test
+  void the_crash_of_a_child_is_a_defect_but_not_a_crash_after_an_error_of_the_disk() {
+    assertThat(lines).contains("errors ended with 134");
+    assertThat(printedBy("CRASH")).containsExactly("on aborts, stores was killed by SIGABRT");
+  }
+
+  @Test
+  void paths_order_and_attributes_are_of_the_simulation_and_outlive_a_program() {
+    assertThat(printedBy("lists"))
+        .containsExactly(
+            "./b word",
+            "a",
+            "b",
+            "c",
+            "/tmp",
+            "700,ordeal," + Instant.parse("2026-01-01T00:00:01Z").getEpochSecond());
+  }
+
+  @Test
+  void files_outside_its_folder_can_only_be_read() {
+    assertThat(printedBy("strays"))
+        .hasSize(15)
+        .startsWith("done")
+        .containsOnlyOnce("done")
+        .containsOnly("done", "Read-only file system", "Invalid cross-device link");
+    assertThat(outside.toFile().list()).containsExactly("mine");
+    assertThat(outside.resolve("mine")).hasContent("mine");
+    assertThat(printedBy("note")).anyMatch(note -> note.contains(outside + "/mine"));
+  }
+}

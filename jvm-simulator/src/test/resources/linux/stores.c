@@ -1,0 +1,81 @@
+// Uses its disk as the first argument says.
+#include "check.h"
+#include <sys/mman.h>
+#include <sys/stat.h>
+
+#define TRY(...) dprintf(1, "%s\n", (long) (__VA_ARGS__) < 0 ? strerror(errno) : "done")
+
+static int forced(const char *name, int flags) {
+  int fd = open(name, O_CREAT | O_RDWR | flags, 0644);
+  write(fd, "old\n", 4);
+  fsync(fd);
+  return fd;
+}
+
+static char *mapped(const char *name, int protection) {
+  return mmap(NULL, 4, protection, MAP_SHARED, forced(name, 0), 0);
+}
+
+static void writes(void) {
+  pwrite(forced("written", 0), "new", 3, 0);
+  pwrite(forced("dsync", O_DSYNC), "new", 3, 0);
+  ftruncate(forced("truncated", 0), 0);
+  memcpy(mapped("mapped", PROT_WRITE), "new", 3);
+  msync(memcpy(mapped("msync", PROT_WRITE), "new", 3), 4, MS_SYNC);
+  char *later = mapped("mprotect", PROT_READ);
+  mprotect(later, 4, PROT_WRITE);
+  memcpy(later, "new", 3);
+  write(creat("unforced", 0644), "new\n", 4);
+}
+
+static void replaces(void) {
+  ftruncate(forced("next", 0), 3);
+  rename("next", "state");
+  unlink("state");
+}
+
+static void suffers(void) {
+  static char pages[8192];
+  int log = forced("log", 0), reserved = forced("reserved", 0);
+  fallocate(reserved, 0, 0, 2 * sizeof pages);
+  sleep(1);
+  dprintf(1, "%ld\n", write(log, pages, sizeof pages));
+  TRY(write(log, pages, 1));
+  dprintf(1, "%ld\n", write(reserved, pages, sizeof pages));
+  TRY(fsync(log));
+  abort();
+}
+
+// The folder holds a file named "mine".
+static void strays(const char *folder) {
+  symlink(folder, "link");
+  symlink("link/new", "dangling");
+  close(creat("own", 0644));
+  int outside = open(folder, O_RDONLY), mine = open("link/mine", O_RDONLY);
+  char again[32];
+  sprintf(again, "/proc/self/fd/%d", mine);
+  TRY(mine);
+  TRY(open("link/mine", O_WRONLY));
+  TRY(open("link/mine", O_RDONLY | O_TRUNC));
+  TRY(open(again, O_RDWR));
+  TRY(creat("dangling", 0644));
+  TRY(truncate("link/mine", 0));
+  TRY(fchmod(mine, 0));
+  TRY(futimens(mine, NULL));
+  TRY(mkdirat(outside, "new", 0755));
+  TRY(unlinkat(outside, "mine", 0));
+  TRY(symlink("own", "link/new"));
+  TRY(link("link/mine", "hard"));
+  TRY(rename("link/mine", "taken"));
+  TRY(rename("own", "link/mine"));
+  fchdir(outside);
+  TRY(rename("mine", "new"));
+}
+
+int main(int count, char **words) {
+  if (!strcmp(words[1], "writes")) writes();
+  if (!strcmp(words[1], "replaces")) replaces();
+  if (!strcmp(words[1], "suffers")) suffers();
+  if (!strcmp(words[1], "strays")) strays(words[2]);
+  if (!strcmp(words[1], "aborts")) status_of(CHILD(abort()));
+}

@@ -1,0 +1,103 @@
+package dev.ordeal.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.history.Event;
+import dev.ordeal.testing.Needs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The servers of Debian's packages run in the simulation. */
+@Tag("slow")
+class SimulatedLinuxServersTests {
+  private static TrialSimulator simulator;
+
+  @BeforeAll
+  static void begin() {
+    simulator = new TrialSimulator();
+  }
+
+  @AfterAll
+  static void end() {
+    simulator.close();
+  }
+
+  private static SimulatedTrial run(String text) throws Exception {
+    Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
+    Needs.check(
+        EnvironmentException.class, () -> new SimEnvironment().check(scenario.plan().target()));
+    return ScenarioTrial.run(scenario, simulator);
+  }
+
+  private static void assertValid(SimulatedTrial run) {
+    assertThat(run.verdict().status()).as(run.verdict().reason()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.history().events()).anyMatch(Event::isNemesis);
+  }
+
+  /** NATS has one node, since a cluster of its version 2.9 loses writes. */
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, register, 3, power",
+    "nats, register, 1, kill",
+    "redis, set, 3, kill",
+    "postgres, register, 1, power"
+  })
+  void a_write_outlives_a_fault(String target, String workload, int nodes, String fault)
+      throws Exception {
+    assertValid(
+        run(walk(target, nodes, fault).replaceFirst("\n", "\nworkload " + workload + "\n")));
+  }
+
+  private static String walk(String target, int nodes, String fault) {
+    return "target %s\nnodes %s\nwrite n1\n%s n%2$s\nback n%2$s\nwrite n1\n"
+        .formatted(target, nodes, fault);
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_standby_of_postgres_comes_back() throws Exception {
+    assertValid(run(walk("postgres", 2, "power")));
+  }
+
+  @Test
+  @Tag("nightly")
+  void etcd_without_fsync_loses_a_write_with_the_power() throws Exception {
+    assertThat(Failure.of(run(walk("etcd fsync=\"off\"", 1, "power"))))
+        .hasValueSatisfying(failure -> assertThat(failure.isWrongAnswer()).isTrue());
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_file_starts_a_program_from_a_chosen_folder_for_a_built_in_client(@TempDir Path folder)
+      throws Exception {
+    Path wrapper =
+        Files.writeString(
+            folder.resolve("etcd"),
+            "#!/bin/sh\nPATH=${PATH#*:} exec etcd --listen-client-urls=$1 --advertise-client-urls=$1");
+    Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwx------"));
+    Path file =
+        Files.writeString(
+            folder.resolve("t.yml"),
+            "{built-in: etcd, node: {command: [etcd, 'http://${host}:${port}']}}");
+
+    assertValid(run(walk("%s programs=\"%s\"".formatted(file, folder), 1, "power")));
+  }
+}
