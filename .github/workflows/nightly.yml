@@ -81,8 +81,9 @@ jobs:
             25
             17
           cache: maven
-      - name: Install Prometheus
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus
+      - name: Install Prometheus and the servers that are simulated
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus etcd-server nats-server redis-server redis-sentinel postgresql
+          && sudo systemctl stop etcd nats-server redis-server redis-sentinel postgresql
       - name: Run the tests of a build with all rounds
         env:
           ORDEAL_ALLOWED_SKIPS: ORDEAL_ENGINES, Knossos cannot be asked, no recorded histories, root may look

@@ -222,7 +222,7 @@ class TargetFileCommandTests {
             """
      port: 9092
      node:
-       command: [java, -jar, h2.jar, -tcp, -tcpAllowOthers, -ifNotExists, -baseDir, '${data}']
+       command: [java, -cp, h2.jar, org.h2.tools.Server, -tcp, -tcpAllowOthers, -ifNotExists, -baseDir, '${data}']
      sql:
        driver: h2.jar
        url: jdbc:h2:tcp://${host}:${port}/db;DB_CLOSE_DELAY=-1

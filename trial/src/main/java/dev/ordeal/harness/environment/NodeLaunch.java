@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.ProgramPath;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.report.secret.Secrets;
 import java.util.Objects;
@@ -41,9 +42,15 @@ public final class NodeLaunch {
     }
   }
 
-  /** Explains a failure if Maven found no such artifact, which most often is a misspelt version. */
+  /**
+   * Explains a failure if Maven found no such artifact, most often for a misspelt version, or if a
+   * folder lacks a program.
+   */
   public static Optional<EnvironmentException> missingArtifact(
       Target target, RuntimeException failure) {
+    if (failure instanceof ProgramPath.WrongFolderException) {
+      return Optional.of(EnvironmentException.refusal(failure.getMessage(), failure));
+    }
     // By name, since Maven's classes are in a loader of their own.
     return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
         .filter(cause -> cause.getClass().getSimpleName().equals("ArtifactNotFoundException"))

@@ -260,12 +260,14 @@ public final class ScenarioReader {
             Nearest.unknown("word", each.getKey(), ScenarioOptions.words()));
       }
     }
-    String[] system = required("target").split(" +", 2);
-    Target target = targets.apply(system[0]);
+    String system = required("target");
+    Matcher first = SETTING.matcher(system);
+    String name = first.lookingAt() ? first.group() : system;
+    Target target = targets.apply(name.startsWith("\"") ? json(name).toString() : name);
     Trial trial =
         Trial.named("scenario")
             .nemesis(NemesisPlan.random("none", List.of()))
-            .target(target.with(settings(system.length < 2 ? "" : system[1])));
+            .target(target.with(settings(system.substring(name.length()))));
     String[] clients = optional("workload", "register").split(" +", 2);
     WorkloadPlan workload = registry.workload(clients[0]);
     trial =

@@ -54,7 +54,7 @@ public final class ScenarioText {
     TrialPlan plan = scenario.plan();
     StringBuilder text = new StringBuilder();
     title.forEach(line -> text.append("# ").append(line).append('\n'));
-    line(text, "target", plan.target().name() + settings(plan.target().settings().changes()));
+    line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
     boolean stepsOnly =
         !(plan.target() instanceof SelfDriven)
             && !scenario.steps().isEmpty()
@@ -91,6 +91,11 @@ public final class ScenarioText {
 
   private static void line(StringBuilder text, String word, Object value) {
     text.append(word).append(' ').append(value).append('\n');
+  }
+
+  /** The path of a target file may have blanks. */
+  private static String word(String name) {
+    return name.matches("[^\\s\"]+") ? name : json(name);
   }
 
   private static String settings(Map<String, Object> settings) {

@@ -38,13 +38,13 @@ public interface InstalledTarget extends Target {
       return launch;
     }
     if (view.world() == NodeView.World.CONTAINER) {
-      throw new IllegalArgumentException(
+      throw new ProgramPath.WrongFolderException(
           "the setting 'programs' is for sim and local: in containers, use the setting 'image'");
     }
     List<Path> folder = List.of(Path.of(settings().get(FOLDER)));
     for (String program : executables()) {
       if (ProgramPath.folderOf(program, folder).isEmpty()) {
-        throw new IllegalArgumentException(
+        throw new ProgramPath.WrongFolderException(
             "the setting 'programs' must name the folder of %s, but %s has no such program"
                 .formatted(program, folder.get(0)));
       }

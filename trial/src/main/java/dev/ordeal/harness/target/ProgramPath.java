@@ -16,6 +16,15 @@ public final class ProgramPath {
   private static final List<Path> USUAL =
       folders("/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
 
+  /** The user has chosen a folder of programs that cannot be used. */
+  public static final class WrongFolderException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    WrongFolderException(String message) {
+      super(message);
+    }
+  }
+
   private ProgramPath() {}
 
   /** Returns the folders in a value of the variable. */
