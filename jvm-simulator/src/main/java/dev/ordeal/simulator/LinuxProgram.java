@@ -42,7 +42,7 @@ public record LinuxProgram(List<String> command, Map<String, String> environment
               .formatted(system, processor));
     }
     return Simulation.isAvailable()
-        ? Tracing.obstacle().map(why -> "native programs cannot be simulated here, since " + why)
+        ? Tracing.obstacle().map(why -> "this machine cannot trace programs (" + why + ")")
         : Optional.empty();
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -141,6 +143,35 @@ class LinuxProgramTests {
             "problem: n1: thread behaves 100 spins without a system call",
             "problem: n2: thread behaves 100 spins without a system call",
             "problem: n3: missing cannot be simulated: /missing or its interpreter does not exist");
+  }
+
+  @Test
+  void it_runs_in_a_usual_container_and_says_where_it_cannot(@TempDir Path folder)
+      throws Exception {
+    assertThat(echoWithout(folder, Sys.PERSONALITY, Sys.PROCESS_VM_READV, Sys.PROCESS_VM_WRITEV))
+        .contains("n1: hello", "note: this machine forbids fixed addresses");
+    assertThat(echoWithout(folder, Sys.PTRACE))
+        .contains("problem: n1: echo cannot be simulated: ptrace is not permitted");
+  }
+
+  private static String echoWithout(Path folder, Sys... forbidden) throws Exception {
+    List<String> confined =
+        List.of(
+            LinuxSources.compile("confined.c", folder).toString(),
+            Stream.of(forbidden)
+                .map(call -> String.valueOf(call.number()))
+                .collect(Collectors.joining(",")));
+    Process jvm =
+        SimulatorTester.jvm()
+            .start(
+                List.of("-Djava.io.tmpdir=" + folder),
+                Script.class,
+                List.of("exec n1 echo hello", "wait 100", "notes"),
+                builder -> {
+                  builder.command().addAll(0, confined);
+                  return builder.redirectErrorStream(true);
+                });
+    return String.join("\n", LinuxSources.outputOf(jvm));
   }
 
   /** Runs a program twice, killing the first run; then says so, and waits. */

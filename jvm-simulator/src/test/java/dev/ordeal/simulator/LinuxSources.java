@@ -38,7 +38,8 @@ final class LinuxSources {
     return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
   }
 
-  private static List<String> outputOf(Process process) throws Exception {
+  /** Returns what a process prints, which must end without an error. */
+  static List<String> outputOf(Process process) throws Exception {
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       List<String> lines = output.lines().toList();
       assertThat(process.waitFor()).as("%s", lines).isZero();

@@ -255,6 +255,23 @@ public final class Kernel {
     return tasks.stream().map(task -> task.inWords() + "\n").collect(Collectors.joining());
   }
 
+  /** Sends SIGTERM to the first process, with the next steps. */
+  public void terminate() {
+    startThread(
+        "SIGTERM",
+        () -> {
+          if (!processes.isEmpty()) {
+            processes
+                .get(0)
+                .signals()
+                .send(new Signal(Signal.SIGTERM, Signal.SI_USER, LinuxProcess.INIT, 0));
+          } else if (!closed) {
+            close();
+            whenEnded.accept(ExitStatus.killedBy(Signal.SIGTERM).shellCode());
+          }
+        });
+  }
+
   /** Kills all its processes. */
   public void close() {
     if (closed) {

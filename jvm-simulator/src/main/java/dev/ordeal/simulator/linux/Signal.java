@@ -18,6 +18,7 @@ record Signal(int number, int code, int sender, long value) {
   static final int SIGSEGV = 11;
   static final int SIGPIPE = 13;
   static final int SIGALRM = 14;
+  static final int SIGTERM = 15;
   static final int SIGCHLD = 17;
   static final int SIGSTOP = 19;
   static final int LAST = 64;

@@ -40,13 +40,16 @@ public final class Ptrace implements AutoCloseable {
   private static final int WNOHANG = 1;
   private static final int WNOTHREAD = 0x2000_0000;
   private static final int WALL = 0x4000_0000;
+  private static final int EPERM = 1;
   private static final int EINTR = 4;
+  private static final int ENOSYS = 38;
+  private static final int O_RDWR_CLOEXEC = 0x8_0002;
   private static final int READ_AND_WRITE = 3;
   private static final int PRIVATE_AND_ANONYMOUS = 0x22;
   private static final int FLOAT_REGISTER_BYTES = 416;
   private static final int PROCESSOR_MASK_BYTES = 128;
 
-  /** The buffer holds so much data, and then two {@code iovec}s. */
+  /** The buffer holds so much data, and then two {@code iovec}s or a path. */
   private static final int DATA_BYTES = 1 << 17;
 
   private static final int IOVEC_BYTES = 16;
@@ -217,7 +220,24 @@ public final class Ptrace implements AutoCloseable {
   private long copy(Sys call, int thread, long remote, int length) {
     buffer.position(DATA_BYTES).putLong(address).putLong(length).putLong(remote).putLong(length);
     long vectors = address + DATA_BYTES;
-    return linux.call(call, thread, vectors, 1, vectors + IOVEC_BYTES, 1, 0);
+    long copied = linux.call(call, thread, vectors, 1, vectors + IOVEC_BYTES, 1, 0);
+    if (copied != -EPERM && copied != -ENOSYS) {
+      return copied;
+    }
+    return copyByFile(
+        call == Sys.PROCESS_VM_READV ? Sys.PREAD64 : Sys.PWRITE64, thread, remote, length);
+  }
+
+  /** The slower way, for older versions of Docker, which offer ptrace without process_vm_readv. */
+  private long copyByFile(Sys call, int thread, long remote, int length) {
+    buffer.put(DATA_BYTES, Struct.text("/proc/" + thread + "/mem"));
+    long file = linux.call(Sys.OPEN, address + DATA_BYTES, O_RDWR_CLOEXEC, 0, 0);
+    if (file < 0) {
+      return file;
+    }
+    long copied = linux.call(call, file, address, length, remote);
+    linux.call(Sys.CLOSE, file, 0, 0, 0);
+    return copied;
   }
 
   /** Reads eight bytes of a stopped thread; 0 if it does not have them. */

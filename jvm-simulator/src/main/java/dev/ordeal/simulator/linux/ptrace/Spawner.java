@@ -142,6 +142,9 @@ public final class Spawner {
     ptrace.setOptions(tracee.id(), Ptrace.FOLLOW_ALL);
     ptrace.setSignalMask(tracee.id(), 0);
     tracee.mapPages();
+    if (!ptrace.readMemory(tracee.id(), SharedPages.BASE, new byte[1])) {
+      throw new TracingException("reading the memory of a traced process is not permitted");
+    }
   }
 
   private void isolate(Tracee tracee, Path directory) {
