@@ -111,8 +111,8 @@ final class AttributeCalls {
   }
 
   private static long stat(Call call, Inode file, long address) {
-    ByteBuffer stat =
-        Struct.of(STAT_BYTES).putLong(DEVICE).putLong(file.number).putLong(file.links);
+    byte[] bytes = new byte[STAT_BYTES];
+    ByteBuffer stat = Struct.wrap(bytes).putLong(DEVICE).putLong(file.number).putLong(file.links);
     stat.putInt(file.mode).putInt(Kernel.USER).putInt(Kernel.USER).putInt(0).putLong(0);
     stat.putLong(file.size)
         .putLong(Inode.BLOCK_BYTES)
@@ -121,7 +121,7 @@ final class AttributeCalls {
       stat.putLong(Math.floorDiv(file.changedNanos, NANOS))
           .putLong(Math.floorMod(file.changedNanos, NANOS));
     }
-    call.memory().write(address, stat.array());
+    call.memory().write(address, bytes);
     return 0;
   }
 

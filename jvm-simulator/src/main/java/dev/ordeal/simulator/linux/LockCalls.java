@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,8 @@ final class LockCalls {
   }
 
   private static long tell(Call call, Optional<FileLocks.Lock> obstacle) {
-    ByteBuffer answer = call.memory().struct(call.arg(2), FLOCK_BYTES);
+    byte[] bytes = call.memory().read(call.arg(2), FLOCK_BYTES);
+    ByteBuffer answer = Struct.wrap(bytes);
     answer.putShort(
         TYPE,
         (short) TYPES.indexOf(obstacle.map(FileLocks.Lock::type).orElse(FileLocks.Type.NONE)));
@@ -107,7 +109,7 @@ final class LockCalls {
                 .putLong(START, lock.from())
                 .putLong(LENGTH, lock.to() == Long.MAX_VALUE ? 0 : lock.to() - lock.from())
                 .putInt(PID, lock.owner() instanceof LinuxProcess process ? process.id() : -1));
-    call.memory().write(call.arg(2), answer.array());
+    call.memory().write(call.arg(2), bytes);
     return 0;
   }
 }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks the client of a {@link CheckedTarget} against the model, one operation at a time and
@@ -204,13 +206,20 @@ final class ClientCheck {
             words ->
                 "the client of %s fails without any fault: %s"
                         .formatted(target.name(), words.replaceAll("\\s+", " "))
-                    + endedNode()));
+                    + otherCauses()));
   }
 
-  /** Names a simulated node that has ended, which is the likelier cause. */
-  private String endedNode() {
-    return deployment instanceof SimulatedPrograms programs && !deployment.exited().isEmpty()
-        ? ". " + programs.blame(deployment.exited().get(0))
-        : "";
+  /**
+   * Names likelier causes: a simulated node that has ended, and what the simulation has refused.
+   */
+  private String otherCauses() {
+    if (!(deployment instanceof SimulatedPrograms programs)) {
+      return "";
+    }
+    return Stream.concat(
+            deployment.exited().stream().limit(1).map(programs::blame),
+            deployment.notes().stream().map(note -> "Note: " + note))
+        .map(cause -> ". " + cause)
+        .collect(Collectors.joining());
   }
 }

@@ -59,7 +59,13 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
     Optional<String> unsupported = LinuxProgram.unsupported();
     if (unsupported.isPresent()) {
       throw EnvironmentException.refusal(
-          "target " + target.name() + " cannot be simulated: " + unsupported.get());
+          "target "
+              + target.name()
+              + " cannot be simulated: "
+              + unsupported.get()
+              + (System.getProperty("os.name").equals("Linux")
+                  ? "; use test with --on local or --on docker"
+                  : "; use test with --on docker"));
     }
   }
 
