@@ -98,6 +98,6 @@ final class Epoll extends Pollable {
       interests.remove(interest);
       interests.add(interest);
     }
-    return events.array();
+    return Struct.bytes(events);
   }
 }

@@ -47,6 +47,6 @@ enum TimeStruct {
     for (long each : nanos) {
       all.putLong(each / SECOND).putLong(each % SECOND / unitNanos);
     }
-    return all.array();
+    return Struct.bytes(all);
   }
 }

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
-import dev.ordeal.harness.target.ProgramPath;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.report.secret.Secrets;
 import java.util.Objects;

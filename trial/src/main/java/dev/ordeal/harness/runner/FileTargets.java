@@ -4,9 +4,9 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.file.TargetFile;
 import java.util.Optional;
 
 /** Says what a target file lacks for a trial, in the words of the file. */
@@ -19,7 +19,7 @@ final class FileTargets {
    */
   static Optional<String> refusal(TrialPlan plan) {
     Target target = plan.target();
-    if (!TargetFile.describes(target)) {
+    if (!(target instanceof DescribedTarget file)) {
       return Optional.empty();
     }
 
@@ -31,7 +31,7 @@ final class FileTargets {
       return Optional.empty();
     }
     if (target.worlds().isEmpty()) {
-      return TargetFile.whyNoNodeStarts(target);
+      return file.whyNoNodeStarts();
     }
     if (docker && !target.worlds().contains(NodeView.World.CONTAINER)) {
       return Optional.of(
@@ -39,6 +39,6 @@ final class FileTargets {
     }
     return plan.nodes() > 1 && !target.replicates()
         ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")
-        : TargetFile.whyNoNodeStarts(target).filter(onThisMachine -> !docker);
+        : file.whyNoNodeStarts().filter(onThisMachine -> !docker);
   }
 }

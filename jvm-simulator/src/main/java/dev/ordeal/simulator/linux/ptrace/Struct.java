@@ -24,18 +24,24 @@ public final class Struct {
     for (long field : fields) {
       all.putLong(field);
     }
-    return all.array();
+    return bytes(all);
   }
 
   /** Returns a structure whose fields have 32 bits each. */
   public static byte[] ints(int... fields) {
     ByteBuffer all = of(fields.length * Integer.BYTES);
     all.asIntBuffer().put(fields);
-    return all.array();
+    return bytes(all);
   }
 
   /** Returns a text in UTF-8, with a zero at its end. */
   public static byte[] text(String text) {
     return (text + '\0').getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns the bytes of a structure from this class. */
+  @SuppressWarnings("ByteBufferBackingArray") // Each wraps a whole array.
+  public static byte[] bytes(ByteBuffer struct) {
+    return struct.array();
   }
 }

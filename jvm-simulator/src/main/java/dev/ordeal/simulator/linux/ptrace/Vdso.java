@@ -133,7 +133,7 @@ final class Vdso {
     function("__vdso_clock_gettime", CLOCK_GETTIME);
     function("__vdso_gettimeofday", GETTIMEOFDAY);
     function("__vdso_time", TIME);
-    return image.array();
+    return Struct.bytes(image);
   }
 
   private void segment(int type, int flags, int start, int length) {
@@ -148,7 +148,7 @@ final class Vdso {
   }
 
   private ByteBuffer at(int offset) {
-    return Struct.wrap(image.array()).position(offset);
+    return Struct.wrap(Struct.bytes(image)).position(offset);
   }
 
   private static byte[] code(String... instructions) {

@@ -1,17 +1,15 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.File;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -59,15 +57,20 @@ public final class FreshTarget {
    */
   static Target of(Target target, List<Path> libraries) throws EnvironmentException {
     Class<?> type = target.getClass();
+    Optional<Target> borrowed = described(target).flatMap(DescribedTarget::borrowedClients);
     List<String> own =
-        Stream.concat(Stream.of(target), TargetFile.builtInClient(target).stream())
+        Stream.concat(Stream.of(target), borrowed.stream())
             .map(each -> each.getClass().getPackageName() + ".")
             .toList();
     List<Path> classPath = Stream.concat(libraries.stream(), classPath().stream()).toList();
     ProgramClasses classes =
         ProgramClasses.of("clients", classPath, type.getClassLoader(), new Shared(own));
     try {
-      return TargetFile.describes(target) ? readAgain(target, classes) : makeAgain(target, classes);
+      return target instanceof DescribedTarget file
+          ? file.loadedBy(
+              classes,
+              borrowed.isPresent() ? Optional.of(makeAgain(borrowed.get(), classes)) : borrowed)
+          : makeAgain(target, classes);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
       throw new EnvironmentException(
           "target "
@@ -78,30 +81,16 @@ public final class FreshTarget {
     }
   }
 
+  static Optional<DescribedTarget> described(Target target) {
+    return target instanceof DescribedTarget file ? Optional.of(file) : Optional.empty();
+  }
+
   private static Target makeAgain(Target target, ClassLoader classes)
       throws ReflectiveOperationException {
     Class<?> again = classes.loadClass(target.getClass().getName());
     return isCopied(target.getClass())
         ? copy(target, again)
         : ((Target) again.getDeclaredConstructor().newInstance()).with(target.settings().changes());
-  }
-
-  private static Target readAgain(Target file, ClassLoader classes)
-      throws ReflectiveOperationException, EnvironmentException {
-    Optional<Target> named = TargetFile.builtInClient(file);
-    Optional<Target> client =
-        named.isPresent() ? Optional.of(makeAgain(named.get(), classes)) : named;
-    Function<String, Target> builtIn = name -> client.orElseThrow();
-    try {
-      return (Target)
-          classes
-              .loadClass(TargetFile.class.getName())
-              .getMethod("read", String.class, Function.class)
-              .invoke(null, file.name(), builtIn);
-    } catch (InvocationTargetException e) {
-      throw new EnvironmentException(
-          "cannot read " + file.name() + " again: " + e.getCause().getMessage(), e);
-    }
   }
 
   /** Returns the class loader for a test's body, which also loads the logging libraries anew. */

@@ -12,12 +12,12 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.installed.ProgramPath;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
-import dev.ordeal.harness.target.ProgramPath;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.simulator.Host;
@@ -101,11 +101,15 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         fresh = roles;
       } else {
         clientHost.start(System.out, variables);
-        TargetFile.clientProgram(target)
+        Optional<DescribedTarget> described = FreshTarget.described(target);
+        described
+            .flatMap(DescribedTarget::clientProgram)
             .map(program -> Map.of(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program))))
             .ifPresent(clientHost::allowChildren);
         this.testBed = Optional.empty();
-        List<Path> libraries = simulation.outside(() -> TargetFile.libraries(target));
+        List<Path> libraries =
+            simulation.outside(
+                () -> described.map(DescribedTarget::clientLibraries).orElse(List.of()));
         fresh = clientHost.load(() -> FreshTarget.of(target, libraries));
       }
       this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
@@ -188,11 +192,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
    * @throws EnvironmentException with one line that says why not
    */
   public static void checkCommand(Target target) throws EnvironmentException {
-    Optional<String> lacking = TargetFile.whyNoNodeStarts(target);
+    Optional<DescribedTarget> described = FreshTarget.described(target);
+    Optional<String> lacking = described.flatMap(DescribedTarget::whyNoNodeStarts);
     if (lacking.isPresent()) {
       throw EnvironmentException.refusal(lacking.get());
     }
-    if (TargetFile.clientProgram(target).isPresent()) {
+    if (described.flatMap(DescribedTarget::clientProgram).isPresent()) {
       LinuxCommand.checkMachine(target);
     }
     Map<String, String> address = new LinkedHashMap<>();

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.file;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoinedTarget;
@@ -16,6 +17,8 @@ import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * The target that a target file describes.
@@ -43,7 +47,7 @@ record FileTarget(
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget, JoiningTarget, NodePortsTarget {
+    implements CheckedTarget, DescribedTarget, JoiningTarget, NodePortsTarget {
 
   @Override
   public String description() {
@@ -169,5 +173,44 @@ record FileTarget(
     return clients instanceof JoiningTarget own
         ? new FileTarget(name, own.joining(), port, nodePorts, node, readyTest, startLimit)
         : this;
+  }
+
+  @Override
+  public Optional<String> whyNoNodeStarts() {
+    return node.isPresent()
+        ? node.get().beside().missing()
+        : Optional.of(
+            name
+                + " does not say how nodes start: add the section 'node', or use test with --compose");
+  }
+
+  @Override
+  public Optional<Target> borrowedClients() {
+    return clients instanceof OwnClients ? Optional.empty() : Optional.of(clients);
+  }
+
+  @Override
+  public List<Path> clientLibraries() {
+    return clients instanceof OwnClients own ? own.libraries().get() : List.of();
+  }
+
+  @Override
+  public Optional<String> clientProgram() {
+    return clients instanceof OwnClients own ? own.program() : Optional.empty();
+  }
+
+  @Override
+  public Target loadedBy(ClassLoader classes, Optional<Target> borrowed)
+      throws ReflectiveOperationException {
+    Function<String, Target> builtIn = any -> borrowed.orElseThrow();
+    try {
+      return (Target)
+          classes
+              .loadClass(TargetFile.class.getName())
+              .getMethod("read", String.class, Function.class)
+              .invoke(null, name, builtIn);
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException(e.getCause().getMessage(), e);
+    }
   }
 }

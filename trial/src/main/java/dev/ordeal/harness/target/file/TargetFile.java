@@ -47,39 +47,6 @@ public final class TargetFile {
     return target instanceof FileTarget file && !(file.clients() instanceof OwnClients);
   }
 
-  /** Returns what a target file lacks to start a node on this machine: a section or a file. */
-  public static Optional<String> whyNoNodeStarts(Target target) {
-    if (!(target instanceof FileTarget file)) {
-      return Optional.empty();
-    }
-    return file.node().isPresent()
-        ? file.node().get().beside().missing()
-        : Optional.of(
-            file.name()
-                + " does not say how nodes start: add the section 'node', or use test with --compose");
-  }
-
-  /** Returns the target whose client a file takes; empty for all other targets. */
-  public static Optional<Target> builtInClient(Target target) {
-    return hasBuiltInClient(target)
-        ? Optional.of(((FileTarget) target).clients())
-        : Optional.empty();
-  }
-
-  /** Returns the program that a file names as its client. */
-  public static Optional<String> clientProgram(Target target) {
-    return target instanceof FileTarget file && file.clients() instanceof OwnClients own
-        ? own.program()
-        : Optional.empty();
-  }
-
-  /** Returns the jars that a file names for its clients, and downloads them if need be. */
-  public static List<Path> libraries(Target target) {
-    return target instanceof FileTarget file && file.clients() instanceof OwnClients own
-        ? own.libraries().get()
-        : List.of();
-  }
-
   /**
    * Reads a file.
    *

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target;
+package dev.ordeal.harness.installed;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,8 @@ public final class ProgramPath {
   public static final class WrongFolderException extends IllegalArgumentException {
     private static final long serialVersionUID = 1;
 
-    WrongFolderException(String message) {
+    /** Takes the line that says why. */
+    public WrongFolderException(String message) {
       super(message);
     }
   }
@@ -78,7 +79,8 @@ public final class ProgramPath {
     }
   }
 
-  static String absolute(String folder) {
+  /** Returns the value of a setting that names a folder or the variable. */
+  public static String absolute(String folder) {
     return folder.equals(VARIABLE)
         ? folder
         : Path.of(folder).toAbsolutePath().normalize().toString();

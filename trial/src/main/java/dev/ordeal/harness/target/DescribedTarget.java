@@ -1,0 +1,33 @@
+package dev.ordeal.harness.target;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A target that is made from a description, such as a file. A simulation makes it again for each
+ * trial.
+ *
+ * <p>This type is API.
+ */
+public interface DescribedTarget extends Target {
+  /** Returns what the description lacks to start a node on this machine, in one line. */
+  Optional<String> whyNoNodeStarts();
+
+  /** Returns the target whose clients it takes. */
+  Optional<Target> borrowedClients();
+
+  /** Returns the jars that its clients load, and downloads them if need be. */
+  List<Path> clientLibraries();
+
+  /** Returns the program that its clients start. */
+  Optional<String> clientProgram();
+
+  /**
+   * Returns the same target with the classes of another loader.
+   *
+   * @param borrowed the result of {@link #borrowedClients}, with these classes
+   */
+  Target loadedBy(ClassLoader classes, Optional<Target> borrowed)
+      throws ReflectiveOperationException;
+}
