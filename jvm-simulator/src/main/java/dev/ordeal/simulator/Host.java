@@ -448,7 +448,9 @@ public final class Host {
 
   /** Asks the program to end, as SIGTERM does: its shutdown hooks run first. */
   public void terminate() {
-    if (isRunning()) {
+    if (isRunning() && kernel != null) {
+      kernel.terminate();
+    } else if (isRunning()) {
       SimulatedProcess ending = process;
       loop.start(ending, "SIGTERM handler", () -> ending.exit(TERMINATED));
     }
