@@ -4,13 +4,10 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.shrink.DeltaDebugging;
-import dev.ordeal.harness.target.Role;
-import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +126,10 @@ final class StepPasses {
         IntStream.range(0, 2 * whole.plan().nodeNames().size())
             .mapToObj(
                 number ->
-                    FewerSteps.spliced(whole.steps().subList(0, from), renamed(whole, number), to))
+                    FewerSteps.spliced(
+                        whole.steps().subList(0, from),
+                        ScenarioVariants.permuted(whole, number).steps(),
+                        to))
             .filter(steps -> steps.size() < length())
             .distinct()
             .sorted(Comparator.comparingInt(List::size))
@@ -269,28 +269,7 @@ final class StepPasses {
   }
 
   private static Scenario variant(Scenario scenario, int number) {
-    return scenario
-        .with(scenario.plan().change().seed(number).plan())
-        .withSteps(renamed(scenario, number));
-  }
-
-  /** Rotates the nodes of each role, and reverses their order in every other round of rotations. */
-  private static List<WalkStep> renamed(Scenario scenario, int number) {
-    List<String> nodes = scenario.plan().nodeNames();
-    List<List<String>> roles =
-        scenario.plan().target() instanceof RoleTarget system
-            ? system.roles().stream().map(Role::nodeNames).toList()
-            : List.of(nodes);
-    List<String> others = new ArrayList<>();
-    for (List<String> role : roles) {
-      List<String> permuted = new ArrayList<>(role);
-      Collections.rotate(permuted, number);
-      if (number / role.size() % 2 == 1) {
-        Collections.reverse(permuted);
-      }
-      others.addAll(permuted);
-    }
-    return FewerSteps.on(scenario.steps(), nodes, isPinned(scenario) ? nodes : others);
+    return ScenarioVariants.permuted(ScenarioVariants.seeded(scenario, number), number);
   }
 
   private void dropAfterFailure() {
