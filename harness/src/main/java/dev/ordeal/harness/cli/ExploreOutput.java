@@ -139,6 +139,10 @@ final class ExploreOutput implements SearchProgress {
         space.drawnSettings(shrunk.scenario().plan()),
         kept.directory(),
         command);
+    if (shrunk.isMinimal()
+        && shrunk.scenario().plan().environment().settings().containsKey("shortcuts")) {
+      say("with this seed it also needs shortcuts=true, which slows threads that poll");
+    }
     say("shrunk: " + replay(kept));
     if (!shrunk
         .outcome()

@@ -10,7 +10,9 @@ import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -56,6 +58,7 @@ public final class Shrinker {
   private final Consumer<Shrunk> listener;
   private final List<Scenario> failing = new ArrayList<>();
   private Failing best;
+  private boolean isLastPass;
 
   private Shrinker(Failing first, CandidateRunner runner, Consumer<Shrunk> listener) {
     this.best = first;
@@ -125,6 +128,10 @@ public final class Shrinker {
       } else {
         new StepPasses(shrinker, runner).run();
       }
+      if (!shrinker.savings().isEmpty()) {
+        shrinker.isLastPass = true;
+        shrinker.simplifyWorld(candidate -> shrinker.keepIfFailing(1, any -> candidate));
+      }
       return shrinker;
     }
   }
@@ -165,7 +172,16 @@ public final class Shrinker {
   void simplifyWorld(Predicate<Scenario> isKept) {
     while (plan().environment() instanceof SimEnvironment world
         && world.quieter(plan().target()).stream()
+            .map(each -> each.with(savings()))
+            .filter(each -> !each.settings().equals(world.settings()))
             .anyMatch(each -> isKept.test(best.scenario().with(plan().with(each))))) {}
+  }
+
+  /** Returns the settings that make candidates cheap. They go last. */
+  private Map<String, Object> savings() {
+    Map<String, Object> savings = new HashMap<>(plan().environment().settings());
+    savings.keySet().retainAll(isLastPass ? List.of() : List.of("shortcuts", "steps"));
+    return savings;
   }
 
   private TrialPlan plan() {
