@@ -53,7 +53,7 @@ class WrongChoicesTests {
 
   @Test
   void what_no_machine_can_run_is_refused_and_no_failure_of_the_harness() {
-    assertThatThrownBy(() -> trial("etcd").run())
+    assertThatThrownBy(() -> trial("galera").run())
         .isInstanceOfSatisfying(
             TrialException.class,
             refusal -> assertThat(refusal.kind()).isEqualTo(TrialException.Kind.REFUSED));

@@ -76,13 +76,13 @@ final class ExploreCommand implements Callable<Integer> {
       names = "--time-limit",
       converter = DurationConverter.class,
       description =
-          "Maximum duration of the search in real time, for each planted bug (default: 60s; 5m for Java programs).")
+          "Maximum duration of the search in real time, for each planted bug (default: 60s; 5m for Java and Linux programs).")
   private Duration timeLimit;
 
   @Option(
       names = "--stop-after",
       description =
-          "Stop after this many distinct failures (default: 1; for Java programs, a lost write"
+          "Stop after this many distinct failures (default: 1; for such programs, a lost write"
               + " and one of another kind).")
   private Integer stopAfter;
 

@@ -194,9 +194,9 @@ class TargetFileCommandTests {
     assertThat(simulate(STORE.replace("absent: 404", "absent: 410") + "start-limit: 2s").err())
         .hasLineCount(1)
         .contains("answer: HTTP 404 no such key");
-    assertThat(simulate(STORE.replace("'${port}'", "port")).err())
+    assertThat(simulate(STORE.replace("python3", "mkdir, " + folder + "/new")).err())
         .hasLineCount(1)
-        .contains("n1 has ended", "ValueError");
+        .contains("n1 has ended", "mkdir: ", "refuses changes outside the node's folder");
   }
 
   @Test

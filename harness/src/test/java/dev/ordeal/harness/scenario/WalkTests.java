@@ -209,7 +209,8 @@ class WalkTests {
     TrialPlan fewClients = walk(1).clients(2).plan();
 
     assertThat(TrialLifecycle.refusal(trap.plan(), trap.script()))
-        .contains("'after n1 fsync \"*\" #1: kill n1' needs a Java program in the simulation");
+        .contains(
+            "'after n1 fsync \"*\" #1: kill n1' needs a Java or Linux program in the simulation");
     assertThat(TrialLifecycle.refusal(fewClients, TrialScript.of(fewClients)))
         .contains("a walk needs a client at each node: use --clients 3");
     assertThatThrownBy(() -> walk(1).nemesis("walk,leave"))

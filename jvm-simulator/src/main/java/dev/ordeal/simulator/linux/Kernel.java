@@ -22,6 +22,9 @@ public final class Kernel {
   /** The user and group of all programs. It is not root, as which some servers refuse to run. */
   static final int USER = 65534;
 
+  /** How the note of a refusal begins. */
+  public static final String REFUSAL = "the simulation refuses ";
+
   private static final int FIRST_ID = 100;
 
   private final ThreadLoop loop;
@@ -200,7 +203,7 @@ public final class Kernel {
    * Notes that a program has asked for something that is not simulated; returns the error for it.
    */
   ErrnoException refuse(String what, Errno error) {
-    loop.note("the simulation refuses " + what + " with " + error);
+    loop.note(REFUSAL + what + " with " + error);
     return error.error();
   }
 

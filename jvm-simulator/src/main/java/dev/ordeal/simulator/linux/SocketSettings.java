@@ -37,6 +37,7 @@ final class SocketSettings {
     SO_DOMAIN(SOCKET, 39),
     IP_TOS(IP, 1),
     IP_TTL(IP, 2),
+    IP_PKTINFO(IP, 8),
     IP_MTU_DISCOVER(IP, 10),
     IP_RECVERR(IP, 11),
     IP_FREEBIND(IP, 15),

@@ -181,7 +181,7 @@ public final class TrialOptions {
               "date",
               SETTING,
               ValueType.text("YYYY-MM-DD"),
-              "On sim: the day on which Java programs start",
+              "On sim: the day on which Java and Linux programs start",
               plan -> (String) plan.environment().settings().get("date"),
               (trial, date, registry) -> trial.environmentSettings(Map.of("date", date))),
           new TrialOption<>(

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Checks the client of a {@link CheckedTarget} against the model, one operation at a time and
@@ -216,10 +215,8 @@ final class ClientCheck {
     if (!(deployment instanceof SimulatedPrograms programs)) {
       return "";
     }
-    return Stream.concat(
-            deployment.exited().stream().limit(1).map(programs::blame),
-            deployment.notes().stream().map(note -> "Note: " + note))
-        .map(cause -> ". " + cause)
-        .collect(Collectors.joining());
+    return deployment.exited().isEmpty()
+        ? deployment.notes().stream().map(note -> ". Note: " + note).collect(Collectors.joining())
+        : ". " + programs.blame(deployment.exited().get(0));
   }
 }

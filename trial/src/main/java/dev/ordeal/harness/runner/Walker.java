@@ -130,7 +130,10 @@ final class Walker implements Walk.Position {
       return listed.steps().stream()
           .filter(WalkStep::needsJavaPrograms)
           .findFirst()
-          .map(step -> "'%s' needs a Java program in the simulation".formatted(StepText.of(step)));
+          .map(
+              step ->
+                  "'%s' needs a Java or Linux program in the simulation"
+                      .formatted(StepText.of(step)));
     }
     return Optional.empty();
   }

@@ -25,6 +25,7 @@ import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.linux.Kernel;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A simulated cluster of Java and Linux programs, from its launch until it is closed. */
@@ -342,7 +344,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public String blame(String node) {
-    return machines.get(node).blame();
+    return machines.get(node).blame()
+        + simulation.notes().stream()
+            .filter(note -> note.startsWith(Kernel.REFUSAL))
+            .map(note -> "; but " + note + ", which may be the cause")
+            .collect(Collectors.joining());
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxProgram;
@@ -28,6 +29,12 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
    * @throws EnvironmentException with one line, if one is missing or this machine cannot run them
    */
   static LinuxCommand of(Target target, SimulatedView view) throws EnvironmentException {
+    if (!target.worlds().contains(NodeView.World.LOCAL)) {
+      throw EnvironmentException.refusal(
+          "target "
+              + target.name()
+              + " cannot be simulated: its nodes need containers; use test with --on docker");
+    }
     checkMachine(target);
     Launch launch =
         NodeLaunch.of(
