@@ -73,6 +73,7 @@ class LinuxProgramTests {
               exec("n3", "dial 10.0.0.2 7"),
               exec("n4", "dial 127.0.0.1 " + real.getLocalPort()),
               exec("n5", "refused"),
+              exec("n6", "ioctl"),
               "watch linux",
               "wait 200000",
               "notes");
@@ -85,7 +86,8 @@ class LinuxProgramTests {
               "n3: Connection timed out",
               "n4: Connection refused",
               "n5: Function not implemented",
-              "note: the simulation refuses the system call sysfs with ENOSYS");
+              "note: the simulation refuses the system call sysfs with ENOSYS",
+              "note: the simulation refuses ioctl 0x8905 with ENOTTY");
     }
   }
 

@@ -22,6 +22,11 @@ abstract class Description {
   static final int S_IFIFO = 0x1000;
   static final int S_IFSOCK = 0xc000;
 
+  static final int FIONREAD = 0x541b;
+  static final int FIONBIO = 0x5421;
+
+  private static final int SIOCOUTQ = 0x5411;
+
   private int references;
 
   /** Answers {@code read} or {@code readv}. */
@@ -35,7 +40,21 @@ abstract class Description {
 
   /** Answers an {@code ioctl} that is not about the descriptor itself. */
   long ioctl(Call call) throws IOException {
-    throw Errno.ENOTTY.error();
+    throw unknownIoctl(call);
+  }
+
+  /**
+   * Returns the error for a request. Linux answers the same to those for a terminal, so only others
+   * are refused by name.
+   */
+  static ErrnoException unknownIoctl(Call call) {
+    int request = call.intArg(1);
+    return ((request >> Byte.SIZE) & 0xff) == 'T'
+            && request != FIONREAD
+            && request != FIONBIO
+            && request != SIOCOUTQ
+        ? Errno.ENOTTY.error()
+        : call.kernel().refuse("ioctl 0x" + Integer.toHexString(request), Errno.ENOTTY);
   }
 
   /** Returns the events of poll(2) that hold now. It changes nothing. */

@@ -8,8 +8,7 @@ import java.util.function.BooleanSupplier;
  * the number of its descriptor.
  */
 abstract class Pollable extends Description {
-  private static final int FIONREAD = 0x541b;
-  private static final int FIONBIO = 0x5421;
+
   private static final int F_GETLK = 5;
   private static final int FIOASYNC = 0x5452;
   private static final int F_SETOWN = 8;
@@ -73,7 +72,7 @@ abstract class Pollable extends Description {
       case FIONBIO -> nonBlocking = call.memory().readInt(call.arg(2)) != 0;
       case FIOASYNC -> kernel.loop().note("the simulation accepts FIOASYNC, but sends no SIGIO");
       case FIONREAD -> call.memory().writeInt(call.arg(2), available());
-      default -> throw Errno.ENOTTY.error();
+      default -> throw unknownIoctl(call);
     }
     return 0;
   }

@@ -104,13 +104,12 @@ final class TaskRunner {
   }
 
   /** Counts a stop as work, which takes time and may end the thread's turn. */
-  @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
   private void work() {
     endRun();
     kernel.loop().pass(CALL_NANOS);
     Preemption.call();
     if (kernel.random().nextInt(YIELD_ONE_IN) == 0) {
-      Thread.yield();
+      Preemption.preempt();
     }
   }
 

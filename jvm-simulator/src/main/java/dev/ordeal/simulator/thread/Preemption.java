@@ -123,7 +123,7 @@ public final class Preemption {
 
   /** Ends the turn of the running thread, unless it is pinned. */
   @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
-  static void preempt() {
+  public static void preempt() {
     interrupted = true;
     Thread.yield();
     interrupted = false;
