@@ -112,7 +112,16 @@ class KeptClassesTests {
   }
 
   @Test
-  void a_program_with_a_native_library_gets_new_classes() throws Exception {
+  void a_native_library_without_state_is_kept_with_the_classes() throws Exception {
+    List<List<String>> parts = run("Library", "stateless");
+
+    assertThat(parts.get(0)).isEqualTo(parts.get(1));
+    assertThat(parts.get(2)).isEqualTo(parts.get(1));
+    assertThat(parts.get(2)).filteredOn(line -> line.endsWith(" found true")).hasSize(STARTS);
+  }
+
+  @Test
+  void a_program_with_a_native_library_that_takes_locks_gets_new_classes() throws Exception {
     List<List<String>> parts = run("Library");
 
     assertThat(parts.get(0).get(0)).isEqualTo("the program loads the native library shared.so");

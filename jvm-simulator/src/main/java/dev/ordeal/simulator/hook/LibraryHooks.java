@@ -1,11 +1,14 @@
 package dev.ordeal.simulator.hook;
 
+import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.simulator.kept.KeptClasses;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Native code. A JVM loads each library once, so every process gets a copy of its own. Native code
@@ -22,7 +25,33 @@ public final class LibraryHooks {
           new Part("disk", List.of("open", "open64", "openat", "fopen", "fopen64", "dlsym")),
           new Part("random numbers", List.of("getrandom", "getentropy", "syscall", "dlsym")));
 
+  /**
+   * With these a library can hold what must end with its process: threads, locks, connections,
+   * objects.
+   */
+  private static final List<String> STATEFUL =
+      List.of(
+          "JNI_OnLoad",
+          "dlsym",
+          "pthread_create",
+          "socket",
+          "flock",
+          "lockf",
+          "fcntl",
+          "fcntl64",
+          "mmap",
+          "mmap64");
+
+  /** The classes for which the running thread loads a library, if they are kept. */
+  private static Optional<KeptClasses> loading = Optional.empty();
+
   private LibraryHooks() {}
+
+  static void loadsFor(Class<?> caller) {
+    if (Running.process() != null) {
+      loading = Optional.ofNullable(caller).map(type -> Keeping.of(type.getClassLoader()));
+    }
+  }
 
   /** Returns the file to load in place of a library; the same one for those of the JDK. */
   public static String fileFor(String library) throws IOException {
@@ -48,7 +77,12 @@ public final class LibraryHooks {
       Running.loop()
           .note("the native library " + name + " can reach the real " + String.join(", ", reached));
     }
-    return process.ownLibrary(library);
+    String copy = process.ownLibrary(library);
+    if (loading.isPresent() && STATEFUL.stream().anyMatch(f -> content.contains(f + '\0'))) {
+      Keeping.giveUp(loading.get(), "the program loads the native library " + file.getFileName());
+      return copy;
+    }
+    return loading.map(kept -> kept.library(content, copy)).orElse(copy);
   }
 
   /**

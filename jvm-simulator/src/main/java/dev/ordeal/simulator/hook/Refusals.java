@@ -2,7 +2,6 @@ package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.ThreadLoop;
-import java.io.File;
 import java.util.List;
 import java.util.Locale;
 
@@ -48,7 +47,7 @@ public final class Refusals {
     if (isNetwork && Running.loop() != null) {
       throw new UnsatisfiedLinkError(name + " would leave the simulated network");
     }
-    KeptHooks.giveUp(caller, "the program loads the native library " + new File(name).getName());
+    LibraryHooks.loadsFor(caller);
     SimulatedProcess process = Running.process();
     if (process != null && STORAGE.stream().anyMatch(lower::contains)) {
       process.disk().setNativeStorage(name);

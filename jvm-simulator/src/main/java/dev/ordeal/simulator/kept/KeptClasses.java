@@ -42,6 +42,9 @@ public final class KeptClasses {
   private final List<Class<?>> proxies = new ArrayList<>();
   private final Map<String, ClassState> states = new HashMap<>();
 
+  /** The files that were loaded, by their content. */
+  private final Map<String, String> libraries = new HashMap<>();
+
   KeptClasses(ClassLoader loader, Object source, ClassShapes shapes) {
     this.loader = loader;
     this.source = source;
@@ -65,6 +68,11 @@ public final class KeptClasses {
   /** Returns those of its classes that are not on the class path. */
   public GeneratedClasses generated() {
     return generated;
+  }
+
+  /** Returns the first copy of a native library, to which the native methods stay bound. */
+  public String library(String content, String copy) {
+    return libraries.computeIfAbsent(content, first -> copy);
   }
 
   /** Takes in a class that its loader has just defined. */

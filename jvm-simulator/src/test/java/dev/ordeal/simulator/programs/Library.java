@@ -8,11 +8,18 @@ import java.util.Optional;
 public final class Library {
   private Library() {}
 
-  /** Prints whether the program's own classes can call it. */
+  /**
+   * Prints whether the program's own classes can call it. A first argument chooses a library that
+   * takes no locks.
+   */
   public static void main(String[] arguments) throws Exception {
-    Path library = Path.of(arguments[0]).resolveSibling("shared.so");
+    Path library = Path.of(arguments[arguments.length - 1]).resolveSibling("shared.so");
     if (!Files.exists(library)) {
-      Files.copy(Path.of(System.getProperty("java.home"), "lib/libprefs.so"), library);
+      Files.copy(
+          Path.of(
+              System.getProperty("java.home"),
+              arguments.length > 1 ? "lib/libjaas.so" : "lib/libprefs.so"),
+          library);
     }
     System.load(library.toString());
     System.load(library.toString());
@@ -21,7 +28,11 @@ public final class Library {
     Object functions = type.getMethod("loaderLookup").invoke(null);
     Object function =
         type.getMethod("find", String.class)
-            .invoke(functions, "Java_java_util_prefs_FileSystemPreferences_chmod");
+            .invoke(
+                functions,
+                arguments.length > 1
+                    ? "Java_com_sun_security_auth_module_UnixSystem_getUnixInfo"
+                    : "Java_java_util_prefs_FileSystemPreferences_chmod");
     System.out.println("found " + ((Optional<?>) function).isPresent());
   }
 }
