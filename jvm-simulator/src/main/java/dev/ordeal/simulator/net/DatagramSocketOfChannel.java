@@ -22,12 +22,10 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.ByteBuffer;
-import java.nio.channels.AlreadyBoundException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.IllegalBlockingModeException;
-import java.nio.channels.UnresolvedAddressException;
 import java.util.Set;
 
 /**
@@ -55,20 +53,13 @@ final class DatagramSocketOfChannel extends MulticastSocket {
     }
   }
 
-  private interface Operation {
-    void run() throws IOException;
-  }
-
   /** Throws the exceptions of sockets in place of those of channels. */
-  private static void translated(Operation operation) throws SocketException {
+  private static void translated(SocketErrors.Call<?> call) throws SocketException {
     try {
-      operation.run();
+      SocketErrors.translated(call);
     } catch (SocketException e) {
       throw e;
-    } catch (AlreadyBoundException e) {
-      throw new SocketException("Already bound");
-    } catch (UnresolvedAddressException e) {
-      throw new SocketException("Unresolved address");
+
     } catch (IOException e) {
       throw new SocketException("Socket closed");
     }

@@ -27,17 +27,17 @@ final class ServerSocketOfChannel extends ServerSocket {
 
   @Override
   public void bind(SocketAddress address) throws IOException {
-    channel.bind(address, 0);
+    bind(address, 0);
   }
 
   @Override
   public void bind(SocketAddress address, int backlog) throws IOException {
-    channel.bind(address, backlog);
+    SocketErrors.translated(() -> channel.bind(address, backlog));
   }
 
   @Override
   public Socket accept() throws IOException {
-    SocketChannel accepted = channel.accept(timeoutMillis);
+    SocketChannel accepted = SocketErrors.translated(() -> channel.accept(timeoutMillis));
     if (accepted == null) {
       throw new IllegalBlockingModeException();
     }

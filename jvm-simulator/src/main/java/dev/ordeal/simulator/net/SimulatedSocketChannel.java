@@ -7,6 +7,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketOption;
 import java.nio.ByteBuffer;
+import java.nio.channels.AlreadyBoundException;
 import java.nio.channels.AlreadyConnectedException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ConnectionPendingException;
@@ -30,10 +31,21 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   /** Whether {@link #finishConnect} is still to come; the connection may stand already. */
   private boolean pending;
 
+  private boolean isInputShut;
+  private boolean isOutputShut;
+
   SimulatedSocketChannel(SelectorProvider provider, Endpoint endpoint) {
     super(provider);
     this.endpoint = endpoint;
     this.options = endpoint.options();
+  }
+
+  boolean isInputShut() {
+    return isInputShut;
+  }
+
+  boolean isOutputShut() {
+    return isOutputShut;
   }
 
   Endpoint endpoint() {
@@ -60,6 +72,12 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   @Override
   public SocketChannel bind(SocketAddress local) throws IOException {
     checkOpen();
+    if (pending) {
+      throw new ConnectionPendingException();
+    }
+    if (endpoint.local() != null) {
+      throw new AlreadyBoundException();
+    }
     endpoint.bind((InetSocketAddress) local);
     return this;
   }
@@ -229,6 +247,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   public SocketChannel shutdownInput() throws IOException {
     checkConnected();
     endpoint.shutInput();
+    isInputShut = true;
     return this;
   }
 
@@ -236,6 +255,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
   public SocketChannel shutdownOutput() throws IOException {
     checkConnected();
     endpoint.shutOutput();
+    isOutputShut = true;
     return this;
   }
 

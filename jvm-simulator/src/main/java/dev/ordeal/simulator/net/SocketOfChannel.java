@@ -29,7 +29,7 @@ final class SocketOfChannel extends Socket {
 
   @Override
   public void bind(SocketAddress local) throws IOException {
-    channel.bind(local);
+    SocketErrors.translated(() -> channel.bind(local));
   }
 
   @Override
@@ -39,14 +39,15 @@ final class SocketOfChannel extends Socket {
 
   @Override
   public void connect(SocketAddress to, int timeout) throws IOException {
+    if (isClosed() || isConnected()) {
+      throw new SocketException(isClosed() ? "Socket is closed" : "Already connected");
+    }
     channel.connect((InetSocketAddress) to, timeout);
   }
 
   @Override
   public InputStream getInputStream() throws IOException {
-    if (!isConnected()) {
-      throw new SocketException("Socket is not connected");
-    }
+    checkStream("input", isInputShutdown());
     return new InputStream() {
       @Override
       public int read() throws IOException {
@@ -73,9 +74,7 @@ final class SocketOfChannel extends Socket {
 
   @Override
   public OutputStream getOutputStream() throws IOException {
-    if (!isConnected()) {
-      throw new SocketException("Socket is not connected");
-    }
+    checkStream("output", isOutputShutdown());
     return new OutputStream() {
       @Override
       public void write(int value) throws IOException {
@@ -101,12 +100,31 @@ final class SocketOfChannel extends Socket {
 
   @Override
   public void shutdownInput() throws IOException {
-    channel.shutdownInput();
+    SocketErrors.translated(channel::shutdownInput);
   }
 
   @Override
   public void shutdownOutput() throws IOException {
-    channel.shutdownOutput();
+    SocketErrors.translated(channel::shutdownOutput);
+  }
+
+  private void checkStream(String direction, boolean isShut) throws SocketException {
+    if (isClosed() || !isConnected()) {
+      throw new SocketException(isClosed() ? "Socket is closed" : "Socket is not connected");
+    }
+    if (isShut) {
+      throw new SocketException("Socket " + direction + " is shutdown");
+    }
+  }
+
+  @Override
+  public boolean isInputShutdown() {
+    return channel.isInputShut();
+  }
+
+  @Override
+  public boolean isOutputShutdown() {
+    return channel.isOutputShut();
   }
 
   @Override
@@ -141,7 +159,7 @@ final class SocketOfChannel extends Socket {
 
   @Override
   public InetAddress getLocalAddress() {
-    return endpoint.local() == null ? null : endpoint.local().getAddress();
+    return (isBound() ? endpoint.local() : new InetSocketAddress(0)).getAddress();
   }
 
   @Override

@@ -46,6 +46,7 @@ public final class Facts {
     JdkFacts.print(folder);
     MachineFacts.print(folder);
     ChannelFacts.print();
+    SocketStateFacts.print();
     if (Boolean.parseBoolean(arguments[1])) {
       try (ServerSocket done = new ServerSocket(PORT)) {
         while (!done.isClosed()) {
