@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.search.Deadline;
 import dev.ordeal.harness.search.Recheck;
@@ -35,12 +36,17 @@ class RecheckedFindingsTests {
   void it_still_fails_on_the_broken_version_and_never_on_the_fixed_one(String bug, String fix)
       throws Exception {
     Path file = Path.of("../systems/src/main/resources/findings/ZOOKEEPER-" + bug + ".scenario");
-    Scenario broken = ScenarioFile.read(file, Registry.load()).scenario();
+    Scenario broken =
+        ScenarioFile.read(file, Registry.load())
+            .scenario()
+            .expecting(new Failure("nonlinearizable-read", ""));
     Scenario fixed =
         broken.with(broken.plan().with(broken.plan().target().with(Map.of("version", fix))));
 
     assertThat(answers(bug, broken)).containsOnly(Recheck.Answer.STILL_FAILS);
-    assertThat(answers(bug, fixed)).containsOnly(Recheck.Answer.NOT_SEEN);
+    // Around 4643, the fixed version has a server that cannot start.
+    assertThat(answers(bug, fixed))
+        .isSubsetOf(Recheck.Answer.NOT_SEEN, Recheck.Answer.FAILS_IN_ANOTHER_WAY);
   }
 
   private static List<Recheck.Answer> answers(String bug, Scenario scenario) throws Exception {

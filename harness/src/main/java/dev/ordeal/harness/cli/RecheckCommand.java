@@ -96,7 +96,7 @@ final class RecheckCommand implements Callable<Integer> {
               new Recheck.Runner(
                   seed, threads, Deadline.after(Durations.LONGEST, () -> false), simulator));
       if (save && !result.same().isEmpty()) {
-        ScenarioFile.save(path, result.count());
+        ScenarioFile.save(path, result);
       }
       print(result, simulator);
       return switch (result.answer()) {
@@ -123,7 +123,8 @@ final class RecheckCommand implements Callable<Integer> {
 
   private Recheck recheck(ScenarioFile file, Recheck.Runner runner)
       throws TrialException, InterruptedException {
-    Scenario saved = file.scenario();
+    Scenario saved =
+        save || !settings.isEmpty() ? runner.withExpectation(file.scenario()) : file.scenario();
     if (save && runs == null) {
       return runner.toSave(saved);
     }
@@ -132,11 +133,7 @@ final class RecheckCommand implements Callable<Integer> {
     Optional<Recheck.Count> before = file.saved();
     int count = runs == null ? Recheck.runsAfter(before) : runs;
     if (before.isEmpty() && !settings.isEmpty()) {
-      Recheck unchanged = runner.all(saved, count, before);
-      before = Optional.of(unchanged.count());
-      if (saved.expected().isEmpty() && !unchanged.same().isEmpty()) {
-        now = now.expecting(unchanged.same().get(0).failure());
-      }
+      before = Optional.of(runner.all(saved, count, before).count());
     }
     return runner.all(now, count, before);
   }

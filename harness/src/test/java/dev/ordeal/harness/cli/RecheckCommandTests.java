@@ -53,6 +53,13 @@ class RecheckCommandTests {
   }
 
   @Test
+  void saving_says_which_failure_was_counted() throws IOException {
+    run(SCENARIO.replace("expect I05\n", ""), "--runs=2", "--save");
+
+    assertThat(directory.resolve("a.scenario")).content().contains("\nexpect I05\n");
+  }
+
+  @Test
   void another_failure_is_no_fix() throws IOException {
     Result result = run(SCENARIO.replace("I05", "L1") + saved(10), "--runs=2");
 

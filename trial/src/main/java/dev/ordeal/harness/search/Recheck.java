@@ -113,6 +113,17 @@ public record Recheck(
       return run(scenario, runsAfter(before), before, soFar -> !soFar.same.isEmpty());
     }
 
+    /** Lets a scenario that expects nothing expect the first failure that it shows. */
+    public Scenario withExpectation(Scenario scenario) throws TrialException, InterruptedException {
+      return scenario.expected().isPresent()
+          ? scenario
+          : new Runner(firstSeed, 1, deadline, simulator)
+              .untilItFails(scenario, Optional.empty())
+              .example()
+              .map(first -> scenario.expecting(first.failure))
+              .orElse(scenario);
+    }
+
     /** Counts for later comparisons. A rare failure gets more runs. */
     public Recheck toSave(Scenario scenario) throws TrialException, InterruptedException {
       return run(
@@ -231,6 +242,9 @@ public record Recheck(
                         + " did when it was saved"
                         + (answer() == Answer.NOT_SEEN ? ", too few to call it fixed" : ""))
             .orElse("the file has no count to compare with"));
+    if (!same.isEmpty() && same.get(0).scenario.expected().isEmpty()) {
+      parts.add("it expects no particular failure, so any counts");
+    }
     if (!others.isEmpty()) {
       parts.add(others.size() + " failed in another way (" + others.get(0).failure.name() + ")");
     }

@@ -71,13 +71,23 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
         : Optional.empty();
   }
 
-  /** Writes the count into a file, in place of an earlier one. */
-  public static void save(Path path, Recheck.Count count) throws IOException {
+  /** Writes how many runs failed into a file, and their failure unless it expects one. */
+  public static void save(Path path, Recheck runs) throws IOException {
     Path file = path.toRealPath();
     String rest = SAVED.matcher(Files.readString(file)).replaceAll("").stripTrailing();
+    if (rest.lines().noneMatch(line -> line.strip().startsWith("expect "))) {
+      rest +=
+          "\nexpect "
+              + runs.same()
+                  .get(0)
+                  .scenario()
+                  .expectedFailure()
+                  .orElse(runs.same().get(0).failure())
+                  .expectation();
+    }
     Path draft = file.resolveSibling("." + file.getFileName() + ".draft");
     Files.writeString(
-        draft, rest + "\n# When saved, " + count.words() + " runs around it failed.\n");
+        draft, rest + "\n# When saved, " + runs.count().words() + " runs around it failed.\n");
     Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -227,7 +227,7 @@ final class Triage implements SearchListener {
     progress.shrunk(finding, kept, space, store.command(path));
     Recheck around = plan.rechecks(deadline, simulator).toSave(shrunk.scenario().failingAtStall());
     if (!around.same().isEmpty()) {
-      ScenarioFile.save(directory.resolve(FailureStore.SCENARIO), around.count());
+      ScenarioFile.save(directory.resolve(FailureStore.SCENARIO), around);
     }
   }
 
