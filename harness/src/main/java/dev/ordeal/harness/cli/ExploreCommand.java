@@ -214,6 +214,7 @@ final class ExploreCommand implements Callable<Integer> {
     ExplorationProgress progress = result.trials();
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
+    output.worst(kept);
     for (FailureStore.Kept each : kept) {
       each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }

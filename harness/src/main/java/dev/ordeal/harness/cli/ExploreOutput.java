@@ -13,15 +13,21 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.shell.Shell;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Prints a search as it happens, since it may go on for hours or be interrupted. Thread-safe. */
 final class ExploreOutput implements SearchProgress {
+
+  private static final int GLANCE_EVENTS = 20;
 
   /** What helps if the reason for a missing verdict has these words. */
   private record Advice(String words, String text) {}
@@ -151,6 +157,26 @@ final class ExploreOutput implements SearchProgress {
         .settings()
         .equals(shrunk.scenario().plan().environment().settings())) {
       say("there was no time to wait out the stall of this shorter scenario; its replay does");
+    }
+  }
+
+  /** Prints the scenario of the worst failure among the short ones. */
+  void worst(List<FailureStore.Kept> failures) throws IOException {
+    Optional<FailureStore.Kept> worst =
+        failures.stream()
+            .filter(
+                each ->
+                    each.shrunk()
+                        .filter(shrunk -> shrunk.scenario().length() <= GLANCE_EVENTS)
+                        .isPresent())
+            .max(
+                Comparator.comparing(
+                    each -> each.shrunk().orElseThrow().failure(),
+                    Comparator.comparing(Failure::isLoss).thenComparing(Failure::isWrongAnswer)));
+    if (worst.isPresent()) {
+      say(
+          "\n"
+              + Files.readString(worst.get().directory().resolve(FailureStore.SCENARIO)).indent(2));
     }
   }
 

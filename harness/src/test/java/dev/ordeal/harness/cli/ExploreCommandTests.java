@@ -121,7 +121,7 @@ class ExploreCommandTests {
     assertThat(found.exitCode()).isEqualTo(1);
     assertThat(found.out())
         .containsPattern("state +failure +trials +needs +scenario\\Rnew ")
-        .doesNotContain("expect ");
+        .containsOnlyOnce("\n  expect ");
     assertThat(found.out().substring(0, found.out().indexOf("; shrinking")))
         .as("output before shrinking")
         .contains("\nagain:  ./ordeal ");

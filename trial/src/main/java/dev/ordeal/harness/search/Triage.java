@@ -173,10 +173,7 @@ final class Triage implements SearchListener {
             (finding, stored) -> changed.run());
     for (int i = 0; i < findings.size(); i++) {
       Finding finding = findings.get(i);
-      Deadline own =
-          deadline
-              .share(1.0 / (findings.size() - i))
-              .atMost(plan.shrinkLimit(finding).dividedBy(2));
+      Deadline own = deadline.share(1.0 / (findings.size() - i));
       boolean mayWait = isOptional && share.compareTo(plan.shrinkLimit(finding)) < 0;
       settle(finding, kept.get(i), own, mayWait);
     }
@@ -200,7 +197,8 @@ final class Triage implements SearchListener {
       progress.shrunk(finding, first, space, store.command(path));
       return;
     }
-    Deadline reducing = deadline.share(0.7);
+    Duration most = plan.shrinkLimit(finding).dividedBy(4);
+    Deadline reducing = deadline.share(0.6).atMost(most);
     FailureStore.Kept kept = withFewestNeeds(finding, first, reducing);
     Shrinker.Shrunk shrunk = kept.shrunk().orElseThrow();
     Signature signature = Signature.of(shrunk.failure(), shrunk.scenario(), space);
@@ -225,7 +223,8 @@ final class Triage implements SearchListener {
         directory,
         isCutShort ? " Shrinking ran out of time, so it may need less." : "");
     progress.shrunk(finding, kept, space, store.command(path));
-    Recheck around = plan.rechecks(deadline, simulator).toSave(shrunk.scenario().failingAtStall());
+    Recheck around =
+        plan.rechecks(deadline.atMost(most), simulator).toSave(shrunk.scenario().failingAtStall());
     if (!around.same().isEmpty()) {
       ScenarioFile.save(directory.resolve(FailureStore.SCENARIO), around);
     }
