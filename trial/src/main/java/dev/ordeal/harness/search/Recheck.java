@@ -10,6 +10,7 @@ import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.plan.TrialJson;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -179,10 +180,13 @@ public record Recheck(
           ? new Recheck(plus(same, failed), others, valid, doubts, before)
           : new Recheck(same, plus(others, failed), valid, doubts, before);
     }
-    Verdict verdict = outcome.run().orElseThrow().verdict();
+    SimulatedTrial run = outcome.run().orElseThrow();
+    Verdict verdict = run.verdict();
+    // A doubt names the step that did not happen.
+    String why = run.course().doubts().stream().findFirst().orElse(verdict.reason());
     return verdict.status() == Verdict.Status.VALID
         ? new Recheck(same, others, valid + 1, doubts, before)
-        : new Recheck(same, others, valid, plus(doubts, verdict.reason()), before);
+        : new Recheck(same, others, valid, plus(doubts, why), before);
   }
 
   private static <T> List<T> plus(List<T> list, T more) {
