@@ -100,4 +100,13 @@ class SimulatedLinuxServersTests {
 
     assertValid(run(walk("%s programs=\"%s\"".formatted(file, folder), 1, "power")));
   }
+
+  @Test
+  @Tag("nightly")
+  void a_serializable_read_of_etcd_is_stale() throws Exception {
+    String scenario =
+        "target etcd reads=\"serializable\"\nnodes 3\ncut n2\nawait-election n1 n3\nwait 5s\nwrite n3\nread n2";
+
+    assertThat(Failure.of(run(scenario)).map(Failure::name)).contains("stale read");
+  }
 }
