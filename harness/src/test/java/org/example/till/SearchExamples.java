@@ -175,4 +175,16 @@ public class SearchExamples {
     Thread.sleep(2000);
     world.heal();
   }
+
+  @SimulationTest(budget = "1ms", seeds = 2, timeLimit = "1000h")
+  void polls_for_ever_after_a_fault(World world) throws Exception {
+    Service ledger = world.start("ledger", LEDGER);
+    Lines.ask(ledger.address(), "add a");
+    world.faults("kill", ledger);
+    Thread.sleep(1000);
+    world.heal();
+    while (Lines.ask(ledger.address(), "list").isEmpty()) {
+      Thread.sleep(1);
+    }
+  }
 }

@@ -231,4 +231,16 @@ class SimulationExtensionTests {
                 .get("greets"))
         .startsWith("SUCCESSFUL");
   }
+
+  @Test
+  @Tag("nightly")
+  void a_run_that_does_not_end_is_abandoned_and_is_no_pass() {
+    assertThat(
+            run(
+                    selectMethod(SearchExamples.class, "polls_for_ever_after_a_fault", World.class),
+                    Map.of("ordeal.seed", "1"))
+                .get("polls_for_ever_after_a_fault"))
+        .startsWith("FAILED Half of the runs")
+        .contains("Warning: Seed 2 took", ": kill ledger for");
+  }
 }

@@ -32,8 +32,11 @@ final class TestStrategy implements Strategy {
   /** A worker that is new takes about as long as the first run did. */
   private static final int SLOWER_THAN_FIRST = 3;
 
+  /** One run that spins must not use up the budget. */
+  private static final int SHARES_OF_BUDGET = 8;
+
   private static final long LEAST_RUN_MILLIS = 10_000;
-  private static final long LEAST_FIRST_FAULT_MILLIS = 60_000;
+  private static final long LEAST_FIRST_FAULT_MILLIS = 30_000;
 
   /** The kinds of moments get their bits above those of the logs. */
   private static final int KINDS = 1 << 16;
@@ -137,7 +140,8 @@ final class TestStrategy implements Strategy {
             SLOWER_THAN_FIRST * firstRunMillis,
             tally.lacksFaults() ? LEAST_FIRST_FAULT_MILLIS : LEAST_RUN_MILLIS);
     long until =
-        Math.max(begunMillis + request.budget().toMillis(), System.currentTimeMillis() + least);
+        System.currentTimeMillis()
+            + Math.max(least, request.budget().toMillis() / SHARES_OF_BUDGET);
     // The repetition of a failure must not be abandoned.
     AtomicReference<TestTarget> next =
         new AtomicReference<>(target.drawing(target.draw().until(until)));
@@ -218,9 +222,8 @@ final class TestStrategy implements Strategy {
   synchronized boolean isEnough() {
     return tally.seeds() == 0
         ? !skipped.isEmpty()
-        : !abandoned.isEmpty()
-            || (!tally.lacksFaults()
-                && System.currentTimeMillis() - begunMillis >= request.budget().toMillis());
+        : (!tally.lacksFaults() || !abandoned.isEmpty())
+            && System.currentTimeMillis() - begunMillis >= request.budget().toMillis();
   }
 
   /** Sums up a search without a failure. A pass needs a fault, if the test has allowed any. */
@@ -235,6 +238,12 @@ final class TestStrategy implements Strategy {
                     "\nWarning: Seed %s took far longer than the first run and has no verdict; a thread may spin. To run it to its end: %s"
                         .formatted(each.seed(), each.command(request)))
             .collect(Collectors.joining());
+    if (abandoned.size() >= tally.seeds()) {
+      return new TestSearch.Outcome(
+          false,
+          "Half of the runs or more have no verdict: -Dordeal.budget gives each more time."
+              + unfinished);
+    }
     if (tally.lacksFaults()) {
       return new TestSearch.Outcome(
           false,
