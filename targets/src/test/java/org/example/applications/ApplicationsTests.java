@@ -16,10 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Searches the {@link Applications} as {@code @SimulationTest} does, without a limit of time. */
 @Tag("slow")
@@ -30,9 +33,13 @@ class ApplicationsTests {
   @TempDir private Path store;
 
   private String search(String test, int seeds) {
+    return search(Applications.class, test, seeds);
+  }
+
+  private String search(Class<?> type, String test, int seeds) {
     TestSearch.Request request =
         new TestSearch.Request(
-            TestMethod.of(Applications.class, test),
+            TestMethod.of(type, test),
             Trial.named(test).store(store),
             1,
             seeds,
@@ -102,5 +109,23 @@ class ApplicationsTests {
   @Tag("nightly")
   void h2_keeps_its_commits_through_a_power_failure() {
     assertThat(search("commits_of_h2", 3)).startsWith("Passed 3 seeds");
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource({"postgres,2", "standby,1", "redis,8", "etcd,1", "nats,1"})
+  void starts_a_server_of_this_machine(String test, int seeds) {
+    String words = search(Dependencies.class, test, seeds);
+    Assumptions.assumeFalse(words.contains("is not installed"), words);
+    assertThat(words)
+        .startsWith("Passed " + seeds + " seed")
+        .doesNotContain("Warning", "ran differently");
+  }
+
+  @Test
+  @Tag("nightly")
+  void names_the_package_of_a_missing_program() {
+    assertThat(search(Dependencies.class, "missing", 1))
+        .contains("run 'apt-get install its-package'");
   }
 }

@@ -18,8 +18,8 @@ final class JoinedPostgres extends JoinedTarget implements PreparingTarget {
     this.postgres = postgres;
   }
 
-  private Postgres servers(ClientView view) {
-    return new Postgres(view, true, Optional.of(runName()));
+  private PostgresDatabase servers(ClientView view) {
+    return new PostgresDatabase(view, true, Optional.of(runName()));
   }
 
   @Override

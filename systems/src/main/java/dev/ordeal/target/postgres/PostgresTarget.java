@@ -218,7 +218,7 @@ public record PostgresTarget(Settings settings)
 
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
-    return Probe.ask(() -> new Postgres(view, false, Optional.empty()).hasTables());
+    return Probe.ask(() -> new PostgresDatabase(view, false, Optional.empty()).hasTables());
   }
 
   /** No standby is ever promoted, so the first node stays the primary. */
@@ -229,7 +229,7 @@ public record PostgresTarget(Settings settings)
 
   @Override
   public CompletionStage<String> version(ClientView view) {
-    return Probe.ask(() -> new Postgres(view, false, Optional.empty()).version());
+    return Probe.ask(() -> new PostgresDatabase(view, false, Optional.empty()).version());
   }
 
   @Override
@@ -238,7 +238,7 @@ public record PostgresTarget(Settings settings)
   }
 
   Client client(ClientView view, Optional<String> schema) {
-    return new Postgres(view, settings.get(READS) == Reads.STANDBY, schema)
+    return new PostgresDatabase(view, settings.get(READS) == Reads.STANDBY, schema)
         .client(view.workload(), settings.get(ISOLATION));
   }
 

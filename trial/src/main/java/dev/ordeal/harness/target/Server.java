@@ -1,10 +1,12 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.settings.Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,13 +39,29 @@ public final class Server implements SearchableTarget {
   private final List<Port> ports;
   private final String url;
   private final boolean keepsWrites;
+  private final Greeting greeting;
+
+  /** What a node is sent, and how its answer begins once it is ready. */
+  private record Greeting(String request, String answer) {
+    static final Greeting NONE = new Greeting("", "");
+
+    boolean isAnswered(Socket socket) throws IOException {
+      socket.setSoTimeout(CONNECT_MILLIS);
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+      return answer.equals(
+          new String(
+              socket.getInputStream().readNBytes(answer.length()), StandardCharsets.ISO_8859_1));
+    }
+  }
 
   private Server(
       Optional<Target> original,
       BiFunction<Optional<Target>, NodeView, Launch> launch,
       List<Port> ports,
       String url,
-      boolean keepsWrites) {
+      boolean keepsWrites,
+      Greeting greeting) {
+    this.greeting = greeting;
     this.keepsWrites = keepsWrites;
     this.original = original;
     this.launch = launch;
@@ -54,7 +72,12 @@ public final class Server implements SearchableTarget {
   /** Returns a server whose nodes are started as this function says. */
   public static Server of(Function<NodeView, Launch> launch) {
     return new Server(
-        Optional.empty(), (none, view) -> launch.apply(view), List.of(), "http://%s", false);
+        Optional.empty(),
+        (none, view) -> launch.apply(view),
+        List.of(),
+        "http://%s",
+        false,
+        Greeting.NONE);
   }
 
   /**
@@ -66,7 +89,14 @@ public final class Server implements SearchableTarget {
         (present, view) -> present.orElseThrow().launch(view),
         target.ports(),
         "%s",
-        false);
+        false,
+        Greeting.NONE);
+  }
+
+  /** Returns a server that runs any Linux program of this machine. */
+  public static Server command(String... words) {
+    Launch launch = Launch.of(words);
+    return of(view -> launch);
   }
 
   /** Returns a server that runs this Java program. */
@@ -110,27 +140,52 @@ public final class Server implements SearchableTarget {
     Stream<Port> others = ports.stream().filter(port -> !port.name().equals(CLIENT));
     Port client = new Port(CLIENT, number, Port.Role.CLIENT);
     return new Server(
-        original, launch, Stream.concat(Stream.of(client), others).toList(), url, keepsWrites);
+        original,
+        launch,
+        Stream.concat(Stream.of(client), others).toList(),
+        url,
+        keepsWrites,
+        greeting);
   }
 
   /** Changes how it is started, as in {@code launched(launch -> launch.environment("A", "b"))}. */
   public Server launched(Function<Launch, Launch> change) {
-    return new Server(original, launch.andThen(change), ports, url, keepsWrites);
+    return new Server(original, launch.andThen(change), ports, url, keepsWrites, greeting);
   }
 
   /** Sets the form of its URL, with {@code %s} for host and port. Default: {@code http://%s}. */
   public Server url(String form) {
-    return new Server(original, launch, ports, form, keepsWrites);
+    return new Server(original, launch, ports, form, keepsWrites, greeting);
   }
 
   /** Gives it a disk that loses no write in a simulation test, as one with a battery would. */
   public Server keepingWrites() {
-    return new Server(original, launch, ports, url, true);
+    return new Server(original, launch, ports, url, true, greeting);
   }
 
   /** Returns whether it has the disk of {@link #keepingWrites}. */
   public boolean keepsWrites() {
     return keepsWrites;
+  }
+
+  /**
+   * Lets it count as ready only when its answer to a request begins so. Each character is one byte.
+   */
+  public Server readyIf(String request, String answer) {
+    return new Server(original, launch, ports, url, keepsWrites, new Greeting(request, answer));
+  }
+
+  /** Puts a program on its PATH; if the machine lacks it, the start fails and names the package. */
+  public Server needing(String program, String debianPackage) {
+    return launched(
+        each -> {
+          if (ProgramPath.folderOf(program, ProgramPath.ofCaller()).isEmpty()) {
+            throw new IllegalArgumentException(
+                "the program %s is not installed: on Debian, run 'apt-get install %s'"
+                    .formatted(program, debianPackage));
+          }
+          return each.environment(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program)));
+        });
   }
 
   /** Returns the URL of a node. */
@@ -175,7 +230,8 @@ public final class Server implements SearchableTarget {
 
   @Override
   public Target with(Settings chosen) {
-    return new Server(original.map(each -> each.with(chosen)), launch, ports, url, keepsWrites);
+    return new Server(
+        original.map(each -> each.with(chosen)), launch, ports, url, keepsWrites, greeting);
   }
 
   @Override
@@ -200,6 +256,9 @@ public final class Server implements SearchableTarget {
             HostPort address = view.address(port.name());
             try (Socket socket = new Socket()) {
               socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+              if (!greeting.equals(Greeting.NONE) && !greeting.isAnswered(socket)) {
+                throw new IOException("its answer does not begin with " + greeting.answer());
+              }
             } catch (IOException e) {
               throw new IOException("port " + port.number() + ": " + e.getMessage(), e);
             }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.Server;
 import dev.ordeal.nemesis.Capability;
@@ -78,6 +79,15 @@ public final class TestBed {
       throw new IllegalArgumentException(role.name() + " cannot start: " + e.getMessage(), e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Puts on disk what the first start of an installed server has set up, as if that were long ago.
+   */
+  public void settle(Role role) {
+    if (role.target().settings().declared().contains(InstalledTarget.FOLDER)) {
+      role.nodeNames().forEach(node -> deployment.machine(node).syncDisk());
     }
   }
 

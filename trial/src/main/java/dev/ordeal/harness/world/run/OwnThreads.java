@@ -61,13 +61,13 @@ record OwnThreads(TestMethod test, TestBed bed) {
 
   /**
    * Says for what the threads of a node wait: those in the application's code, and those that wait
-   * for a lock.
+   * for a lock or for one of these dependencies.
    */
-  List<String> waits(String node) {
+  List<String> waits(String node, List<String> dependencies) {
     return of(node)
         .flatMap(
             each ->
-                waitOf(each).stream()
+                waitOf(each, dependencies).stream()
                     .map(words -> "%s \"%s\" %s".formatted(node, each.name, words)))
         // The JDK numbers pools for the whole JVM, so two runs of a seed would differ.
         .map(line -> line.replaceAll("(?i)(?<=pool-)\\d+", "*"))
@@ -75,11 +75,14 @@ record OwnThreads(TestMethod test, TestBed bed) {
         .toList();
   }
 
-  private Optional<String> waitOf(Dumped thread) {
+  private Optional<String> waitOf(Dumped thread, List<String> dependencies) {
     Optional<String> line = ownLine(thread);
     Optional<String> awaited = thread.awaited.map(what -> "waits for " + what);
     if (line.isEmpty()) {
-      return awaited.filter(what -> what.contains("a lock"));
+      return awaited.filter(
+          what ->
+              what.contains("a lock")
+                  || dependencies.stream().anyMatch(each -> what.endsWith(" to " + each)));
     }
     String call =
         thread

@@ -127,6 +127,7 @@ final class RunningTest {
             incidents.endStart(
                 nodes,
                 wasHit -> {
+                  bed.settle(role);
                   if (wasHit) {
                     stage.deployment().retransmit();
                     awaitReady(nodes, then);
@@ -233,9 +234,11 @@ final class RunningTest {
 
   private void fail(TestFailure failure) {
     if (!over) {
+      List<String> hosts = Stream.concat(roles.keySet().stream(), Stream.of(TestBed.HOST)).toList();
+      // A test starts the dependencies of a node before it.
       List<String> waits =
-          Stream.concat(roles.keySet().stream(), Stream.of(TestBed.HOST))
-              .flatMap(node -> threads.waits(node).stream())
+          hosts.stream()
+              .flatMap(node -> threads.waits(node, hosts.subList(0, hosts.indexOf(node))).stream())
               .toList();
       stage.record(new Operation(TestOutcome.THREADS, null, null), Completion.ok(waits));
     }
