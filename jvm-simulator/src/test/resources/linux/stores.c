@@ -6,7 +6,7 @@
 #define TRY(...) dprintf(1, "%s\n", (long) (__VA_ARGS__) < 0 ? strerror(errno) : "done")
 
 static int forced(const char *name, int flags) {
-  int fd = open(name, O_CREAT | O_RDWR | flags, 0644);
+  int fd = open(name, O_CREAT | O_RDWR | flags, 0600);
   write(fd, "old\n", 4);
   fsync(fd);
   return fd;
@@ -77,5 +77,6 @@ int main(int count, char **words) {
   if (!strcmp(words[1], "replaces")) replaces();
   if (!strcmp(words[1], "suffers")) suffers();
   if (!strcmp(words[1], "strays")) strays(words[2]);
+  if (!strcmp(words[1], "refused") && syscall(SYS_sysfs, 3) < 0) abort();
   if (!strcmp(words[1], "aborts")) status_of(CHILD(abort()));
 }

@@ -46,7 +46,11 @@ class LinuxDiskTests {
                 "exec power" + stores + "writes",
                 "exec kill" + stores + "writes",
                 "exec errors" + stores + "suffers",
-                "exec strays" + stores + "strays " + outside,
+                "exec strays" + stores + "strays " + outside + " " + outside.resolve("mine"),
+                "exec own mkdir -p " + outside.resolve("data"),
+                "exec key stat -c %a " + script,
+                "exec up env -C /node/tmp realpath ..",
+                "exec refused" + stores + "refused",
                 "exec aborts" + stores + "aborts",
                 "exec lists " + script,
                 "wait 500",
@@ -66,6 +70,8 @@ class LinuxDiskTests {
               "wait 100",
               "power-off " + host,
               "exec " + host + SHOW,
+              "wait 100",
+              "exec " + host + " find -type f ! -perm 600",
               "wait 100"));
     }
     steps.add("notes");
@@ -115,7 +121,10 @@ class LinuxDiskTests {
   @Test
   void the_crash_of_a_child_is_a_defect_but_not_a_crash_after_an_error_of_the_disk() {
     assertThat(lines).contains("errors ended with 134");
-    assertThat(printedBy("CRASH")).containsExactly("on aborts, stores was killed by SIGABRT");
+    assertThat(printedBy("CRASH"))
+        .containsExactlyInAnyOrder(
+            "on aborts, stores was killed by SIGABRT",
+            "on refused, perhaps since the simulation refuses the system call sysfs, stores was killed by SIGABRT");
   }
 
   @Test
@@ -140,5 +149,21 @@ class LinuxDiskTests {
     assertThat(outside.toFile().list()).containsExactly("mine");
     assertThat(outside.resolve("mine")).hasContent("mine");
     assertThat(printedBy("note")).anyMatch(note -> note.contains(outside + "/mine"));
+  }
+
+  @Test
+  void a_real_folder_in_tmp_does_not_replace_the_one_that_a_command_names() {
+    assertThat(lines).contains("own ended with 0");
+    assertThat(outside.resolve("data")).doesNotExist();
+  }
+
+  @Test
+  void a_private_file_shows_as_private() {
+    assertThat(printedBy("key")).containsExactly("700");
+  }
+
+  @Test
+  void a_folder_named_tmp_is_like_any_other() {
+    assertThat(printedBy("up")).containsExactly("/node");
   }
 }

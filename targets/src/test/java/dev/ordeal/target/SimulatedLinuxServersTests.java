@@ -109,4 +109,20 @@ class SimulatedLinuxServersTests {
 
     assertThat(Failure.of(run(scenario)).map(Failure::name)).contains("stale read");
   }
+
+  @Test
+  @Tag("nightly")
+  void a_restart_does_not_follow_a_link_in_place_of_the_data(@TempDir Path folder)
+      throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("t.yml"),
+            """
+     built-in: nats
+     node:
+       command: [sh, -c, 'rmdir data && mkdir kept && ln -s /node/kept data; nats-server -js -sd data']
+     """);
+
+    assertValid(run(walk(file.toString(), 1, "kill")));
+  }
 }

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +19,9 @@ import java.util.stream.Stream;
 public final class Command {
   /** The path under which a program sees the folder of its host. */
   public static final String HOME = "/node";
+
+  /** The name in that folder of what a program sees as {@code /tmp}. */
+  public static final String TEMPORARY = ".tmp";
 
   private static final Map<String, String> USUAL_ENVIRONMENT =
       Map.of(
@@ -72,7 +74,18 @@ public final class Command {
 
   /** Returns all texts that may name files. */
   Stream<String> texts() {
-    return Stream.of(words, environment.values(), List.of(folder)).flatMap(Collection::stream);
+    return Stream.concat(words.stream(), environment.values().stream());
+  }
+
+  /**
+   * Returns its working folder, and those in variables such as {@code PATH} and {@code PYTHONPATH}.
+   */
+  Stream<String> folders() {
+    return Stream.concat(
+        Stream.of(folder),
+        environment.entrySet().stream()
+            .filter(each -> each.getKey().matches("[A-Z]*PATH|LD_LIBRARY_PATH"))
+            .flatMap(each -> Stream.of(each.getValue().split(":", -1))));
   }
 
   String name() {

@@ -40,8 +40,7 @@ final class FileChanges {
       boolean isNews = !hasRefused && name.area() == RealPath.Area.OUTSIDE;
       hasRefused |= isNews;
       throw isNews
-          ? kernel.refuse(
-              "changes outside the node's folder, such as in " + name.text() + ",", Errno.EROFS)
+          ? kernel.refuse("changes outside the node's folder (" + name.text() + ")", Errno.EROFS)
           : Errno.EROFS.error();
     }
   }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class HostFiles {
   private static final int USUAL_PERMISSIONS = 0644;
   private static final int ALL_EXECUTE = 0111;
+  private static final int OF_OTHERS = 077;
 
   private final HostDisk disk;
   private final Map<RealPath, Inode> byName = new LinkedHashMap<>();
@@ -29,6 +30,9 @@ public final class HostFiles {
 
   /** Those of earlier programs. A fault may have changed the real files since. */
   private final Map<RealPath, Inode> earlier = new LinkedHashMap<>();
+
+  /** Those of names that are gone, which a power failure may bring back. */
+  private final Map<RealPath, Integer> formerModes = new HashMap<>();
 
   private final SortedSet<Path> binaries = new TreeSet<>();
   private long nextNumber = 2;
@@ -66,6 +70,7 @@ public final class HostFiles {
     byKey.clear();
     Unsimulated.run(
         () -> {
+          Files.createDirectories(disk.directory().resolve(Command.TEMPORARY));
           try (Stream<Path> old = Files.walk(Files.createDirectories(path(machineFolder())))) {
             for (Path file : old.sorted(Comparator.reverseOrder()).toList()) {
               Files.delete(file);
@@ -115,11 +120,7 @@ public final class HostFiles {
         before.filter(
             old -> type == (old.type() == Description.S_IFSOCK ? Inode.S_IFREG : old.type()));
     Inode file = new Inode(key, before.isPresent() ? before.get().number : nextNumber++, name);
-    // The real permissions depend on the caller's umask.
-    file.mode =
-        before
-            .map(old -> old.mode)
-            .orElse(type | USUAL_PERMISSIONS | ((mode & ALL_EXECUTE) == 0 ? 0 : ALL_EXECUTE));
+    file.mode = before.map(old -> old.mode).orElse(firstMode(name, mode));
     file.size = file.isFolder() ? Inode.BLOCK_BYTES : (long) real.get("size");
     file.reserved = before.map(old -> Math.min(old.reserved, file.size)).orElse(0L);
     file.changedNanos = before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
@@ -129,6 +130,17 @@ public final class HostFiles {
       byKey.put(key, file);
     }
     return Optional.of(file);
+  }
+
+  /** Leaves out what depends on the caller's umask, except that a private file stays so. */
+  private int firstMode(RealPath name, int real) {
+    int type = real & Inode.S_IFMT;
+    if (name.area() == RealPath.Area.OUTSIDE && (real & OF_OTHERS) == 0) {
+      return real;
+    }
+    return Optional.ofNullable(formerModes.get(name))
+        .filter(former -> (former & Inode.S_IFMT) == type)
+        .orElse(type | USUAL_PERMISSIONS | ((real & ALL_EXECUTE) == 0 ? 0 : ALL_EXECUTE));
   }
 
   private void name(Inode file, RealPath name) {
@@ -148,6 +160,7 @@ public final class HostFiles {
     if (file == null) {
       return;
     }
+    formerModes.put(name, file.mode);
     if (--file.links == 0) {
       byKey.remove(file.key);
     } else {
@@ -158,6 +171,7 @@ public final class HostFiles {
   void renamed(RealPath from, RealPath to) {
     deleted(to);
     Inode file = byName.remove(from);
+    formerModes.put(from, file.mode);
     name(file, to);
     if (file.isFolder()) {
       moveAll(byName, from, to);
@@ -165,10 +179,11 @@ public final class HostFiles {
     }
   }
 
-  private static void moveAll(Map<RealPath, Inode> files, RealPath from, RealPath to) {
+  private void moveAll(Map<RealPath, Inode> files, RealPath from, RealPath to) {
     for (RealPath name : List.copyOf(files.keySet())) {
       if (RealPath.isWithin(name.text(), from.text())) {
         Inode file = files.remove(name);
+        formerModes.put(name, file.mode);
         file.name =
             new RealPath(to.area(), to.text() + name.text().substring(from.text().length()));
         files.put(file.name, file);

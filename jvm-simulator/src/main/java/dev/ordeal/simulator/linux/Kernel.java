@@ -47,6 +47,7 @@ public final class Kernel {
   private boolean confined;
   private boolean closed;
   private String failure;
+  private Optional<String> lastRefusal = Optional.empty();
 
   /**
    * Creates a kernel without processes. Its threads pause and end with {@code owner}, after which
@@ -204,6 +205,7 @@ public final class Kernel {
    */
   ErrnoException refuse(String what, Errno error) {
     loop.note(REFUSAL + what + " with " + error);
+    lastRefusal = Optional.of(REFUSAL + what);
     return error.error();
   }
 
@@ -242,9 +244,13 @@ public final class Kernel {
   /** To abort is a proper answer to an error of the disk. */
   private void crashed(String how) {
     if (owner.failedAssert().isEmpty() && !files.hasFailed()) {
+      String doubt = lastRefusal.map(refusal -> "perhaps since " + refusal + ", ").orElse("");
       owner.setFailedAssert(
           new ProgramDefect(
-              owner.toString(), ProgramDefect.Kind.CRASH, loop.now(), "on " + owner + ", " + how));
+              owner.toString(),
+              ProgramDefect.Kind.CRASH,
+              loop.now(),
+              "on " + owner + ", " + doubt + how));
     }
   }
 

@@ -1,9 +1,12 @@
 package dev.ordeal.simulator.linux;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Maps the paths that a program sees, which are the same in every run, to real ones. */
 final class Mounts {
@@ -11,26 +14,40 @@ final class Mounts {
   private static final String TEMPORARY = "/tmp";
   private static final List<String> IN_MEMORY = List.of("/dev/shm", "/run");
   private static final List<String> GENERATED = List.of("/proc", "/sys", "/dev");
-  private static final Pattern PRIVATE = Pattern.compile("(?<![\\w.])(/tmp|/run|/dev/shm)/[^/:]+");
+  private static final String REAL_TEMPORARY = "./" + Command.TEMPORARY;
+  private static final Pattern PRIVATE = Pattern.compile("^(/tmp|/run|/dev/shm)/[^/]+");
 
   private final String machine;
 
-  /** What the command names within private folders, since programs are installed there too. */
+  /**
+   * The real entries of private folders that hold files of the command, since programs are
+   * installed there too.
+   */
   private final List<String> shown;
 
   Mounts(HostFiles files, Command command) {
     machine = files.machineFolder().text();
-    shown =
-        Unsimulated.get(
-            () ->
-                command
-                    .texts()
-                    .flatMap(text -> PRIVATE.matcher(text).results())
-                    .map(MatchResult::group)
-                    .distinct()
-                    .filter(
-                        path -> Files.exists(files.path(new RealPath(RealPath.Area.OUTSIDE, path))))
-                    .toList());
+    shown = Unsimulated.get(() -> shown(files, command));
+  }
+
+  private static List<String> shown(HostFiles files, Command command) {
+    Function<String, Path> real = path -> files.path(new RealPath(RealPath.Area.OUTSIDE, path));
+    // A text is a path, which may have blanks, or a line for a shell.
+    Stream<String> named =
+        command
+            .texts()
+            .flatMap(
+                text ->
+                    Stream.of("[=:]", "[=:,;\\s'\"]")
+                        .flatMap(between -> Stream.of(text.split(between, -1))))
+            .filter(PRIVATE.asPredicate())
+            .filter(path -> Files.isRegularFile(real.apply(path)));
+    return Stream.concat(
+            named, command.folders().filter(path -> Files.isDirectory(real.apply(path))))
+        .flatMap(path -> PRIVATE.matcher(path).results())
+        .map(MatchResult::group)
+        .distinct()
+        .toList();
   }
 
   /** Returns the real path for an absolute one without links and dots. */
@@ -42,7 +59,7 @@ final class Mounts {
       return new RealPath(RealPath.Area.OUTSIDE, seen);
     }
     if (RealPath.isWithin(seen, TEMPORARY)) {
-      return new RealPath(RealPath.Area.DISK, "." + seen);
+      return new RealPath(RealPath.Area.DISK, REAL_TEMPORARY + seen.substring(TEMPORARY.length()));
     }
     if (isWithin(seen, IN_MEMORY)) {
       return new RealPath(RealPath.Area.MEMORY, machine + seen);
@@ -55,7 +72,9 @@ final class Mounts {
   String seen(RealPath real) {
     return switch (real.area()) {
       case DISK ->
-          (RealPath.isWithin(real.text(), "." + TEMPORARY) ? "" : HOME) + real.text().substring(1);
+          RealPath.isWithin(real.text(), REAL_TEMPORARY)
+              ? TEMPORARY + real.text().substring(REAL_TEMPORARY.length())
+              : HOME + real.text().substring(1);
       case MEMORY, GENERATED -> real.text().substring(machine.length());
       case OUTSIDE -> real.text();
     };

@@ -191,7 +191,10 @@ final class JvmMachine implements Machine {
     halted = false;
     ready = false;
     try {
-      WorkDirectory.fillData(directory.resolve(WorkDirectory.DATA), launch.dataFiles());
+      Path data = directory.resolve(WorkDirectory.DATA);
+      if (!Files.isSymbolicLink(data)) {
+        WorkDirectory.fillData(data, launch.dataFiles());
+      }
       if (number == 1 || host.isPoweredOff()) {
         host.disk().sync();
       }
@@ -275,7 +278,11 @@ final class JvmMachine implements Machine {
     erased++;
     host.disk().commit();
     try {
-      return WorkDirectory.eraseData(directory.resolve(WorkDirectory.DATA));
+      Path data = directory.resolve(WorkDirectory.DATA);
+      if (Files.isSymbolicLink(data)) {
+        throw new IOException("the program has replaced its data folder by a link");
+      }
+      return WorkDirectory.eraseData(data);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete the data of " + name(), e);
     }
@@ -329,7 +336,7 @@ final class JvmMachine implements Machine {
   /** Returns the node's logs; some may not exist. */
   List<Path> logs() {
     List<Path> logs = new ArrayList<>(List.of(log()));
-    launch.logFiles().forEach(file -> logs.add(command.realFile(file)));
+    launch.logFiles().stream().map(command::realFile).filter(command::owns).forEach(logs::add);
     return logs;
   }
 

@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxProgram;
+import dev.ordeal.simulator.linux.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +85,21 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
   @Override
   public Path realFile(String path) {
     Path seen = LinuxProgram.HOME.resolve(path).normalize();
+    Path temporary = Path.of("/tmp");
+    if (seen.startsWith(temporary)) {
+      return home.resolve(Command.TEMPORARY).resolve(temporary.relativize(seen));
+    }
     return home.resolve(
         (seen.startsWith(LinuxProgram.HOME) ? LinuxProgram.HOME : seen.getRoot()).relativize(seen));
+  }
+
+  /** A link of the program may lead elsewhere on the real machine than in the simulation. */
+  @Override
+  public boolean owns(Path realFile) {
+    try {
+      return realFile.toRealPath().startsWith(home.toRealPath());
+    } catch (IOException missing) {
+      return false;
+    }
   }
 }

@@ -26,6 +26,11 @@ interface NodeCommand {
   /** Returns where a file of the node is on this machine. */
   Path realFile(String path);
 
+  /** Returns whether such a path is safe to follow. */
+  default boolean owns(Path realFile) {
+    return true;
+  }
+
   /**
    * Chooses by the command.
    *
