@@ -5,7 +5,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.ordeal.harness.world.World;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
@@ -240,7 +242,21 @@ class SimulationExtensionTests {
                     selectMethod(SearchExamples.class, "polls_for_ever_after_a_fault", World.class),
                     Map.of("ordeal.seed", "1"))
                 .get("polls_for_ever_after_a_fault"))
-        .startsWith("FAILED Half of the runs")
-        .contains("Warning: Seed 2 took", ": kill ledger for");
+        .startsWith("FAILED Not every run")
+        .contains("Seed 2 took", ": kill ledger for");
+  }
+
+  @Test
+  void a_saved_failure_whose_fault_does_not_land_is_not_called_checked() throws IOException {
+    Files.writeString(
+        Files.createDirectories(directory.resolve("runs/TillExamples.steers_by_hand"))
+            .resolve("failure.scenario"),
+        "target simulation-test test=\"org.example.till.TillExamples#steers_by_hand\" starts=[\"ledger\"]\nworkload test\nat 1s: kill ledger for 1s\n");
+    assertThat(
+            run(
+                    selectMethod(TillExamples.class, "steers_by_hand", World.class),
+                    Map.of("ordeal.seed", "1"))
+                .get("steers_by_hand"))
+        .contains("Warning: The saved failure was not checked");
   }
 }

@@ -85,6 +85,10 @@ final class Tally {
     notes.add("Note: " + sentence);
   }
 
+  void warn(String sentence) {
+    notes.add("Warning: " + sentence);
+  }
+
   int seeds() {
     return seeds;
   }

@@ -73,7 +73,16 @@ record TestFolder(Path path, TestTarget test) {
     }
   }
 
+  /** The failure of another seed that this replaces stays beside it. */
   void save(Scenario scenario) throws IOException {
+    Optional<Long> replaced =
+        saved().map(TestRecipe::seed).filter(seed -> seed != scenario.plan().seed());
+    if (replaced.isPresent()) {
+      Files.copy(
+          failure(),
+          path.resolve("failure-" + replaced.get() + ".scenario"),
+          StandardCopyOption.REPLACE_EXISTING);
+    }
     Files.createDirectories(path);
     Path draft = path.resolve(".failure.draft");
     Files.writeString(

@@ -22,6 +22,7 @@ import dev.ordeal.history.Event;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,8 +147,13 @@ public final class TestSearch {
           public synchronized Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
               throws TrialException, IOException {
             progress.accept("seed %s failed; repeating and shrinking it".formatted(path));
-            folder.save(failed.scenario());
+            if (Files.notExists(folder.failure())) {
+              folder.save(failed.scenario());
+            }
             stored.put(path, store(failed));
+            if (stored.get(path).result().verdict().status() != Verdict.Status.VALID) {
+              folder.save(failed.scenario());
+            }
             return Optional.of(stored.get(path).result());
           }
         };

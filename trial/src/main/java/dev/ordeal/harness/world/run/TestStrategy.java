@@ -35,8 +35,7 @@ final class TestStrategy implements Strategy {
   /** One run that spins must not use up the budget. */
   private static final int SHARES_OF_BUDGET = 8;
 
-  private static final long LEAST_RUN_MILLIS = 10_000;
-  private static final long LEAST_FIRST_FAULT_MILLIS = 30_000;
+  private static final long LEAST_RUN_MILLIS = 30_000;
 
   /** The kinds of moments get their bits above those of the logs. */
   private static final int KINDS = 1 << 16;
@@ -135,10 +134,7 @@ final class TestStrategy implements Strategy {
           simulator ->
               plan -> judged((keepsLogs ? folder.keepingLogs(simulator) : simulator).run(plan)));
     }
-    long least =
-        Math.max(
-            SLOWER_THAN_FIRST * firstRunMillis,
-            tally.lacksFaults() ? LEAST_FIRST_FAULT_MILLIS : LEAST_RUN_MILLIS);
+    long least = Math.max(SLOWER_THAN_FIRST * firstRunMillis, LEAST_RUN_MILLIS);
     long until =
         System.currentTimeMillis()
             + Math.max(least, request.budget().toMillis() / SHARES_OF_BUDGET);
@@ -170,13 +166,14 @@ final class TestStrategy implements Strategy {
   public synchronized void learn(SeedPath path, SimulatedTrial run) {
     TestRecipe done = TestRecipe.of(path.seed(), run);
     if (saved.isPresent()) {
-      tally.note(
-          "The saved failure ran first, and did not fail%s: %s"
-              .formatted(
-                  done.faults().containsAll(saved.get().faults())
-                      ? ""
-                      : ", but not all of its faults landed",
-                  folder.failure()));
+      if (run.verdict().status() == Verdict.Status.VALID
+          && done.faults().containsAll(saved.get().faults())) {
+        tally.note("The saved failure ran first, and passed: " + folder.failure());
+      } else {
+        tally.warn(
+            "The saved failure was not checked, since a fault did not land or an assumption ended it: "
+                + folder.failure());
+      }
       saved = Optional.empty();
       return;
     }
@@ -235,14 +232,13 @@ final class TestStrategy implements Strategy {
         abandoned.stream()
             .map(
                 each ->
-                    "\nWarning: Seed %s took far longer than the first run and has no verdict; a thread may spin. To run it to its end: %s"
+                    "\nSeed %s took far longer than the first run and has no verdict; a thread may spin. To run it to its end: %s"
                         .formatted(each.seed(), each.command(request)))
             .collect(Collectors.joining());
-    if (abandoned.size() >= tally.seeds()) {
+    if (!abandoned.isEmpty()) {
       return new TestSearch.Outcome(
           false,
-          "Half of the runs or more have no verdict: -Dordeal.budget gives each more time."
-              + unfinished);
+          "Not every run came to its end: -Dordeal.budget gives each more time." + unfinished);
     }
     if (tally.lacksFaults()) {
       return new TestSearch.Outcome(
@@ -250,8 +246,7 @@ final class TestStrategy implements Strategy {
           "No fault landed in "
               + tally.seeds()
               + (skipped.isEmpty() ? " seeds" : " seeds whose assumptions held")
-              + ", so none was tested: allow more seeds, or let the test do more between faults() and heal()."
-              + unfinished);
+              + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().");
     }
     newClassesSince.ifPresent(
         seed ->
@@ -269,6 +264,6 @@ final class TestStrategy implements Strategy {
           "Seeds that a false assumption ended, and that do not count: " + skipped.size() + ".");
     }
     return new TestSearch.Outcome(
-        true, tally.words(request.firstSeed()) + unfinished + "\n" + folder.logsInWords());
+        true, tally.words(request.firstSeed()) + "\n" + folder.logsInWords());
   }
 }
