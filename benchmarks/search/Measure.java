@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 
 /** Prints the figures of one search for {@code compare}. It also compiles against 5dab7b42. */
 public final class Measure {
-  private static final int WALKS = 3;
   private static final int LIMIT_SECONDS = 60;
 
   private final Map<ProcessHandle, Duration> used = new HashMap<>();
@@ -66,23 +66,24 @@ public final class Measure {
         type.getMethod("run", ExplorationSpace.class, TrialSimulator.class)
             .invoke(null, given, simulator);
     Object profile = ((Optional<?>) type.getMethod("profile").invoke(probe)).orElseThrow();
+    // As in a search, only the first stall of its kind is waited out.
+    ExplorationSpace quick = given.set("onStall", "doubt");
     return (ExplorationSpace)
-        profile.getClass().getMethod("applyTo", ExplorationSpace.class).invoke(profile, given);
+        profile.getClass().getMethod("applyTo", ExplorationSpace.class).invoke(profile, quick);
   }
 
   /** A walk may end early, so this counts the steps that bring nodes back: about one a round. */
   private void rounds() throws Exception {
-    List<SeedPath> walks =
+    Iterator<SeedPath> walks =
         LongStream.iterate(seed, each -> each + 1)
             .mapToObj(SeedPath::ofWalk)
             .filter(each -> store.plan(each).nodes() == 3)
-            .limit(1 + WALKS)
-            .toList();
-    rounds(walks.get(0));
+            .iterator();
+    rounds(walks.next());
     double warm = seconds();
     long rounds = 0;
-    for (SeedPath walk : walks.subList(1, walks.size())) {
-      rounds += rounds(walk);
+    while (seconds() < warm + LIMIT_SECONDS) {
+      rounds += rounds(walks.next());
     }
     print("rounds a minute", 60 * rounds / (seconds() - warm));
     print("seconds until the first walk ends", warm);
