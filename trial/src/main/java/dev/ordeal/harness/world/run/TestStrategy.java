@@ -32,9 +32,6 @@ final class TestStrategy implements Strategy {
   /** A worker that is new takes about as long as the first run did. */
   private static final int SLOWER_THAN_FIRST = 3;
 
-  /** One run that spins must not use up the budget. */
-  private static final int SHARES_OF_BUDGET = 8;
-
   private static final long LEAST_RUN_MILLIS = 30_000;
 
   /** The kinds of moments get their bits above those of the logs. */
@@ -135,9 +132,7 @@ final class TestStrategy implements Strategy {
               plan -> judged((keepsLogs ? folder.keepingLogs(simulator) : simulator).run(plan)));
     }
     long least = Math.max(SLOWER_THAN_FIRST * firstRunMillis, LEAST_RUN_MILLIS);
-    long until =
-        System.currentTimeMillis()
-            + Math.max(least, request.budget().toMillis() / SHARES_OF_BUDGET);
+    long until = System.currentTimeMillis() + Math.max(least, request.budget().toMillis());
     // The repetition of a failure must not be abandoned.
     AtomicReference<TestTarget> next =
         new AtomicReference<>(target.drawing(target.draw().until(until)));
