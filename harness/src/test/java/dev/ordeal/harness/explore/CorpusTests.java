@@ -129,4 +129,13 @@ class CorpusTests {
     assertThat(corpus.fruitful()).map(SeedPath::toString).containsExactly("w1", "1");
     assertThat(Stream.generate(corpus::nextWalk).limit(4)).contains(SeedPath.parse("w1.3"));
   }
+
+  @Test
+  void earlier_trials_can_take_turns_with_new_ones() {
+    Corpus corpus = new Corpus(1, 1, List.of(SeedPath.of(8), SeedPath.of(9)));
+    corpus.alternate();
+
+    assertThat(Stream.generate(corpus::next).limit(5).map(SeedPath::seed))
+        .containsExactly(8L, 1L, 9L, 2L, 3L);
+  }
 }

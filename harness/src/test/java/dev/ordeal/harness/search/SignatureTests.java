@@ -97,4 +97,18 @@ class SignatureTests {
     assertThat(runs.answer()).isEqualTo(Recheck.Answer.CANNOT_TELL);
     assertThat(runs.words()).endsWith("30 had no verdict (The event never came)");
   }
+
+  @Test
+  void a_few_valid_runs_show_no_fix_of_a_rare_failure() {
+    List<String> doubts = Collections.nCopies(33, "The event never came.");
+
+    assertThat(
+            List.of(
+                new Recheck(
+                    List.of(), List.of(), 7, doubts, Optional.of(new Recheck.Count(10, 40))),
+                new Recheck(
+                    List.of(), List.of(), 7, List.of(), Optional.of(new Recheck.Count(8, 200)))))
+        .extracting(Recheck::answer)
+        .containsOnly(Recheck.Answer.CANNOT_TELL);
+  }
 }

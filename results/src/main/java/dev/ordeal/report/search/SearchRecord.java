@@ -159,6 +159,14 @@ public record SearchRecord(
           each,
           (one, two) -> {
             FailureEntry worse = one.state().compareTo(two.state()) <= 0 ? one : two;
+            // A shard that could not check a scenario knows less than one that saw it fail.
+            if (worse.state() == State.NOT_CHECKED) {
+              worse =
+                  Stream.of(one, two)
+                      .filter(any -> any.state() == State.KNOWN)
+                      .findFirst()
+                      .orElse(worse);
+            }
             return worse.with(one.trials() + two.trials(), worse.run());
           });
     }

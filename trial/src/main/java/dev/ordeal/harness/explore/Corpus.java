@@ -57,6 +57,8 @@ public final class Corpus {
   private final Set<SeedPath> fruitful = new LinkedHashSet<>();
   private final List<SeedPath> firstWalks = new ArrayList<>();
   private boolean hasSorted;
+  private int earlierEvery = 1;
+  private long turns;
 
   Corpus(long firstSeed) {
     this(firstSeed, 1, List.of());
@@ -75,17 +77,26 @@ public final class Corpus {
     this.earlier = new ArrayDeque<>(earlier);
   }
 
+  /** Runs a new trial after each earlier one, so that a large corpus cannot use up a budget. */
+  public synchronized void alternate() {
+    earlierEvery = 2;
+  }
+
+  private boolean isTurnOfEarlier() {
+    return !earlier.isEmpty() && turns++ % earlierEvery == 0;
+  }
+
   /** Returns the next trial: alternately a fresh seed and a mutation, if one is waiting. */
   public synchronized SeedPath next() {
-    if (!earlier.isEmpty()) {
+    if (isTurnOfEarlier()) {
       return earlier.removeFirst();
     }
     return timed.next(2);
   }
 
-  /** Returns the next walk, once all trials of an earlier exploration have run. */
+  /** Returns the next walk, unless a trial of an earlier exploration is due. */
   synchronized SeedPath nextWalk() {
-    if (!earlier.isEmpty()) {
+    if (isTurnOfEarlier()) {
       return earlier.removeFirst();
     }
     return firstWalks.isEmpty() ? walks.next(4) : firstWalks.remove(0);

@@ -130,6 +130,9 @@ public final class ClusterSearch {
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
     Corpus corpus = new Corpus(plan.bounds().firstSeed(), plan.step(), first);
+    if (hasBudget()) {
+      corpus.alternate();
+    }
     Triage triage = new Triage(plan, space, list, simulator, progress, this::changed);
     Consumer<ExplorationProgress> tell =
         now -> {
@@ -177,12 +180,23 @@ public final class ClusterSearch {
             given.firstSeed(),
             given.seeds(),
             hasBudget() ? end.share(0.8).left() : given.time(),
-            given.stopAfter(),
+            Integer.MAX_VALUE,
             given.threads());
     List<Signature> known = list.known();
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
+            // A finding that looks like a known failure may still turn out to be that one.
+            .until(
+                now ->
+                    now.findings().stream()
+                            .filter(
+                                each ->
+                                    known.stream()
+                                        .map(Signature::failure)
+                                        .noneMatch(each.failure()::isShownBy))
+                            .count()
+                        >= given.stopAfter())
             // Waiting out a stall takes long, so one that looks known is examined later.
             .onlyFor(
                 (path, failure) ->

@@ -105,10 +105,14 @@ record KnownFailures(
           case NOT_SEEN, FIXED -> State.NO_LONGER_SEEN;
         };
     Optional<Path> run = Optional.empty();
-    if (state != State.KNOWN && runs.example().isPresent()) {
+    boolean isWorse =
+        runs.example().filter(each -> each.failure().isLoss()).isPresent()
+            && checked.scenario.cause().isPresent()
+            && !checked.scenario.expectedFailure().orElseThrow().isLoss();
+    if ((state != State.KNOWN || isWorse) && runs.example().isPresent()) {
       Recheck.Failed failed = runs.example().get();
       run = Optional.of(failed.store(plan.store(), simulator, this::command).path());
-      if (state == State.NOT_CHECKED) {
+      if (state != State.BACK_AGAIN) {
         Path steps = run.get().resolve(ScenarioTrial.STEPS);
         list.put(
             new ListedFailure(

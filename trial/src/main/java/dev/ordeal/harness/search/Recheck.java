@@ -227,12 +227,15 @@ public record Recheck(
     // The scenario's own run does not count, since shrinking picked it for failing.
     double expected =
         before
-            .map(count -> (count.failed - 1) * Math.min(1, runs() / (double) count.runs))
+            .map(count -> (count.failed - 1) * Math.min(1, valid / (double) count.runs))
             .orElse(0.0);
-    if (valid < FAILURES || 2 * valid < expected) {
-      return Answer.CANNOT_TELL;
+    if (expected >= FAILURES && 2 * valid >= Math.min(runs(), before.orElseThrow().failed)) {
+      return Answer.FIXED;
     }
-    return expected >= FAILURES ? Answer.FIXED : Answer.NOT_SEEN;
+    boolean isCutShort = runs() < before.map(Count::runs).orElse(RUNS);
+    return valid < FAILURES || doubts.size() > valid || isCutShort
+        ? Answer.CANNOT_TELL
+        : Answer.NOT_SEEN;
   }
 
   /** Returns the counts in one line, and what limits the answer. */
@@ -259,7 +262,7 @@ public record Recheck(
               + doubts.get(0).replaceFirst("(?s)\\.(\\s.*)?$", "")
               + ")");
     } else if (answer() == Answer.CANNOT_TELL) {
-      parts.add("an answer takes at least " + FAILURES + " runs");
+      parts.add("an answer takes up to " + runsAfter(before) + " runs");
     }
     return String.join("; ", parts);
   }

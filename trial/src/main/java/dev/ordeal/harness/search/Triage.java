@@ -46,6 +46,9 @@ final class Triage implements SearchListener {
   /** Beyond so many new failures, those that look like one of them wait for the next search. */
   private static final int NEW_MAX = 10;
 
+  /** A look-alike that stays doubtful is new, so the end of the budget must not decide that. */
+  private static final Duration LEAST_TO_SETTLE = Duration.ofSeconds(100);
+
   private final SearchPlan plan;
   private final ExplorationSpace space;
   private final FailureStore store;
@@ -134,17 +137,11 @@ final class Triage implements SearchListener {
   }
 
   /** Shrinks the findings, and keeps those that are no duplicates. */
-  void settle(List<Finding> findings, Deadline deadline)
+  void settle(List<Finding> found, Deadline deadline)
       throws TrialException, IOException, InterruptedException {
     // A stale read can be a duplicate of a lost write, so that must be listed first.
-    settle(
-        findings.stream().sorted(Comparator.comparing(each -> !each.failure().isLoss())).toList(),
-        deadline,
-        false);
-  }
-
-  private void settle(List<Finding> findings, Deadline deadline, boolean isOptional)
-      throws TrialException, IOException, InterruptedException {
+    List<Finding> findings =
+        found.stream().sorted(Comparator.comparing(each -> !each.failure().isLoss())).toList();
     // The others did not repeat with new classes.
     unsettled.keySet().stream()
         .filter(path -> findings.stream().noneMatch(each -> each.path().equals(path)))
@@ -174,15 +171,12 @@ final class Triage implements SearchListener {
     for (int i = 0; i < findings.size(); i++) {
       Finding finding = findings.get(i);
       Deadline own = deadline.share(1.0 / (findings.size() - i));
-      boolean mayWait = isOptional && share.compareTo(plan.shrinkLimit(finding)) < 0;
-      settle(finding, kept.get(i), own, mayWait);
+
+      settle(finding, kept.get(i), own);
     }
   }
 
-  /**
-   * With {@code mayWait}, a failure stays unexamined if the budget ends before its shrinking does.
-   */
-  private void settle(Finding finding, FailureStore.Kept first, Deadline deadline, boolean mayWait)
+  private void settle(Finding finding, FailureStore.Kept first, Deadline deadline)
       throws TrialException, IOException, InterruptedException {
     SeedPath path = finding.path();
     // A run knows only its real path, and commands should name the store as the user did.
@@ -204,11 +198,7 @@ final class Triage implements SearchListener {
     Signature signature = Signature.of(shrunk.failure(), shrunk.scenario(), space);
     boolean isDuplicate = settled().stream().anyMatch(signature::is);
     boolean isCutShort = !shrunk.isMinimal() || reducing.hasPassed();
-    if (!isDuplicate && mayWait && isCutShort && canWait(signature)) {
-      note(path, "the time ended before it could be told from the listed failures");
-      forget(path);
-      return;
-    }
+
     examined.add(path);
     if (isDuplicate) {
       note(path, "it is a failure that is listed already");
@@ -335,7 +325,7 @@ final class Triage implements SearchListener {
     if (isOptional && deadline.hasPassed()) {
       return;
     }
-    Deadline confirming = deadline.atLeast(Duration.ofSeconds(isOptional ? 1 : 60));
+
     ExplorationProgress again =
         new Explorer(
                 space,
@@ -343,8 +333,8 @@ final class Triage implements SearchListener {
                 new Corpus(1, 1, List.of(path)),
                 simulator)
             .telling(this)
-            .until(any -> confirming.hasPassed())
+            .until(any -> isOptional ? deadline.hasPassed() : deadline.interrupted().getAsBoolean())
             .run(any -> {});
-    settle(again.findings(), deadline, isOptional);
+    settle(again.findings(), deadline.atLeast(LEAST_TO_SETTLE));
   }
 }
