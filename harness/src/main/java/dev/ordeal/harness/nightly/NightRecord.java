@@ -1,5 +1,6 @@
 package dev.ordeal.harness.nightly;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -27,7 +28,7 @@ record NightRecord(
     Shard shard,
     Boolean ended,
     List<Entry> trials,
-    List<SearchOutcome> searches) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SearchOutcome> searches) {
   private static final int VERSION = StoredFormat.NIGHT.version();
   private static final JsonMapper JSON =
       JsonMapper.builder()

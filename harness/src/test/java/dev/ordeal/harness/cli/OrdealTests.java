@@ -148,7 +148,7 @@ class OrdealTests {
 
     assertThat(result.err())
         .startsWith(
-            "ordeal: a command is missing: test, explore, replay, explain, nightly, experiment,"
+            "ordeal: a command is missing: test, explore, replay, recheck, explain, nightly, experiment,"
                 + " findings, init, check, report, verify, generate, serve, bench, list, clean");
     assertThat(result.exitCode()).isEqualTo(254);
   }
