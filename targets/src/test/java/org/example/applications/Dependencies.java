@@ -63,7 +63,7 @@ class Dependencies {
     sql(db.node(1), "create table notes as select 'a' as id");
     world.eventually(() -> assertThat(sql(db.node(2), "table notes")).containsExactly("a"));
     db.node(1).kill();
-    Postgres.promote(db.node(2));
+    Postgres.promote(db.node(2).url());
     assertThat(sql(db.node(2), "update notes set id = id || 'b' returning id"))
         .containsExactly("ab");
   }

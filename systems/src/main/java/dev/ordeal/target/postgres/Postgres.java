@@ -1,14 +1,13 @@
 package dev.ordeal.target.postgres;
 
-import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.Server;
-import dev.ordeal.harness.world.Service;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,26 +36,26 @@ public final class Postgres {
         .url("jdbc:postgresql://%s/postgres?user=postgres");
   }
 
-  /** Makes a standby a primary, and returns when it takes writes. The old primary is not told. */
-  public static void promote(Service standby) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(standby.url());
+  /**
+   * Makes the standby at a URL a primary, and returns when it takes writes. The old primary is not
+   * told.
+   */
+  public static void promote(String url) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement();
         ResultSet done = statement.executeQuery("select pg_promote()")) {
       if (!done.next() || !done.getBoolean(1)) {
-        throw new SQLException(standby.name() + " was not promoted within a minute");
+        throw new SQLException(url + " was not promoted within a minute");
       }
     }
   }
 
-  /** Returns whether it is installed where Debian's package or a system's PATH usually has it. */
-  public static boolean isInstalled() {
-    return ofDebian().isPresent()
-        || ProgramPath.folderOf(PROGRAM, ProgramPath.folders(ProgramPath.beforeUsual(List.of())))
-            .isPresent();
-  }
-
   private static Optional<String> ofDebian() {
-    return ProgramPath.folderOf(PROGRAM, new PostgresTarget().otherFolders())
-        .map(folder -> folder.resolve(PROGRAM).toString());
+    return new PostgresTarget()
+        .otherFolders().stream()
+            .map(folder -> folder.resolve(PROGRAM))
+            .filter(Files::isExecutable)
+            .map(Path::toString)
+            .findFirst();
   }
 }
