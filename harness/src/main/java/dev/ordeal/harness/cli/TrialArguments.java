@@ -65,7 +65,7 @@ final class TrialArguments {
     return switch (option.name()) {
       case "on" -> " (default: docker if it is running, else local)";
       case "plant" -> "; `" + Shell.ordeal("list", "bugs") + "` has them";
-      case "node", "compose", "project", "twice" -> "";
+      case "node", "compose", "project", "share", "twice" -> "";
       case "services" -> " (default: all)";
       case "engines" -> " (default: the one of this machine)";
       case "date" -> " (default: " + ProgramWorld.DEFAULT.date() + ")";

@@ -42,7 +42,7 @@ class CommandsPageTests {
       Files.writeString(PAGE, page);
     }
 
-    assertThat(PAGE).content().isEqualTo(page.toString());
+    assertThat(PAGE).content().isEqualTo(page.toString()).doesNotContain("null)");
   }
 
   private static void add(StringBuilder page, String name, CommandLine command) {

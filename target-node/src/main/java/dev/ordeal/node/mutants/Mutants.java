@@ -62,6 +62,7 @@ public final class Mutants {
               "a leader counts its own acceptance before it is durable",
               "kill:leader,partition",
               new LeaderMutants.CountsItselfEarly()),
+          // Known from phxpaxos #145.
           rules(
               "M05",
               "ballot rounds restart at 1 after a restart",
@@ -72,6 +73,7 @@ public final class Mutants {
               "ballots are compared without the node, so two nodes can lead the same one",
               "partition,pause:leader",
               new AcceptorMutants.BallotWithoutNode()),
+          // Known from MyPaxos #18.
           rules(
               "M07",
               "a promise for an earlier ballot counts for the current one",
@@ -87,16 +89,19 @@ public final class Mutants {
               "a new leader ignores the entries that the promises report",
               "kill:leader",
               new LeaderMutants.IgnoresReports()),
+          // Known from a pattern in the source of trex-paxos.
           rules(
               "M10",
               "a node that has led before raises its ballot without phase 1",
               "partition:leader,pause:leader",
               new LeaderMutants.RaisesBallotAlone()),
+          // Known from Brooker 2021; Cassandra pull request 1327.
           rules(
               "M11",
               "accepting an entry does not imply a promise of its ballot",
               "partition,delay,loss",
               new AcceptorMutants.AcceptPromisesNothing()),
+          // Known from scylladb #6139.
           rules(
               "M12",
               "an acceptor compares ballots with the last accepted one, not with its promise",
@@ -137,16 +142,19 @@ public final class Mutants {
               "a leader serves reads without confirming that it still leads",
               "partition:leader,pause:leader",
               new ClientMutants.ReadsUnconfirmed()),
+          // Known from etcd #7331.
           rules(
               "M21",
               "a leader serves reads before its barrier is chosen",
               "kill:leader",
               new ClientMutants.ReadsBeforeBarrier()),
+          // Known from a pattern in the source of MicroRaft.
           rules(
               "M22",
               "a read joins a round of probes that began before the read arrived",
               "partition,delay",
               new ClientMutants.JoinsRound()),
+          // Known from a pattern in the source of Ratis.
           rules(
               "M23",
               "a read reuses the confirmation of an earlier read at the same slot",
@@ -177,6 +185,7 @@ public final class Mutants {
               "a follower answers a read before it has applied what the leader told it to",
               "loss,partition,pause",
               new ClientMutants.ReadsBeforeApplying()),
+          // Known from Ratis #915: the retry cache expired.
           rules(
               "M31",
               "a retried command is executed again",
@@ -212,6 +221,7 @@ public final class Mutants {
               "recovery treats any damage as a torn tail and cuts it off",
               "disk:flip,kill",
               new LogMutants.CutsAnyDamage()),
+          // Known from cockroach #37102; tikv raft-engine #131.
           log(
               "M39",
               "a failed fsync is retried, and its second result is trusted",
@@ -229,6 +239,7 @@ public final class Mutants {
               "partition,kill,pause",
               "append-txn",
               new ClientMutants.SnapshotOfLiveState()),
+          // Known from atlasdb #1504: a wiped node that rejoins.
           rules(
               "M43",
               "a node that has lost its log votes again at once",
@@ -279,11 +290,13 @@ public final class Mutants {
               "of two writes with the same time, the one that arrives later wins",
               "delay,partition",
               new EventualMutants.TieByArrival()),
+          // Known from scylladb #3560.
           eventual(
               "M56",
               "tombstones are dropped after two seconds, even if an owner lacks them",
               "partition",
               new EventualMutants.TombstonesExpire()),
+          // Known from Kingsbury 2013, The trouble with timestamps.
           eventual(
               "M57",
               "the stamps of a node go back if its time of day does",
