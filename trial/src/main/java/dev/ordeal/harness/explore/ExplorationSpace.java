@@ -21,7 +21,9 @@ import dev.ordeal.nemesis.PartitionFault;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
+import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -44,6 +46,7 @@ import java.util.stream.Stream;
  * @param faults the faults to draw from, each as on the command line
  * @param nodes the size of every cluster; drawn if empty
  * @param world the settings of the simulated world that no trial draws
+ * @param hasActions whether walks do more than read, write and break things
  */
 public record ExplorationSpace(
     Target target,
@@ -52,7 +55,8 @@ public record ExplorationSpace(
     String nemesis,
     List<String> faults,
     OptionalInt nodes,
-    Map<String, Object> world) {
+    Map<String, Object> world,
+    boolean hasActions) {
   private static final String ALL = "all";
 
   /** Faults that find most defects of whole programs, although {@code all} leaves them out. */
@@ -64,6 +68,12 @@ public record ExplorationSpace(
   private static final int SCHEDULE_EVERY = 30;
 
   private static final String PLANT = "plant";
+  private static final Setting<Boolean> ACTIONS =
+      new Setting<>(
+          "actions",
+          ValueType.flag(),
+          true,
+          "Whether walks do more than read, write and break things");
 
   /** Copies the list. */
   public ExplorationSpace {
@@ -74,7 +84,7 @@ public record ExplorationSpace(
   /** Creates a space in which trials draw their nodes and their world. */
   public ExplorationSpace(
       Target target, WorkloadPlan workload, Faults known, String nemesis, List<String> faults) {
-    this(target, workload, known, nemesis, faults, OptionalInt.empty(), Map.of());
+    this(target, workload, known, nemesis, faults, OptionalInt.empty(), Map.of(), true);
   }
 
   /**
@@ -196,6 +206,10 @@ public record ExplorationSpace(
   public ExplorationSpace set(String name, String value) {
     boolean isTaken =
         target.settings().find(name).or(() -> workload.settings().find(name)).isPresent();
+    if (!isTaken && List.of(ACTIONS.name(), WorldSettings.PREFIX + ACTIONS.name()).contains(name)) {
+      boolean acts = Settings.of(ACTIONS).parse(ACTIONS.name(), value).get(ACTIONS);
+      return new ExplorationSpace(target, workload, known, nemesis, faults, nodes, world, acts);
+    }
     if (!isTaken && WorldSettings.has(name)) {
       return withWorld(WorldSettings.parse(name, value, target));
     }
@@ -203,13 +217,13 @@ public record ExplorationSpace(
     TrialPlan plan = trial.workload(workload).set(name, value).plan();
     List<String> promised = of(plan.target(), plan.workload(), known, nemesis).faults;
     return new ExplorationSpace(
-        plan.target(), plan.workload(), known, nemesis, promised, nodes, world);
+        plan.target(), plan.workload(), known, nemesis, promised, nodes, world, hasActions);
   }
 
   ExplorationSpace withWorld(Map<String, Object> settings) {
     Map<String, Object> all = new TreeMap<>(world);
     all.putAll(settings);
-    return new ExplorationSpace(target, workload, known, nemesis, faults, nodes, all);
+    return new ExplorationSpace(target, workload, known, nemesis, faults, nodes, all, hasActions);
   }
 
   /**
@@ -232,7 +246,7 @@ public record ExplorationSpace(
       throw new IllegalArgumentException(refusal.get());
     }
     return new ExplorationSpace(
-        target, workload, known, nemesis, faults, OptionalInt.of(count), world);
+        target, workload, known, nemesis, faults, OptionalInt.of(count), world, hasActions);
   }
 
   /** Returns the size of a cluster for which this size was drawn. */
@@ -390,6 +404,9 @@ public record ExplorationSpace(
     settings.putAll(workload.settings().changes());
 
     world.forEach((name, value) -> settings.put(WorldSettings.PREFIX + name, value));
+    if (!hasActions) {
+      settings.put(WorldSettings.PREFIX + ACTIONS.name(), false);
+    }
     nodes.ifPresent(count -> command.append(" --nodes ").append(count));
     Secrets.masked(settings)
         .forEach(
