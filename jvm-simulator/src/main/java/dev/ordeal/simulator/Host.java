@@ -196,6 +196,19 @@ public final class Host {
         builder -> new ChildProgram(loop, process, files, builder, environment));
   }
 
+  /**
+   * Lets Linux programs find the files of a real folder, which must never change, in a folder of
+   * the disk. Each is copied when a program first looks for it.
+   */
+  public void prepareFiles(String folder, Path original) throws IOException {
+    files.prepare(folder, original);
+  }
+
+  /** Copies the rest of those files. Call it before others than Linux programs use that folder. */
+  public void copyPreparedFiles() throws IOException {
+    files.copyPrepared();
+  }
+
   /** Returns the real programs, scripts and libraries that its Linux programs have run. */
   public List<Path> binaries() {
     return files.binaries();

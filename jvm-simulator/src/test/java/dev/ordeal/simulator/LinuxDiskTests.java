@@ -22,6 +22,7 @@ class LinuxDiskTests {
   private static final int EXT4_HOSTS = 8;
   @TempDir static Path programs;
   @TempDir static Path outside;
+  @TempDir static Path prepared;
   private static List<String> lines;
 
   @BeforeAll
@@ -74,6 +75,22 @@ class LinuxDiskTests {
               "exec " + host + " find -type f ! -perm 600",
               "wait 100"));
     }
+    for (String file : List.of("a/moved", "full/kept", "changed", "deleted", "untouched")) {
+      Files.createDirectories(prepared.resolve(file).getParent());
+      Files.writeString(prepared.resolve(file), "old\n");
+    }
+    Path changes =
+        Files.writeString(
+            programs.resolve("changes"),
+            "cd data; mv a b; rm deleted; rmdir full 2>&-; echo new > changed; echo *");
+    steps.addAll(
+        List.of(
+            "prepare db " + prepared,
+            "exec db sh " + changes,
+            "wait 100",
+            "power-off db",
+            "exec db" + SHOW,
+            "wait 100"));
     steps.add("notes");
     lines = Script.run(steps.toArray(String[]::new));
     assertThat(lines).noneMatch(line -> line.startsWith("problem: "));
@@ -165,5 +182,17 @@ class LinuxDiskTests {
   @Test
   void a_folder_named_tmp_is_like_any_other() {
     assertThat(printedBy("up")).containsExactly("/node");
+  }
+
+  @Test
+  void prepared_files_act_as_if_they_had_long_been_on_the_disk() {
+    assertThat(printedBy("db"))
+        .containsExactly(
+            "b changed full untouched",
+            "data/b/moved:old",
+            "data/changed:old",
+            "data/full/kept:old",
+            "data/untouched:old");
+    assertThat(prepared.resolve("changed")).hasContent("old");
   }
 }

@@ -90,6 +90,7 @@ final class FileChanges {
   void delete(Call call, Sys how, Location name) throws IOException {
     name.existing();
     requireWritable(name);
+    files.copyPrepared(name.real());
     change(
         name.real(),
         changes -> changes.deleting(files.path(name.real())),
@@ -104,6 +105,8 @@ final class FileChanges {
     requireWritable(from);
     requireWritable(to);
     if (!from.inode().equals(to.inode())) {
+      files.copyPrepared(from.real());
+      files.copyPrepared(to.real());
       change(
           to.real(),
           changes -> changes.renaming(files.path(from.real()), files.path(to.real())),

@@ -7,10 +7,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ public final class HostFiles {
   private static final int OF_OTHERS = 077;
 
   private final HostDisk disk;
+  private final PreparedFiles prepared;
   private final Map<RealPath, Inode> byName = new LinkedHashMap<>();
   private final Map<Object, Inode> byKey = new HashMap<>();
 
@@ -34,6 +37,9 @@ public final class HostFiles {
   /** Those of names that are gone, which a power failure may bring back. */
   private final Map<RealPath, Integer> formerModes = new HashMap<>();
 
+  /** Names of the real machine that do not exist. Each start of a program tries many. */
+  private final Set<RealPath> missing = new HashSet<>();
+
   private final SortedSet<Path> binaries = new TreeSet<>();
   private long nextNumber = 2;
   private int programs;
@@ -41,6 +47,31 @@ public final class HostFiles {
   /** Begins without any knowledge of the files. */
   public HostFiles(HostDisk disk) {
     this.disk = disk;
+    prepared = new PreparedFiles(disk);
+  }
+
+  /**
+   * Lets a folder of the disk begin with the files of a real one, which must never change. Call it
+   * before any program starts.
+   */
+  public void prepare(String folder, Path original) throws IOException {
+    formerModes.putAll(prepared.add(original, new RealPath(RealPath.Area.DISK, "./" + folder)));
+  }
+
+  /** Copies all those files, for others than Linux programs to see. */
+  public void copyPrepared() throws IOException {
+    copyPrepared(new RealPath(RealPath.Area.DISK, "."));
+  }
+
+  /** Copies those below a folder, before the real kernel moves or deletes it. */
+  void copyPrepared(RealPath folder) throws IOException {
+    for (String name : prepared.below(folder).keySet()) {
+      find(new RealPath(folder.area(), folder.text() + "/" + name));
+    }
+  }
+
+  PreparedFiles prepared() {
+    return prepared;
   }
 
   /** Returns the programs, scripts and libraries of the real machine that have run on the host. */
@@ -64,6 +95,7 @@ public final class HostFiles {
     if (programs++ > 0) {
       return;
     }
+    missing.clear();
     byName.keySet().removeIf(name -> !name.isOnDisk());
     earlier.putAll(byName);
     byName.clear();
@@ -97,13 +129,21 @@ public final class HostFiles {
     if (known != null) {
       return Optional.of(known);
     }
+    if (missing.contains(name)) {
+      return Optional.empty();
+    }
     Optional<Inode> found = Unsimulated.get(() -> read(name));
+    if (found.isEmpty() && name.area() == RealPath.Area.OUTSIDE) {
+      missing.add(name);
+    }
     found.ifPresent(file -> name(file, name));
     return found;
   }
 
   private Optional<Inode> read(RealPath name) throws IOException {
     Optional<Inode> before = Optional.ofNullable(earlier.remove(name));
+    Optional<PreparedFiles.Waiting> copied = prepared.copy(name);
+    copied.ifPresent(file -> formerModes.put(name, file.mode()));
     Path path = path(name);
     if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
@@ -119,7 +159,12 @@ public final class HostFiles {
     before =
         before.filter(
             old -> type == (old.type() == Description.S_IFSOCK ? Inode.S_IFREG : old.type()));
-    Inode file = new Inode(key, before.isPresent() ? before.get().number : nextNumber++, name);
+    long number =
+        before
+            .map(old -> old.number)
+            .or(() -> copied.map(PreparedFiles.Waiting::number))
+            .orElseGet(() -> nextNumber++);
+    Inode file = new Inode(key, number, name);
     file.mode = before.map(old -> old.mode).orElse(firstMode(name, mode));
     file.size = file.isFolder() ? Inode.BLOCK_BYTES : (long) real.get("size");
     file.reserved = before.map(old -> Math.min(old.reserved, file.size)).orElse(0L);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,6 +16,7 @@ final class OpenFolder extends OpenFile {
   private static final int NAME_OFFSET = 19;
 
   private static final int TYPE_SHIFT = 12;
+  private static final List<String> DOTS = List.of(".", "..");
 
   private record Entry(String name, long number, int type) {}
 
@@ -84,13 +86,22 @@ final class OpenFolder extends OpenFile {
           .inode()
           .ifPresent(file -> found.add(new Entry(name, file.number, file.type())));
     }
+    files
+        .prepared()
+        .below(inode.name)
+        .forEach(
+            (name, file) -> {
+              if (!name.contains("/")) {
+                found.add(new Entry(name, file.number(), Inode.S_IFREG));
+              }
+            });
+    found.subList(DOTS.size(), found.size()).sort(Comparator.comparing(Entry::name));
     return found;
   }
 
   private static List<String> names(Path folder) throws IOException {
     try (Stream<Path> all = Files.list(folder)) {
-      return Stream.concat(
-              Stream.of(".", ".."), all.map(Path::getFileName).map(RealPath::textOf).sorted())
+      return Stream.concat(DOTS.stream(), all.map(Path::getFileName).map(RealPath::textOf).sorted())
           .toList();
     }
   }

@@ -229,6 +229,14 @@ public final class HostDisk {
     }
   }
 
+  /** Regards a file that the simulator has put there as one that has long been on the disk. */
+  public void keepAsItIs(Path file) throws IOException {
+    Optional<DiskFile> data = remembers ? files.at(file) : Optional.empty();
+    if (data.isPresent()) {
+      keep(file, data.get().read());
+    }
+  }
+
   /** Regards all writes to a file as forced, until the next power failure. */
   public void writeThrough(Path file) throws IOException {
     if (remembers && Files.isRegularFile(file)) {

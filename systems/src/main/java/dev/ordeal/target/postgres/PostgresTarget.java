@@ -41,23 +41,44 @@ public record PostgresTarget(Settings settings)
     implements InstalledTarget, SearchableTarget, JoiningTarget, PreparingTarget {
   static final String SQL = "sql";
 
-  /** Starts a server; a standby first copies the data of the primary. */
-  private static final String SCRIPT =
+  /**
+   * Finds the programs. It starts few processes, since each costs a simulated trial milliseconds.
+   */
+  private static final String FUNCTIONS =
       """
-      data=$1 address=$2 primary=$3 synchronous=$4
+      data=$1
       # Debian's package puts its programs into no directory of the PATH.
-      server=$(command -v postgres || ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null | tail -n 1)
-      [ -n "$server" ] || { echo "PostgreSQL is not installed: no program named postgres was found" >&2; exit 1; }
-      bin=$(dirname "$(readlink -f "$server")")
-      if [ ! -s "$data/db/PG_VERSION" ] && [ -z "$primary" ]; then
-        "$bin/initdb" -A trust -U postgres -D "$data/db" || exit
+      for server in /usr/lib/postgresql/*/bin/postgres; do :; done
+      if hash postgres 2>/dev/null; then server=${BASH_CMDS[postgres]}; fi
+      [ -x "$server" ] || { echo "PostgreSQL is not installed: no program named postgres was found" >&2; exit 1; }
+      beside() { "$(dirname "$(readlink -f "$server")")/$1" "${@:2}"; }
+      create() {
+        beside initdb -A trust -U postgres -D "$data/db" "$@" || exit
         printf 'host all all all trust\\nhost replication all all trust\\n' >> "$data/db/pg_hba.conf"
-      fi
+      }
+      """;
+
+  /** Creates the data of all simulated nodes, with settings that make starts cheap. */
+  private static final String PREPARATION =
+      FUNCTIONS
+          + """
+      create --no-sync --wal-segsize=1
+      sed -i -E -e 's/^(shared_buffers) .*/\\1 = 16MB/' -e 's/^#(wal_keep_size) .*/\\1 = 16MB/' \\
+        -e 's/^#(recovery_init_sync_method) .*/\\1 = syncfs/' \\
+        -e 's/^#(max_files_per_process) .*/\\1 = 100/' -e '/^\\s*(#|$)/d' "$data/db/postgresql.conf"
+      """;
+
+  /** Starts a server; a standby without data first copies those of the primary. */
+  private static final String SCRIPT =
+      FUNCTIONS
+          + """
+      address=$2 primary=$3 synchronous=$4
+      if [ ! -s "$data/db/PG_VERSION" ] && [ -z "$primary" ]; then create; fi
       until [ -s "$data/db/PG_VERSION" ]; do
         rm -rf "$data/db"
-        "$bin/pg_basebackup" -h "$primary" -U postgres -R -c fast -D "$data/db" || sleep 0.2
+        beside pg_basebackup -h "$primary" -U postgres -R -c fast -D "$data/db" || sleep 0.2
       done
-      exec "$bin/postgres" -D "$data/db" -c listen_addresses="$address" \\
+      exec "$server" -D "$data/db" -c listen_addresses="$address" \\
         -c unix_socket_directories= -c max_connections=200 -c synchronous_commit="$synchronous"
       """;
 
@@ -175,7 +196,22 @@ public record PostgresTarget(Settings settings)
                 settings.get(SYNCHRONOUS_COMMIT))
             .user("postgres")
             .withPeersByName();
-    return fromChosenFolder(view, launch);
+    boolean isSimulated = view.world() == NodeView.World.LOCAL && view.isAddressShared();
+    return fromChosenFolder(view, isSimulated ? prepared(launch, view) : launch);
+  }
+
+  /** A standby begins with the same data as its primary, so it needs no backup. */
+  private Launch prepared(Launch launch, NodeView view) {
+    String primary = view.nodes().get(0);
+    // A new version beside the old one must change the script.
+    Launch empty = launch.preparedBy(PREPARATION + "# " + otherFolders());
+    return view.node().equals(primary)
+        ? empty
+        : empty
+            .dataFile("db/standby.signal", "")
+            .dataFile(
+                "db/postgresql.auto.conf",
+                "primary_conninfo = 'user=postgres host=" + primary + "'\n");
   }
 
   /** Documented by PostgreSQL. */

@@ -35,6 +35,9 @@ public record Launch(
     boolean peersByName,
     Container container) {
 
+  /** The name in {@link #files} of the script of {@link #preparedBy}. */
+  public static final String PREPARATION = "ordeal-prepare.sh";
+
   /** Copies the collections. */
   public Launch {
     command = List.copyOf(command);
@@ -148,6 +151,16 @@ public record Launch(
         logFiles,
         peersByName,
         container);
+  }
+
+  /**
+   * Lets a simulated Linux program begin with the data that a script of bash writes to the folder
+   * {@code $1}, as {@code initdb} does. The script gets only the {@code PATH} of this launch, and
+   * runs again only when it or one of its programs has changed. On real processes and after a wipe,
+   * the command still finds an empty folder.
+   */
+  public Launch preparedBy(String script) {
+    return file(PREPARATION, script);
   }
 
   /** Names a file that holds the node's log, besides standard output and error. */

@@ -21,6 +21,8 @@ public final class Spawner {
   public static final int RLIMIT_NOFILE = 7;
 
   private static final int O_RDWR = 2;
+  private static final int SCHED_OTHER = 0;
+  private static final int SCHED_BATCH = 3;
   private static final int O_CLOEXEC = 0x80000;
   private static final int ADDR_NO_RANDOMIZE = 0x40000;
   private static final int PR_SET_SECCOMP = 22;
@@ -38,6 +40,7 @@ public final class Spawner {
   private final long shell = buffer.add(Struct.text("/bin/sh"));
   private final long arguments = buffer.add(Struct.longs(shell, 0));
   private final long environment = buffer.add(Struct.longs(0));
+  private final long noPriority = buffer.add(Struct.ints(0));
   private final long results = buffer.add(new byte[2 * Integer.BYTES]);
   private final long memoryName = buffer.add(Struct.text("ordeal"));
   private final SharedPages pages = new SharedPages(linux, createMemory(SharedPages.BYTES));
@@ -84,6 +87,7 @@ public final class Spawner {
       tracerThread = (int) linux.call(Sys.GETTID, 0, 0, 0, 0);
       processors = ptrace.processors(tracerThread);
       ptrace.confine(tracerThread, ptrace.currentProcessor());
+      changePolicy(SCHED_OTHER, SCHED_BATCH);
     }
   }
 
@@ -91,6 +95,17 @@ public final class Spawner {
   public void release() {
     if (--users == 0) {
       ptrace.use(tracerThread, processors);
+      changePolicy(SCHED_BATCH, SCHED_OTHER);
+    }
+  }
+
+  /**
+   * Under SCHED_BATCH, a thread that wakes another one is not preempted just before it would wait
+   * anyway.
+   */
+  private void changePolicy(int from, int to) {
+    if (linux.call(Sys.SCHED_GETSCHEDULER, tracerThread, 0, 0, 0) == from) {
+      linux.call(Sys.SCHED_SETSCHEDULER, tracerThread, to, noPriority, 0);
     }
   }
 

@@ -27,6 +27,7 @@ public final class Tracee {
   private final int group;
   private final Registers registers = new Registers();
   private int id;
+  private boolean hasThreads;
 
   /** Whether it has left the call at which its program stopped. */
   private boolean moved = true;
@@ -90,7 +91,7 @@ public final class Tracee {
   private Stop proceed(Ptrace.Until until, int signal) {
     start(until, signal);
     // If the process is killed, the end of its first thread is reported only after all others.
-    Stop stop = await(id == process ? -group : id);
+    Stop stop = await(id == process && hasThreads ? -group : id);
     ptrace.read(id, registers);
     moved = false;
     return stop;
@@ -208,6 +209,7 @@ public final class Tracee {
     if (nextEvent().event() == Stop.SECCOMP) {
       return Optional.empty();
     }
+    hasThreads |= (flags & CLONE_THREAD) != 0;
     int started = ptrace.started(id);
     Tracee child =
         new Tracee(ptrace, pages, started, (flags & CLONE_THREAD) == 0 ? started : process, group);

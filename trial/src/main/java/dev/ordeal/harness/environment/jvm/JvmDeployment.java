@@ -145,6 +145,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
           simulation.outside(
               () -> NodeCommand.of(target, view, NodeLaunch.of(target, view), world));
       directory.makeNode(node, command.launch().files());
+      simulation.outside(
+          () -> {
+            command.prepareData(hosts.get(node));
+            return null;
+          });
       List<Port> ports = RoleTarget.clientPorts(target, node);
       machines.put(node, new JvmMachine(loop, hosts.get(node), command, home, ports, clients));
     }
@@ -432,6 +437,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public void collectFiles(Path nodes, boolean withData) throws IOException {
     for (String node : machines.keySet()) {
+      if (withData) {
+        hosts.get(node).copyPreparedFiles();
+      }
       NodeFiles.copy(directory.nodeDirectory(node)::resolve, nodes.resolve(node), withData);
     }
   }

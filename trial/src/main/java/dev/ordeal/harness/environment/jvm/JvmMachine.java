@@ -282,6 +282,7 @@ final class JvmMachine implements Machine {
       if (Files.isSymbolicLink(data)) {
         throw new IOException("the program has replaced its data folder by a link");
       }
+      host.copyPreparedFiles();
       return WorkDirectory.eraseData(data);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete the data of " + name(), e);

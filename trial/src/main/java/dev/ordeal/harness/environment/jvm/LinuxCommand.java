@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.MissingPrograms;
 import dev.ordeal.harness.environment.NodeLaunch;
+import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;
@@ -74,6 +75,19 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
               + (System.getProperty("os.name").equals("Linux")
                   ? "; use test with --on local or --on docker"
                   : "; use test with --on docker"));
+    }
+  }
+
+  @Override
+  public void prepareData(Host host) throws IOException {
+    if (launch.files().containsKey(Launch.PREPARATION)) {
+      // They are written only into an empty folder.
+      WorkDirectory.fillData(home.resolve(WorkDirectory.DATA), launch.dataFiles());
+      host.prepareFiles(
+          WorkDirectory.DATA,
+          PreparedData.of(
+              launch.files().get(Launch.PREPARATION),
+              launch.environment().get(ProgramPath.VARIABLE)));
     }
   }
 

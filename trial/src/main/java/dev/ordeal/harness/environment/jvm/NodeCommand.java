@@ -20,6 +20,9 @@ interface NodeCommand {
   /** Sets the host up, before its first process. */
   default void prepare(Host host) {}
 
+  /** Gives the host the data with which the node begins. Call it outside the simulation. */
+  default void prepareData(Host host) throws IOException {}
+
   /** Starts a process on the host. */
   void start(Host host, Path log, IntConsumer whenEnded) throws IOException;
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.maven;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.target.installed.UserCache;
 import dev.ordeal.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,12 +35,7 @@ public final class MavenArtifacts {
 
   /** Remembers lists of jars where this user's programs keep such files. */
   public static MavenArtifacts ofThisUser() {
-    String caches = System.getenv("XDG_CACHE_HOME");
-    Path folder =
-        caches == null || caches.isEmpty()
-            ? Path.of(System.getProperty("user.home"), ".cache")
-            : Path.of(caches);
-    return new MavenArtifacts(folder.resolve("ordeal").resolve("class-paths"));
+    return new MavenArtifacts(UserCache.folder("class-paths"));
   }
 
   /**
