@@ -1,7 +1,10 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.junit.OrdealSearch;
+import dev.ordeal.harness.junit.Search;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -10,6 +13,7 @@ import dev.ordeal.harness.search.Deadline;
 import dev.ordeal.harness.search.Recheck;
 import dev.ordeal.harness.search.ScenarioFile;
 import dev.ordeal.testing.Rounds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,6 +52,30 @@ class RecheckedFindingsTests {
     // Around 4643, the fixed version has a server that cannot start.
     assertThat(answers(bug, fixed))
         .isSubsetOf(Recheck.Answer.NOT_SEEN, Recheck.Answer.FAILS_IN_ANOTHER_WAY);
+  }
+
+  @OrdealSearch
+  void an_accepted_stale_read_does_not_excuse_a_lost_write_of_its_scenario(
+      Search search, @TempDir Path known) throws Exception {
+    Files.writeString(
+        known.resolve("stale.scenario"),
+        Files.readString(Path.of("../docs/found/zookeeper-3.9.3-lost-write.scenario"))
+            .replaceFirst("(?m)^expect .*", "expect nonlinearizable-read: stale read"));
+
+    assertThatThrownBy(
+            () ->
+                search
+                    .target(Registry.load().target("zookeeper"))
+                    .set("version", "3.9.3")
+                    .nodes(1)
+                    .nemesis("walk,pause")
+                    .known(known)
+                    .seed(1)
+                    .seeds(1)
+                    .budget(Duration.ofHours(1))
+                    .run())
+        .hasMessageContaining("new: lost write")
+        .hasMessageContaining("stale.scenario failed in another way");
   }
 
   private static List<Recheck.Answer> answers(String bug, Scenario scenario) throws Exception {
