@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Maps each simulated node (a part) to the real node that stands in for it (its player).
@@ -49,6 +50,17 @@ record Cast(List<String> parts, List<String> players) {
   int thread(int simulated) {
     int node = simulated % parts.size();
     return simulated - node + parts.indexOf(players.get(node));
+  }
+
+  /** Returns the real node that a thread talks to. */
+  String node(int thread) {
+    return parts.get(thread % parts.size());
+  }
+
+  /** Returns the matching thread of every real node, beginning with the given one. */
+  IntStream atEachNode(int thread) {
+    int size = parts.size();
+    return IntStream.range(0, size).map(n -> thread - thread % size + (thread + n) % size);
   }
 
   /** Returns a fault with the real nodes as its victims. */

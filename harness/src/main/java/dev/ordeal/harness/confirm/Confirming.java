@@ -10,6 +10,7 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.docker.WatchedContainers;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
@@ -210,7 +211,14 @@ public final class Confirming {
       TrialListener listener)
       throws TrialException, IOException {
     TrialPlan plan = plan(where);
-    Performance performance = new Performance(rehearsal, plan, faults, threads, hurries);
+    Performance performance =
+        new Performance(
+            rehearsal,
+            plan,
+            faults,
+            Liveness.of(scenario.plan().environment()).serving(),
+            threads,
+            hurries);
     TrialListener keeper = ScenarioTrial.keeper(Optional.of(ScenarioText.of(scenario, List.of())));
     TrialResult result = Trial.run(plan, script(Optional.of(performance)), keeper.and(listener));
     Optional<String> seen = seen(result, performance);

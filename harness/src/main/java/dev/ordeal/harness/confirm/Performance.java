@@ -3,6 +3,7 @@ package dev.ordeal.harness.confirm;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.confirm.HeldThreads.Armed;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,7 @@ final class Performance implements Director {
   private final Rehearsal rehearsal;
   private final List<Move> moves;
   private final Faults faults;
+  private final Liveness.Serving whoServes;
   private final Optional<HeldThreads> threads;
   private final boolean hurries;
   private final boolean nodesAreAlike;
@@ -69,6 +72,9 @@ final class Performance implements Director {
 
   private Map<String, String> leaders = Map.of();
 
+  /** The real thread that served each operation which only the leader serves. */
+  private final Map<Move, CompletableFuture<OptionalInt>> atLeader = new HashMap<>();
+
   /** The highest number of any fault. */
   private int lastNumber;
 
@@ -83,6 +89,7 @@ final class Performance implements Director {
       Rehearsal rehearsal,
       TrialPlan plan,
       Faults faults,
+      Liveness.Serving whoServes,
       Optional<HeldThreads> threads,
       boolean hurries) {
     this.hurries = hurries;
@@ -93,6 +100,7 @@ final class Performance implements Director {
             .mapToInt(move -> move instanceof Move.Begin begin ? begin.number() : 0)
             .reduce(0, Math::max);
     this.faults = faults;
+    this.whoServes = whoServes;
     this.threads = threads;
     this.clientThreads = plan.clients();
     this.cast = new Cast(plan.nodeNames(), plan.nodeNames());
@@ -112,7 +120,7 @@ final class Performance implements Director {
   @Override
   public boolean direct(Stage running) throws InterruptedException {
     stage = running;
-    clients = new RealClients(stage, clientThreads);
+    clients = new RealClients(stage::invoke, clientThreads);
     origin = System.nanoTime();
     for (int n = 0; n < moves.size(); n++) {
       awaitTurn(n);
@@ -257,6 +265,17 @@ final class Performance implements Director {
     if (await(made.doneAt()::isDone) && stopsClock) {
       catchUp(simulated, made.doneAt().join());
     }
+    if (made.move() instanceof Move.Call call && atLeader.containsKey(call)) {
+      atLeader
+          .remove(call)
+          .getNow(OptionalInt.empty())
+          .ifPresent(
+              thread ->
+                  lead(
+                      call.success().orElseThrow().node(),
+                      cast.node(thread),
+                      call.equals(moves.get(0))));
+    }
   }
 
   /**
@@ -305,8 +324,32 @@ final class Performance implements Director {
     healed = true;
   }
 
+  /**
+   * Where only the leader serves, the node that answers is the leader, even if the target names
+   * none.
+   */
+  private CompletableFuture<Boolean> send(Move.Call call) {
+    int own = cast.thread(call.thread());
+    boolean needsLeader =
+        whoServes == Liveness.Serving.LEADER
+            || (whoServes == Liveness.Serving.LEADER_WRITES && !call.isRead());
+    if (!needsLeader || !nodesAreAlike || isVictim(cast.node(own))) {
+      return clients.send(own, call);
+    }
+    atLeader.put(
+        call,
+        clients.sendToAny(
+            cast.atEachNode(own).filter(each -> !isVictim(cast.node(each))).boxed().toList(),
+            call));
+    return atLeader.get(call).thenApply(OptionalInt::isPresent);
+  }
+
+  private boolean isVictim(String node) {
+    return inForce.values().stream().anyMatch(fault -> Victims.of(fault).contains(node));
+  }
+
   private void call(Move.Call call) {
-    CompletableFuture<Boolean> succeeded = clients.send(cast.thread(call.thread()), call);
+    CompletableFuture<Boolean> succeeded = send(call);
     if (call.success().isEmpty()) {
       catchUp(call.atNanos(), System.nanoTime() + ARRIVAL_NANOS);
       return;
@@ -365,9 +408,7 @@ final class Performance implements Director {
       cast = cast.with(part, leader);
     } else if (!player.equals(leader)) {
       differences.add(cast.part(leader) + " came to lead in place of " + part);
-      if (inForce.values().stream()
-          .flatMap(fault -> Victims.of(fault).stream())
-          .noneMatch(List.of(player, leader)::contains)) {
+      if (!isVictim(player) && !isVictim(leader)) {
         cast = cast.swapped(player, leader);
       }
     }

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.confirm;
 
-import dev.ordeal.harness.runner.Stage;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -42,48 +42,75 @@ final class RealClients {
   /** Above the values that workloads write. */
   private static final long OTHER_VALUES = 1_000_000;
 
-  private final Stage stage;
+  /** Invokes an operation in a real thread that has none pending. */
+  interface Invoker {
+    CompletableFuture<EventType> invoke(int thread, Operation operation);
+  }
+
+  private final Invoker stage;
   private final int threads;
   private final Map<Integer, Integer> turns = new HashMap<>();
   private final AtomicLong otherValue = new AtomicLong(OTHER_VALUES);
 
   /** The last operation of each thread. */
-  private final Map<Integer, CompletableFuture<Boolean>> last = new HashMap<>();
+  private final Map<Integer, CompletableFuture<?>> last = new HashMap<>();
+
+  /** The last attempt in each thread, which may be for the operation of another. */
+  private final Map<Integer, CompletableFuture<EventType>> attempts = new HashMap<>();
 
   private volatile boolean anySucceeded;
 
   /** Prepares to use the threads of a plan. */
-  RealClients(Stage stage, int clients) {
+  RealClients(Invoker stage, int clients) {
     this.threads = clients / THREADS_EACH;
     this.stage = stage;
   }
 
   /** Sends an operation as soon as the thread is free; completes with whether it has succeeded. */
   CompletableFuture<Boolean> send(int simulated, Move.Call call) {
-    int thread = simulated + threads * (turns.getOrDefault(simulated, 0) % THREADS_EACH);
+    return sendToAny(List.of(simulated), call).thenApply(OptionalInt::isPresent);
+  }
+
+  /**
+   * Retries an operation in these threads in turn; completes with the one in which it succeeded.
+   */
+  CompletableFuture<OptionalInt> sendToAny(List<Integer> simulated, Move.Call call) {
+    List<Integer> real =
+        simulated.stream()
+            .map(each -> each + threads * (turns.getOrDefault(each, 0) % THREADS_EACH))
+            .toList();
     if (call.success().isEmpty()) {
-      turns.merge(simulated, 1, Integer::sum);
+      turns.merge(simulated.get(0), 1, Integer::sum);
     }
-    CompletableFuture<Boolean> done =
-        last.getOrDefault(thread, CompletableFuture.completedFuture(true))
-            .thenCompose(free -> attempt(thread, call, call.operation(), System.nanoTime()));
-    last.put(thread, done);
+    CompletableFuture<OptionalInt> done =
+        last.getOrDefault(real.get(0), CompletableFuture.completedFuture(true))
+            .thenCompose(free -> attempt(real, 0, call, call.operation(), System.nanoTime()));
+    last.put(real.get(0), done);
     return done;
+  }
+
+  private synchronized CompletableFuture<EventType> invoke(int thread, Operation operation) {
+    CompletableFuture<EventType> outcome =
+        attempts
+            .getOrDefault(thread, CompletableFuture.completedFuture(EventType.OK))
+            .thenCompose(free -> stage.invoke(thread, operation));
+    attempts.put(thread, outcome);
+    return outcome;
   }
 
   boolean anySucceeded() {
     return anySucceeded;
   }
 
-  private CompletableFuture<Boolean> attempt(
-      int thread, Move.Call call, Operation operation, long since) {
-    return stage
-        .invoke(thread, operation)
+  private CompletableFuture<OptionalInt> attempt(
+      List<Integer> real, int turn, Move.Call call, Operation operation, long since) {
+    int thread = real.get(turn % real.size());
+    return invoke(thread, operation)
         .thenCompose(
             outcome -> {
               if (outcome == EventType.OK) {
                 anySucceeded = true;
-                return CompletableFuture.completedFuture(true);
+                return CompletableFuture.completedFuture(OptionalInt.of(thread % threads));
               }
               long waited = System.nanoTime() - since;
               boolean again =
@@ -95,11 +122,12 @@ final class RealClients {
                       .thenCompose(
                           later ->
                               attempt(
-                                  thread,
+                                  real,
+                                  turn + 1,
                                   call,
                                   next(operation, outcome, otherValue::incrementAndGet),
                                   since))
-                  : CompletableFuture.completedFuture(false);
+                  : CompletableFuture.completedFuture(OptionalInt.empty());
             });
   }
 
