@@ -22,6 +22,10 @@ public record LinKvWorkload(RegisterWorkload register) implements WorkloadPlan {
 
   @Override
   public LinKvWorkload with(Settings chosen) {
+    if (chosen.get(RegisterWorkload.DELETES) || chosen.get(RegisterWorkload.VALUE_BYTES) > 0) {
+      throw new IllegalArgumentException(
+          "deletes and value-bytes need the workload register, not lin-kv");
+    }
     return new LinKvWorkload(register.with(chosen));
   }
 

@@ -47,9 +47,25 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
           false,
           "Whether reads may return old values; then the verdict says how old they were");
 
+  /** Whether keys are also deleted. */
+  public static final Setting<Boolean> DELETES =
+      new Setting<>(
+          "deletes",
+          ValueType.flag(),
+          false,
+          "Whether keys are also deleted; then there is no cas");
+
+  /** The length of the longest {@link SizedValue}; 0 for plain numbers. */
+  public static final Setting<Integer> VALUE_BYTES =
+      new Setting<>(
+          "value-bytes",
+          ValueType.whole(0, SizedValue.BYTES_MAX),
+          0,
+          "Write texts from empty to this long, and no cas; 0 for numbers");
+
   /** Ten keys of unique values, 500 operations each. */
   public RegisterWorkload() {
-    this(Settings.of(Keys.IN_USE, Keys.OPERATIONS, VALUES, STALE));
+    this(Settings.of(Keys.IN_USE, Keys.OPERATIONS, VALUES, STALE, DELETES, VALUE_BYTES));
   }
 
   @Override
@@ -158,16 +174,23 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
   Workload draw(long seed, Checker checker) {
     SplittableRandom random = new SplittableRandom(seed);
     long keySeed = random.nextLong();
+    boolean deletes = settings.get(DELETES);
+    int bytes = settings.get(VALUE_BYTES);
+    boolean hasCas = !deletes && bytes == 0;
     Generator generator =
         Keys.generator(
             settings,
-            key ->
-                RegisterOperations.of(
-                    settings.get(VALUES), new SplittableRandom(keySeed + key).nextLong()),
+            key -> {
+              long own = new SplittableRandom(keySeed + key).nextLong();
+              return hasCas
+                  ? RegisterOperations.of(settings.get(VALUES), own)
+                  : new DataOperations(deletes, bytes, 0, false, own);
+            },
             random.nextLong());
+    Set<String> ofData = deletes ? Set.of("read", "write", "delete") : Set.of("read", "write");
     return new Workload(
             NAME,
-            Set.of("read", "write", "cas"),
+            hasCas ? Set.of("read", "write", "cas") : ofData,
             generator,
             Generators.finalReads(random.nextLong()),
             checker)

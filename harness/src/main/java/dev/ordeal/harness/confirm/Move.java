@@ -20,7 +20,7 @@ sealed interface Move {
       implements Move {
     /** Returns whether the operation is idempotent. */
     boolean isRepeatable() {
-      return isRead() || operation.f().equals("write");
+      return isRead() || List.of("write", "delete").contains(operation.f());
     }
 
     boolean isRead() {

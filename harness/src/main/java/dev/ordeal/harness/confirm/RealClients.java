@@ -2,10 +2,12 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
+import dev.ordeal.workload.SizedValue;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -141,6 +143,10 @@ final class RealClients {
       Map<Object, Long> renamed = new HashMap<>();
       UnaryOperator<Object> rename = old -> renamed.computeIfAbsent(old, any -> unused.getAsLong());
       return tried.withValue(steps.stream().map(step -> renamed((List<?>) step, rename)).toList());
+    }
+    Optional<SizedValue> sized = SizedValue.named(tried.value());
+    if (outcome == EventType.INFO && sized.isPresent()) {
+      return tried.withValue(new SizedValue(unused.getAsLong(), sized.get().bytes()).name());
     }
     return outcome == EventType.INFO && tried.f().equals("write") && tried.value() instanceof Number
         ? tried.withValue(unused.getAsLong())

@@ -68,9 +68,10 @@ final class RegisterAnomalies {
       return lostUpdate == null ? stale("stale compare-and-set", value) : lostUpdate;
     }
     ValueHistory.Lost lost = history.lost();
-    return lost == null || lost.write().left() == null
-        ? stale("stale read", value)
-        : lostWrite(lost);
+    if (lost == null) {
+      return stale("stale read", value);
+    }
+    return lost.write().left() == null ? stale("lost deletion", value) : lostWrite(lost);
   }
 
   private List<Call> failedWritesOf(Object value) {

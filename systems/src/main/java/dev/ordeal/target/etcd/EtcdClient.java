@@ -32,14 +32,25 @@ final class EtcdClient extends JsonRegisterClient<JsonHttp> {
       throws IOException, RefusedException, InterruptedException {
     JsonNode answer =
         etcd.post("/v3/kv/range", Map.of("key", base64(key), "serializable", serializableReads));
-    JsonNode value = answer.path("kvs").path(0).path("value");
-    return value.isMissingNode() ? null : new String(value.binaryValue(), UTF_8);
+    JsonNode pair = answer.path("kvs").path(0);
+    return pair.isMissingNode() ? null : text(pair);
   }
 
   @Override
   protected void write(JsonHttp etcd, String key, String text)
       throws IOException, RefusedException, InterruptedException {
     etcd.post("/v3/kv/put", Map.of("key", base64(key), "value", base64(text)));
+  }
+
+  @Override
+  protected void deleteKey(JsonHttp etcd, String key)
+      throws IOException, RefusedException, InterruptedException {
+    etcd.post("/v3/kv/deleterange", Map.of("key", base64(key)));
+  }
+
+  @Override
+  protected boolean storesEmptyText() {
+    return true;
   }
 
   @Override
@@ -60,5 +71,10 @@ final class EtcdClient extends JsonRegisterClient<JsonHttp> {
   /** Returns a text as the gateway takes keys and values. */
   static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+  }
+
+  /** Returns the value of a key-value pair. The gateway leaves an empty one out. */
+  static String text(JsonNode pair) {
+    return new String(Base64.getDecoder().decode(pair.path("value").asText()), UTF_8);
   }
 }

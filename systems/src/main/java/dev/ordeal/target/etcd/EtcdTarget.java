@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.JsonHttp;
+import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
@@ -34,7 +35,8 @@ import java.util.stream.Collectors;
  * @param settings how clients read, how long they may hold a lock, and whether nodes force writes
  *     to disk
  */
-public record EtcdTarget(Settings settings) implements InstalledTarget, JoiningTarget {
+public record EtcdTarget(Settings settings)
+    implements InstalledTarget, LargeValueTarget, JoiningTarget {
   static final String CLIENT = "client";
   private static final String PEER = "peer";
   private static final String GROUP = "etcd";
@@ -106,7 +108,7 @@ public record EtcdTarget(Settings settings) implements InstalledTarget, JoiningT
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "txn", "acquire", "release");
+    return Set.of("read", "write", "cas", "delete", "txn", "acquire", "release");
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.RaftClient;
 import dev.ordeal.target.raft.RaftTarget;
+import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -27,7 +28,8 @@ import java.util.Optional;
  *
  * @param settings the version on trial, how clients read, and how its protocols are configured
  */
-public record JGroupsRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
+public record JGroupsRaftTarget(Settings settings)
+    implements RaftTarget, TextMapTarget, SearchableTarget {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 

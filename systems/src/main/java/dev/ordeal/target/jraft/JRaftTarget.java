@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
+import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -22,7 +23,8 @@ import java.util.Optional;
  *
  * @param settings the version on trial, how clients read, time-outs, and where the log is
  */
-public record JRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
+public record JRaftTarget(Settings settings)
+    implements RaftTarget, TextMapTarget, SearchableTarget {
   private static final int HEAP_MEGABYTES = 128;
 
   private static final Setting<String> VERSION =

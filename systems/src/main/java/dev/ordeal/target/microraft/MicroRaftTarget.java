@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.RaftTarget;
+import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -23,7 +24,8 @@ import java.util.stream.Collectors;
  *
  * @param settings the version on trial, how clients read, time-outs and snapshots
  */
-public record MicroRaftTarget(Settings settings) implements RaftTarget, SearchableTarget {
+public record MicroRaftTarget(Settings settings)
+    implements RaftTarget, TextMapTarget, SearchableTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
 

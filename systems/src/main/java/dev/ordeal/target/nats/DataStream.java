@@ -13,8 +13,10 @@ import io.nats.client.Message;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PublishOptions;
+import io.nats.client.PurgeOptions;
 import io.nats.client.PushSubscribeOptions;
 import io.nats.client.api.ClusterInfo;
+import io.nats.client.api.DiscardPolicy;
 import io.nats.client.api.MessageInfo;
 import io.nats.client.api.StreamConfiguration;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -54,9 +57,13 @@ final class DataStream implements AutoCloseable {
    * Returns the configuration of the stream.
    *
    * @param keepsAll whether it keeps all messages of a key, or the latest one
+   * @param bytesMax beyond which it refuses messages
    */
-  StreamConfiguration configuration(int replicas, boolean keepsAll, Reads reads) {
-    return StreamConfiguration.builder()
+  StreamConfiguration configuration(
+      int replicas, boolean keepsAll, Reads reads, OptionalInt bytesMax) {
+    StreamConfiguration.Builder stream = StreamConfiguration.builder();
+    bytesMax.ifPresent(bytes -> stream.maxBytes(bytes).discardPolicy(DiscardPolicy.New));
+    return stream
         .name(name)
         .subjects(name + ".*")
         .replicas(Math.min(replicas, REPLICAS_MAX))
@@ -114,6 +121,25 @@ final class DataStream implements AutoCloseable {
   /** Stores a message in a quorum of the servers. */
   void store(String key, String text) throws IOException, JetStreamApiException {
     connection.jetStream().publish(subject(key), text.getBytes(UTF_8));
+  }
+
+  /** Deletes the message of a key, if it has one. */
+  void delete(String key, Deletion how) throws IOException, JetStreamApiException {
+    // A leader decides by its own state what there is to delete.
+    commitNothing();
+    JetStreamManagement streams = connection.jetStreamManagement();
+    boolean isDone;
+    if (how == Deletion.PURGE) {
+      isDone = streams.purgeStream(name, PurgeOptions.subject(subject(key))).isSuccess();
+    } else {
+      Optional<MessageInfo> latest = latest(key);
+      isDone =
+          latest.isEmpty()
+              || streams.deleteMessage(name, latest.get().getSeq(), how == Deletion.ERASE);
+    }
+    if (!isDone) {
+      throw new IOException("the server did not confirm the deletion");
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
+import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
@@ -17,12 +18,14 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
+import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -33,7 +36,7 @@ import java.util.stream.Collectors;
  * @param settings how clients read, and how many servers keep the data
  */
 public record NatsTarget(Settings settings)
-    implements InstalledTarget, SearchableTarget, JoiningTarget, PreparingTarget {
+    implements InstalledTarget, LargeValueTarget, SearchableTarget, JoiningTarget, PreparingTarget {
   static final String CLIENT = "client";
   private static final String ROUTE = "route";
   private static final String SET = "set";
@@ -58,9 +61,26 @@ public record NatsTarget(Settings settings)
           Replicas.ALL,
           "Keep the data on all servers, but at most five, or on one");
 
+  private static final Setting<Deletion> DELETION =
+      new Setting<>(
+          "deletion",
+          ValueType.oneOf(Deletion.class),
+          Deletion.MESSAGE,
+          "Delete a message by its number, also erase it on disk, or purge its subject");
+
+  private static final Setting<Boolean> SMALL_BLOCKS =
+      new Setting<>(
+          "small-blocks",
+          ValueType.flag(),
+          false,
+          "Whether registers are kept in files of 32 kB, for which all must fit into 127 kB");
+
+  /** A server derives the size of a stream's files from the limit of the stream. */
+  private static final int SMALL_STREAM_BYTES = 127_000;
+
   /** With reads that are not stale, and data on all servers. */
   public NatsTarget() {
-    this(Settings.of(READS, REPLICAS, ChosenImage.SETTING, FOLDER));
+    this(Settings.of(READS, REPLICAS, DELETION, SMALL_BLOCKS, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -85,7 +105,7 @@ public record NatsTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "add");
+    return Set.of("read", "write", "cas", "delete", "add");
   }
 
   @Override
@@ -110,7 +130,16 @@ public record NatsTarget(Settings settings)
 
   @Override
   public List<Variation<?>> variations() {
-    return List.of();
+    return List.of(
+        new Variation<>(SMALL_BLOCKS, List.of(true)),
+        new Variation<>(DELETION, List.of(Deletion.PURGE, Deletion.ERASE)));
+  }
+
+  @Override
+  public int valueBytes() {
+    return settings.get(SMALL_BLOCKS)
+        ? SMALL_STREAM_BYTES / 8
+        : LargeValueTarget.super.valueBytes();
   }
 
   @Override
@@ -193,10 +222,15 @@ public record NatsTarget(Settings settings)
   CompletionStage<Boolean> ready(ClientView view, StreamAccess access) {
     int replicas = settings.get(REPLICAS) == Replicas.ALL ? view.nodes().size() : 1;
     boolean isSet = view.workload().equals(SET);
+    OptionalInt bytesMax =
+        settings.get(SMALL_BLOCKS) && view.workload().equals(RegisterWorkload.NAME)
+            ? OptionalInt.of(SMALL_STREAM_BYTES)
+            : OptionalInt.empty();
     return Probe.ask(
         () -> {
           try (DataStream stream = new DataStream(access)) {
-            return stream.isReady(stream.configuration(replicas, isSet, settings.get(READS)));
+            return stream.isReady(
+                stream.configuration(replicas, isSet, settings.get(READS), bytesMax));
           }
         });
   }
@@ -229,7 +263,7 @@ public record NatsTarget(Settings settings)
   Client client(ClientView view, StreamAccess access) {
     return view.workload().equals(SET)
         ? new SetClient(access)
-        : new RegisterClient(access, settings.get(READS));
+        : new RegisterClient(access, settings.get(READS), settings.get(DELETION));
   }
 
   @Override

@@ -16,8 +16,10 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
 
   private final StreamAccess access;
   private final Reads reads;
+  private final Deletion deletion;
 
-  RegisterClient(StreamAccess access, Reads reads) {
+  RegisterClient(StreamAccess access, Reads reads, Deletion deletion) {
+    this.deletion = deletion;
     this.access = access;
     this.reads = reads;
   }
@@ -39,6 +41,17 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
   protected void write(DataStream stream, String key, String text)
       throws IOException, JetStreamApiException {
     stream.store(key, text);
+  }
+
+  @Override
+  protected void deleteKey(DataStream stream, String key)
+      throws IOException, JetStreamApiException {
+    stream.delete(key, deletion);
+  }
+
+  @Override
+  protected boolean storesEmptyText() {
+    return true;
   }
 
   @Override
@@ -67,6 +80,6 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
   }
 
   private static String text(MessageInfo message) {
-    return new String(message.getData(), UTF_8);
+    return message.getData() == null ? "" : new String(message.getData(), UTF_8);
   }
 }

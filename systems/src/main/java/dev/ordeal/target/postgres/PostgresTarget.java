@@ -5,6 +5,7 @@ import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
+import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
@@ -38,7 +39,7 @@ import java.util.stream.Stream;
  * @param settings where clients read, how their transactions are isolated, and when they commit
  */
 public record PostgresTarget(Settings settings)
-    implements InstalledTarget, SearchableTarget, JoiningTarget, PreparingTarget {
+    implements InstalledTarget, LargeValueTarget, SearchableTarget, JoiningTarget, PreparingTarget {
   static final String SQL = "sql";
 
   /**
@@ -139,7 +140,7 @@ public record PostgresTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "transfer", "txn");
+    return Set.of("read", "write", "cas", "delete", "transfer", "txn");
   }
 
   @Override

@@ -86,6 +86,12 @@ public final class RaftClient extends JsonRegisterClient<NodeConnection> {
   }
 
   @Override
+  protected void deleteKey(NodeConnection connection, String key)
+      throws IOException, RefusedException {
+    ask(connection, "delete", key);
+  }
+
+  @Override
   protected boolean compareAndSet(
       NodeConnection connection, String key, String expected, String text)
       throws IOException, RefusedException {

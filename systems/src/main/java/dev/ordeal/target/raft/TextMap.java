@@ -8,8 +8,9 @@ import java.util.TreeMap;
 
 /**
  * The replicated state of a node: a map of texts. Its commands are {@code read KEY}, {@code write
- * KEY VALUE} and {@code cas KEY EXPECTED NEW}; the answer is {@code ok VALUE}, or {@code no ACTUAL}
- * if a value was not the expected one. An absent key has the value {@code null}.
+ * KEY VALUE}, {@code delete KEY} and {@code cas KEY EXPECTED NEW}; the answer is {@code ok VALUE},
+ * or {@code no ACTUAL} if a value was not the expected one. An absent key has the value {@code
+ * null}.
  *
  * <p>Runs in the processes of nodes, so it uses nothing but the JDK.
  */
@@ -31,6 +32,10 @@ public final class TextMap {
     return switch (words[0]) {
       case "read" -> "ok " + present;
       case "write" -> put(key, words[2]);
+      case "delete" -> {
+        values.remove(key);
+        yield "ok " + ABSENT;
+      }
       case "cas" -> words[2].equals(present) ? put(key, words[3]) : "no " + present;
       default -> throw new IllegalArgumentException("unknown command " + words[0]);
     };

@@ -50,6 +50,16 @@ final class RegisterClient extends JsonRegisterClient<RegisterClient.Connections
   }
 
   @Override
+  protected void deleteKey(Connections connections, String key) throws SQLException {
+    Statements.update(connections.changes(), "DELETE FROM registers WHERE k = ?", key);
+  }
+
+  @Override
+  protected boolean storesEmptyText() {
+    return true;
+  }
+
+  @Override
   protected boolean compareAndSet(Connections connections, String key, String expected, String text)
       throws SQLException {
     Connection changes = connections.changes();

@@ -107,6 +107,16 @@ final class Session implements AutoCloseable {
     return request.reply;
   }
 
+  /** Deletes a znode, whatever its version. */
+  CompletionStage<Reply> delete(String path) {
+    if (writes == Writes.MULTI) {
+      return multi(Op.delete(path, ANY_VERSION));
+    }
+    Request request = new Request();
+    library.delete(path, ANY_VERSION, (code, p, context) -> request.answer(code, null, null), null);
+    return request.reply;
+  }
+
   /** Waits until the server has applied what its leader had committed. */
   CompletionStage<Reply> sync(String path) {
     Request request = new Request();

@@ -56,6 +56,7 @@ final class ZooKeeperClient implements Client {
       return switch (operation.f()) {
         case "read" -> read(path);
         case "write" -> write(operation, path, text(operation.value()), ATTEMPTS);
+        case "delete" -> delete(operation, path);
         case "cas" -> cas(operation, path, ATTEMPTS);
         default ->
             throw new IllegalArgumentException("target zookeeper has no function " + operation.f());
@@ -70,7 +71,7 @@ final class ZooKeeperClient implements Client {
   }
 
   private String text(Object value) throws JsonProcessingException {
-    return json.writeValueAsString(value);
+    return "".equals(value) ? "" : json.writeValueAsString(value);
   }
 
   private CompletionStage<Completion> read(String path) {
@@ -106,6 +107,9 @@ final class ZooKeeperClient implements Client {
     if (read.code() == Code.NONODE) {
       return null;
     }
+    if ("".equals(read.content())) {
+      return "";
+    }
     try {
       return JsonValue.canonical(json.readValue(read.content(), Object.class));
     } catch (IOException e) {
@@ -127,6 +131,17 @@ final class ZooKeeperClient implements Client {
                                     ? write(operation, path, content, attempts - 1)
                                     : written(operation, created))
                     : written(operation, set));
+  }
+
+  /** A quorum also commits the error that there is no such znode. */
+  private CompletionStage<Completion> delete(Operation operation, String path) {
+    return session
+        .delete(path)
+        .thenCompose(
+            reply ->
+                reply.code() == Code.NONODE
+                    ? CompletableFuture.completedFuture(Completion.ok(null))
+                    : written(operation, reply));
   }
 
   private CompletionStage<Completion> cas(Operation operation, String path, int attempts) {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.JoiningTarget;
+import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
 import dev.ordeal.harness.target.NodeView;
@@ -25,6 +26,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.zookeeper.version.Info;
 
@@ -33,7 +35,8 @@ import org.apache.zookeeper.version.Info;
  *
  * @param settings the version on trial, how clients read and write, and how servers are configured
  */
-public record ZooKeeperTarget(Settings settings) implements SearchableTarget, JoiningTarget {
+public record ZooKeeperTarget(Settings settings)
+    implements SearchableTarget, LargeValueTarget, JoiningTarget {
   static final String CLIENT = "client";
   static final String QUORUM = "quorum";
   static final String ELECTION = "election";
@@ -266,6 +269,11 @@ public record ZooKeeperTarget(Settings settings) implements SearchableTarget, Jo
   @Override
   public Client client(int process, ClientView view) {
     return new ZooKeeperClient(view.address(CLIENT), settings.get(READS), settings.get(WRITES));
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of("read", "write", "cas", "delete");
   }
 
   @Override

@@ -58,7 +58,8 @@ class RegisterClientTests {
   private static Completion cas(String held, Supplier<String> answers) throws IOException {
     try (MockServer server = new MockServer(socket -> serve(socket, held, answers));
         RegisterClient client =
-            new RegisterClient(new StreamAccess(server.address()), Reads.QUORUM)) {
+            new RegisterClient(
+                new StreamAccess(server.address()), Reads.QUORUM, Deletion.MESSAGE)) {
       return client.invoke(new Operation("cas", "k", List.of(1L, 2L))).toCompletableFuture().join();
     }
   }

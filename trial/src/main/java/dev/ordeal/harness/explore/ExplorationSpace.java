@@ -266,6 +266,9 @@ public record ExplorationSpace(
         .map(Variation::setting)
         .filter(each -> !target.settings().isGiven(each) && ofTarget.containsKey(each.name()))
         .forEach(each -> drawn.put(each.name(), ofTarget.get(each.name())));
+    if (WorkloadDraw.given(workload).isEmpty()) {
+      drawn.putAll(WorkloadDraw.settings(plan.workload()));
+    }
     return drawn.entrySet().stream().map(Object::toString).toList();
   }
 
@@ -402,6 +405,7 @@ public record ExplorationSpace(
         .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     settings.remove(PLANT);
     settings.putAll(workload.settings().changes());
+    settings.putAll(WorkloadDraw.given(workload));
 
     world.forEach((name, value) -> settings.put(WorldSettings.PREFIX + name, value));
     if (!hasActions) {

@@ -61,7 +61,10 @@ record WalkParameters(
   }
 
   TrialPlan plan(ExplorationSpace space) {
-    return plan(space, WalkText.WALK + ":" + ROUNDS);
+    TrialPlan usual = plan(space, WalkText.WALK + ":" + ROUNDS);
+    return WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
+        .map(other -> usual.change().workload(other).plan())
+        .orElse(usual);
   }
 
   TrialPlan plan(ExplorationSpace space, String walk) {

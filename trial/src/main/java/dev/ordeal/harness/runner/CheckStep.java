@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An operation of a {@link ClientCheck}, and the answer that the model expects.
@@ -51,7 +52,11 @@ record CheckStep(Operation operation, Expectation expectation, Object result) {
     boolean emulated = !WorkloadClients.isDirect(target, workload);
     String kind = emulated ? "register" : workload.name();
     return switch (kind) {
-      case "register" -> ofRegister(target.functions(), emulated, key);
+      case "register" ->
+          Stream.concat(
+                  ofRegister(target.functions(), emulated, key).stream(),
+                  ofDeletion(workload, key + "d").stream())
+              .toList();
       case "set" ->
           List.of(
               change("add", key, 1),
@@ -94,6 +99,17 @@ record CheckStep(Operation operation, Expectation expectation, Object result) {
               read("read", other, 7)));
     }
     return steps;
+  }
+
+  private static List<CheckStep> ofDeletion(Workload workload, String key) {
+    return workload.name().equals("register") && workload.functions().contains("delete")
+        ? List.of(
+            change("write", key, 1),
+            read("read", key, 1),
+            change("delete", key, null),
+            read("read", key, null),
+            change("delete", key, null))
+        : List.of();
   }
 
   private static CheckStep change(String f, String key, Object value) {

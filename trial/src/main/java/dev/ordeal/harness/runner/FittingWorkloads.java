@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
@@ -14,6 +15,14 @@ public final class FittingWorkloads {
   /** Returns their names, with commas between. */
   public static String names(Target target) {
     return of(target).stream().map(WorkloadPlan::name).collect(Collectors.joining(", "));
+  }
+
+  /** Returns why a target cannot run a workload with its settings, in one line. */
+  public static Optional<String> refusal(Target target, WorkloadPlan workload) {
+    return WorkloadClients.refusalOfData(target, workload)
+        .or(
+            () ->
+                WorkloadClients.refusal(target, WorkloadClients.fitted(target, workload.draw(0))));
   }
 
   private static List<WorkloadPlan> of(Target target) {

@@ -283,7 +283,8 @@ public final class TrialLifecycle {
         return refused;
       }
     }
-    return WorkloadClients.refusal(plan.target(), script.workload());
+    return WorkloadClients.refusalOfData(plan.target(), plan.workload())
+        .or(() -> WorkloadClients.refusal(plan.target(), script.workload()));
   }
 
   static boolean usesCompose(TrialPlan plan) {

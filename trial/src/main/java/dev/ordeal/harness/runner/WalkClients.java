@@ -4,6 +4,7 @@ import dev.ordeal.check.Linearizability;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
+import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Step;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The operations of a walk, for any workload: its next change, and reads of the last changes. */
@@ -33,6 +35,9 @@ final class WalkClients {
 
   private static final String DEQUEUE = "dequeue";
 
+  /** Deleted data goes wrong when files fill up and are rewritten, which takes more writes. */
+  private static final int WRITES_WITH_DELETIONS = 4;
+
   /** One try at a node. */
   interface Request {
     /** Sends it and tells its outcome; returns false if the node has no free client. */
@@ -47,14 +52,14 @@ final class WalkClients {
   /** How many of the certain changes each node has been asked for. */
   private final Map<String, Integer> shown = new HashMap<>();
 
-  /** For each node, the reads of acknowledged changes whose latest answer was empty. */
+  /** For each node, the reads of acknowledged changes whose latest answer missed them. */
   private final Map<String, Set<Operation>> missing = new HashMap<>();
 
   /** The uncertain changes that came before the last certain one. */
   private List<Operation> overtaken = List.of();
 
-  /** Whether an empty read is a violation once a write to its key has been acknowledged. */
-  private boolean emptyIsWrong;
+  /** Whether it is a violation if a read misses an acknowledged change. */
+  private boolean missIsWrong;
 
   private boolean hasSeenWrongAnswer;
 
@@ -66,16 +71,36 @@ final class WalkClients {
 
   private boolean isFaultPending;
 
+  /** Whether the workload deletes registers, so that an empty read can be right. */
+  private final boolean deletes;
+
+  private final PossibleValues values = new PossibleValues();
+  private boolean isEnding;
+  private long lastWrites;
+
   WalkClients(ClientThreads clients, Workload workload) {
+    this.deletes =
+        workload.name().equals(RegisterWorkload.NAME) && workload.functions().contains("delete");
     this.clients = clients;
     this.isQueue = workload.functions().containsAll(List.of("enqueue", DEQUEUE));
     this.reading = Stream.of("read", "get").filter(workload.functions()::contains).findFirst();
-    this.emptyIsWrong = workload.checker() instanceof Linearizability;
+    this.missIsWrong = workload.checker() instanceof Linearizability;
   }
 
   /** Returns whether a read has missed an acknowledged write. Other anomalies need the checker. */
   boolean hasSeenWrongAnswer() {
     return hasSeenWrongAnswer;
+  }
+
+  int writesPerRound() {
+    return deletes ? WRITES_WITH_DELETIONS : 1;
+  }
+
+  /**
+   * Notes that the last step is over. Writes that could hide a loss go to a key of their own now.
+   */
+  void end() {
+    isEnding = true;
   }
 
   boolean canRead() {
@@ -115,14 +140,27 @@ final class WalkClients {
       if (clients.freeThread(node).isEmpty()) {
         return false;
       }
+      if (deletes && isEnding) {
+        return change(new Operation("write", "last", ++lastWrites)).send(node, outcome);
+      }
       Optional<Step.Emit> drawn = clients.draw(node);
       for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isSkipped(drawn.get(), node); i++) {
         drawn = clients.draw(node);
       }
       // If the workload has nothing to do there, the node owes no answer.
       Consumer<EventType> then = noting(node, outcome);
-      drawn.ifPresentOrElse(emit -> change(emit, then), () -> then.accept(EventType.OK));
+      drawn.ifPresentOrElse(
+          emit -> invoke(emit.thread(), emit.operation(), then), () -> then.accept(EventType.OK));
       return true;
+    };
+  }
+
+  /** Returns the request for a given change. */
+  Request change(Operation operation) {
+    return (node, outcome) -> {
+      OptionalInt thread = clients.freeThread(node);
+      thread.ifPresent(free -> invoke(free, operation, noting(node, outcome)));
+      return thread.isPresent();
     };
   }
 
@@ -136,15 +174,17 @@ final class WalkClients {
         || (isQueue && function.equals(DEQUEUE) && (isFaultPending || !hasJustServed(node)));
   }
 
-  private void change(Step.Emit emit, Consumer<EventType> then) {
-    Optional<Operation> read = reading.map(f -> new Operation(f, emit.operation().key(), null));
+  private void invoke(int thread, Operation operation, Consumer<EventType> then) {
+    Optional<Operation> read = reading.map(f -> new Operation(f, operation.key(), null));
     read.ifPresent(uncertain::add);
-    emptyIsWrong &= emit.operation().value() != null && FILLING.contains(emit.operation().f());
+    missIsWrong &= deletes || (operation.value() != null && FILLING.contains(operation.f()));
+    Consumer<EventType> noted = deletes ? values.change(operation) : outcome -> {};
     clients.invoke(
-        emit.thread(),
-        emit.operation(),
+        thread,
+        operation,
         completion -> {
           EventType outcome = completion.type();
+          noted.accept(outcome);
           if (outcome != EventType.INFO) {
             read.ifPresent(uncertain::remove);
           }
@@ -153,9 +193,9 @@ final class WalkClients {
             uncertain.removeAll(overtaken);
             overtaken = List.copyOf(uncertain);
           }
-          if (outcome == EventType.FAIL && emit.operation().f().equals("cas") && canRead()) {
+          if (outcome == EventType.FAIL && operation.f().equals("cas") && canRead()) {
             // The generator must learn the value, or every later cas would expect the wrong one.
-            clients.invoke(emit.thread(), read.orElseThrow(), seen -> then.accept(outcome));
+            clients.invoke(thread, read.orElseThrow(), seen -> then.accept(outcome));
           } else {
             then.accept(outcome);
           }
@@ -172,6 +212,9 @@ final class WalkClients {
    * that has caught up can lack changes in the middle.
    */
   List<Request> missedReads(String node) {
+    if (deletes) {
+      return allReads(); // An old value can return at any restart, and the next write hides it.
+    }
     return reads(Math.max(CERTAIN, certain.size() - shown.getOrDefault(node, 0)), UNCERTAIN);
   }
 
@@ -207,11 +250,17 @@ final class WalkClients {
     return (node, outcome) -> {
       OptionalInt thread = clients.freeThread(node);
       boolean isWritten = certain.contains(read);
+      Predicate<Object> isOutdated = values.read(read.key());
       Consumer<Completion> then =
           completion -> {
-            note(node, read, completion);
-            boolean isEmpty = completion.type() == EventType.OK && completion.value() == null;
-            hasSeenWrongAnswer |= emptyIsWrong && isWritten && isEmpty;
+            if (completion.type() == EventType.OK) {
+              boolean misses =
+                  deletes
+                      ? isOutdated.test(completion.value())
+                      : completion.value() == null && certain.contains(read);
+              note(node, read, misses);
+              hasSeenWrongAnswer |= missIsWrong && isWritten && misses;
+            }
             noting(node, outcome).accept(completion.type());
           };
       thread.ifPresent(free -> clients.invoke(free, read, then));
@@ -219,14 +268,12 @@ final class WalkClients {
     };
   }
 
-  private void note(String node, Operation read, Completion completion) {
-    if (completion.type() == EventType.OK) {
-      Set<Operation> own = missing.computeIfAbsent(node, any -> new LinkedHashSet<>());
-      if (completion.value() == null && certain.contains(read)) {
-        own.add(read);
-      } else {
-        own.remove(read);
-      }
+  private void note(String node, Operation read, boolean misses) {
+    Set<Operation> own = missing.computeIfAbsent(node, any -> new LinkedHashSet<>());
+    if (misses) {
+      own.add(read);
+    } else {
+      own.remove(read);
     }
   }
 }

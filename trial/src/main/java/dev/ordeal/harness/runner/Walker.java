@@ -123,6 +123,7 @@ final class Walker implements Walk.Position {
     if (walk.drivesClients() && plan.clients() < needed) {
       return Optional.of("a walk needs a client at each node: use --clients " + needed);
     }
+
     boolean hasEvents =
         plan.environment() instanceof SimEnvironment
             && SimEnvironment.runsJavaPrograms(plan.target());
@@ -249,6 +250,8 @@ final class Walker implements Walk.Position {
       trial.scheduler().schedule(until, then);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
+    } else if (step instanceof WalkStep.Change given) {
+      ask(step.nodes(), clients.change(given.operation()), "write", served -> then.run());
     } else if (step instanceof WalkStep.Send send) {
       List<Request> requests = send.writes() ? List.of(clients.change()) : clients.lastReads();
       requests.stream().limit(1).forEach(request -> send(step.nodes(), request));
@@ -374,6 +377,7 @@ final class Walker implements Walk.Position {
   /** A listed trap may still spring here; then the walk ends once more. */
   private void end() {
     ending = true;
+    clients.end();
     if (walk.guesses()) {
       removeTraps();
     }
@@ -455,6 +459,11 @@ final class Walker implements Walk.Position {
   @Override
   public List<EventKind> eventKinds() {
     return trial.traps().kinds();
+  }
+
+  @Override
+  public int writesPerRound() {
+    return clients.writesPerRound();
   }
 
   @Override

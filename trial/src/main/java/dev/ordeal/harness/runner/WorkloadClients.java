@@ -5,6 +5,7 @@ import dev.ordeal.workload.Client;
 import dev.ordeal.workload.EmulatedClient;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;
+import dev.ordeal.workload.WorkloadPlan;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +20,7 @@ final class WorkloadClients {
   /** Returns the workload as the target runs it: registers need no cas. */
   static Workload fitted(Target target, Workload workload) {
     if (!workload.name().equals(RegisterWorkload.NAME)
+        || !workload.functions().contains("cas")
         || target.functions().contains("cas")
         || !target.functions().containsAll(WITHOUT_CAS)) {
       return workload;
@@ -32,6 +34,24 @@ final class WorkloadClients {
         workload.emulation(),
         workload.evidence(),
         workload.timeouts());
+  }
+
+  /** Returns why the target lacks what a setting of the register workload asks for. */
+  static Optional<String> refusalOfData(Target target, WorkloadPlan workload) {
+    if (!(workload instanceof RegisterWorkload)) {
+      return Optional.empty();
+    }
+    if (workload.settings().get(RegisterWorkload.DELETES)
+        && !target.functions().contains("delete")) {
+      return Optional.of(
+          "deletes=true needs the function delete, but clients of '%s' know only %s"
+              .formatted(target.name(), words(target.functions())));
+    }
+    return workload.settings().get(RegisterWorkload.VALUE_BYTES) > 0 && !target.storesAnyValue()
+        ? Optional.of(
+            "value-bytes needs a store of texts, but '%s' stores only numbers"
+                .formatted(target.name()))
+        : Optional.empty();
   }
 
   /** Returns why the target cannot run the workload, in one line; empty if it can. */
@@ -81,6 +101,9 @@ final class WorkloadClients {
   static Client of(Target target, Workload workload, Client client) {
     if (isDirect(target, workload)) {
       Client direct = target.executing(workload.name(), client);
+      if (workload.name().equals(RegisterWorkload.NAME) && !workload.functions().contains("cas")) {
+        return new SizedValueClient(direct);
+      }
       return workload
           .emulation()
           .<Client>map(emulation -> new DirectClient(direct, emulation))

@@ -38,6 +38,9 @@ public record Failure(String kind, String words, String cause) {
   private static final Set<String> LOSSES =
       Set.of("lost write", "lost element", "lost elements", "lost message");
 
+  /** Losses that keep their own name as their cause. */
+  private static final Set<String> LOST_CHANGES = Set.of("lost deletion", "lost overwrite");
+
   /** Which of these a missing write shows as depends on the operations that happen to follow it. */
   private static final Set<String> MISSED_WRITES =
       Set.of(LOST, "stale read", "stale compare-and-set", "lost update");
@@ -68,7 +71,7 @@ public record Failure(String kind, String words, String cause) {
   }
 
   private boolean missesWrite() {
-    return isWrongAnswer() && MISSED_WRITES.contains(cause);
+    return isWrongAnswer() && (isLoss() || MISSED_WRITES.contains(cause));
   }
 
   /** Returns its name as on its page, such as {@code lost write} or {@code no-answer}. */
@@ -136,7 +139,7 @@ public record Failure(String kind, String words, String cause) {
 
   /** Returns whether a confirmed write was still missing after all faults had ended. */
   public boolean isLoss() {
-    return cause.equals(LOST);
+    return cause.equals(LOST) || LOST_CHANGES.contains(cause);
   }
 
   /** Returns whether clients got a wrong answer. */

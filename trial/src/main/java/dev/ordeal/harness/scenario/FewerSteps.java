@@ -36,7 +36,9 @@ final class FewerSteps {
     List<WalkStep> fewer = new ArrayList<>();
     List<WalkStep> run = new ArrayList<>();
     for (WalkStep step : steps) {
-      if (step instanceof WalkStep.Write || step instanceof WalkStep.Read) {
+      if (step instanceof WalkStep.Write
+          || step instanceof WalkStep.Change
+          || step instanceof WalkStep.Read) {
         run.add(step);
       } else {
         run.stream()
@@ -132,7 +134,7 @@ final class FewerSteps {
       if (step.nodes().isEmpty()) {
         renamed.add(step);
       } else if (nodes.isEmpty()) {
-        if (step instanceof WalkStep.Write) {
+        if (step instanceof WalkStep.Write || step instanceof WalkStep.Change) {
           renamed.add(step.with(names));
         }
       } else if (!(step instanceof WalkStep.AtEvent trap)) {
@@ -151,6 +153,7 @@ final class FewerSteps {
       return List.of(new WalkStep.Out(WalkStep.Way.KILL, out.nodes()));
     }
     List<WalkStep> simpler = new ArrayList<>();
+    SimplerData.withNumber(step).ifPresent(simpler::add);
     if (step instanceof WalkStep.AtEvent trap) {
       simpler.add(trap.then());
       for (WalkStep then : simpler(trap.then())) {

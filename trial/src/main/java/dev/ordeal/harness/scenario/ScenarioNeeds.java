@@ -7,6 +7,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.workload.settings.Setting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,16 +121,23 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
   public Scenario restrict(Scenario scenario, List<String> drawn, Target usual) {
     Map<String, Object> world = new LinkedHashMap<>(scenario.plan().environment().settings());
     Map<String, Object> undone = new LinkedHashMap<>();
+    Scenario rest = scenario;
     for (String each : drawn) {
       String name = each.split("=", 2)[0];
-      if (!all.contains(setting(each)) && world.remove(name) == null) {
+      if (all.contains(setting(each))) {
+        continue;
+      }
+      Optional<Setting<?>> ofData =
+          SimplerData.used(rest).stream().filter(data -> data.name().equals(name)).findFirst();
+      if (ofData.isPresent()) {
+        rest = SimplerData.without(rest, ofData.get());
+      } else if (world.remove(name) == null && usual.settings().find(name).isPresent()) {
         undone.put(name, usual.settings().toJson().get(name));
       }
     }
     Scenario plain =
-        scenario.with(
-            scenario
-                .plan()
+        rest.with(
+            rest.plan()
                 .with(scenario.plan().target().with(undone))
                 .with(new SimEnvironment().with(world)));
     return plain.steps().isEmpty() ? restrictTimed(plain) : restrictSteps(plain);

@@ -10,6 +10,7 @@ import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.ChangeText;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.StepText;
@@ -208,6 +209,7 @@ public final class ScenarioReader {
       if (timed.plan().target() instanceof SelfDriven test) {
         test.check(step);
       }
+      ChangeText.check(step, timed.plan().workload());
       read.add(step);
     }
     number = 0;

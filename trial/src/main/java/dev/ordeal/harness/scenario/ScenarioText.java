@@ -60,6 +60,7 @@ public final class ScenarioText {
             && !scenario.steps().isEmpty()
             && scenario.operations().isEmpty();
     if (!plan.workload().name().equals(RegisterWorkload.NAME)
+        || !plan.workload().draw(0).functions().contains("cas")
         || (stepsOnly && !plan.workload().settings().changes().isEmpty())) {
       line(
           text,

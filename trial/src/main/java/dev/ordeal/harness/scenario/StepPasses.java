@@ -60,6 +60,7 @@ final class StepPasses {
     while (!runner.isExhausted()) {
       Scenario before = best();
       dropOperations();
+      simplifyData();
       // If the failing write is known, drop the beginning first: that makes the other runs short.
       boolean startsLater = wasSeenMidway && startLater();
       // Only damaged data can go unnoticed for long.
@@ -158,6 +159,13 @@ final class StepPasses {
     if (!fails(best().with(plan).with(List.of(), List.of()).withSteps(best().steps()))) {
       DeltaDebugging.fewest(
           best().operations(), left -> !left.isEmpty() && fails(best().with(left, List.of())));
+    }
+  }
+
+  private void simplifyData() {
+    if (!SimplerData.used(best()).isEmpty()) {
+      fails(SimplerData.named(best().steps(), shrinker.best().outcome().run().orElseThrow()));
+      SimplerData.used(best()).forEach(setting -> fails(SimplerData.without(best(), setting)));
     }
   }
 

@@ -50,7 +50,7 @@ record ListedFailure(
     if (!failure.words().isEmpty() || !failure.isWrongAnswer() || failure.cause().isEmpty()) {
       return failure.name();
     }
-    return failure.isLoss() ? "lost write" : failure.cause();
+    return failure.cause().equals("lost") ? "lost write" : failure.cause();
   }
 
   private String text() {

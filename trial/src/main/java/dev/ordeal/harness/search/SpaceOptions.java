@@ -3,6 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.stdio.StdioTarget;
@@ -46,7 +47,7 @@ public record SpaceOptions(
     if (ChosenImage.name(space.target().settings()).isPresent()) {
       throw new IllegalArgumentException("an image cannot be simulated: use --set version");
     }
-    Optional<String> refusal = space.target().refusal(space.workload().name());
+    Optional<String> refusal = FittingWorkloads.refusal(space.target(), space.workload());
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
     }

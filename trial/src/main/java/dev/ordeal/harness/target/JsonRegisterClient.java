@@ -46,15 +46,37 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   protected abstract boolean compareAndSet(C connection, String key, String expected, String text)
       throws Exception;
 
+  /**
+   * Removes the text under a key, if there is one. Only a target with the function {@code delete}
+   * needs it.
+   *
+   * @throws Exception as {@link #execute}
+   */
+  protected void deleteKey(C connection, String key) throws Exception {
+    throw new RefusedException("unknown function delete");
+  }
+
+  /**
+   * Returns whether the store tells an empty text from none. If so, the empty string is stored
+   * without its quotes.
+   */
+  protected boolean storesEmptyText() {
+    return false;
+  }
+
   @Override
   protected Object execute(C connection, Operation operation) throws Exception {
     String key = operation.key() == null ? SINGLE_KEY : operation.key();
     switch (operation.f()) {
       case "read" -> {
         String text = read(connection, key);
+        if (storesEmptyText() && "".equals(text)) {
+          return text;
+        }
         return text == null ? null : JsonValue.canonical(json.readValue(text, Object.class));
       }
       case "write" -> write(connection, key, text(operation.value()));
+      case "delete" -> deleteKey(connection, key);
       case "cas" -> {
         List<?> pair = (List<?>) operation.value();
         String expected = pair.get(0) == null ? null : text(pair.get(0));
@@ -73,6 +95,8 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
       throw new RefusedException(
           "null cannot be stored, because it stands for a key without value");
     }
-    return json.writeValueAsString(JsonValue.canonical(value));
+    return storesEmptyText() && value.equals("")
+        ? ""
+        : json.writeValueAsString(JsonValue.canonical(value));
   }
 }

@@ -220,7 +220,7 @@ final class Rounds implements Walk.Steps {
       round.addAll(draw.underWay(true, in));
       round.add(new WalkStep.PauseClients((500 * MILLI) << draw.below(7)));
     }
-    for (int i = draw.below(3) + (traps ? 1 : 0); i > 0; i--) {
+    for (int i = (draw.below(3) + (traps ? 1 : 0)) * position.writesPerRound(); i > 0; i--) {
       round.add(new WalkStep.Write(List.of(draw.any(in))));
     }
     List<String> out = without(nodes, in);

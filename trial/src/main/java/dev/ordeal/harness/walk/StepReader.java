@@ -113,6 +113,10 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
     if (isInjection(text.action)) {
       return new WalkStep.Inject(faults.family(first), injection(text.action));
     }
+    if (first.equals("delete") || (first.equals("write") && text.action.contains(":"))) {
+      WalkStep change = ChangeText.read(text.action);
+      return change.with(nodes(first, change.nodes()));
+    }
     return switch (first) {
       case "write" -> new WalkStep.Write(nodes(first, words));
       case "read" -> new WalkStep.Read(nodes(first, words));

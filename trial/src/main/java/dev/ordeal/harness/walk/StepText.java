@@ -11,6 +11,7 @@ public final class StepText {
   public static final List<String> WORDS =
       List.of(
           "write",
+          "delete",
           "read",
           "send",
           "kill",
@@ -67,6 +68,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Send send) {
       return (send.writes() ? "send write " : "send read ") + nodes;
+    }
+    if (step instanceof WalkStep.Change change) {
+      return ChangeText.of(change);
     }
     if (step instanceof WalkStep.Fast) {
       return "fast";

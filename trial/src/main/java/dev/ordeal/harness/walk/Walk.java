@@ -21,6 +21,11 @@ public interface Walk {
     /** Returns whether a trap has sprung since the last step began. */
     boolean sprung();
 
+    /** Returns how many writes a round has for each one that it has usually. */
+    default int writesPerRound() {
+      return 1;
+    }
+
     /** Returns whether the cluster has stopped for good within the last step. */
     boolean stalled();
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultInjection;
@@ -37,7 +38,10 @@ public sealed interface WalkStep {
 
   /** Returns whether clients take it. */
   default boolean isOfClients() {
-    return this instanceof Write || this instanceof Read || this instanceof Send;
+    return this instanceof Write
+        || this instanceof Change
+        || this instanceof Read
+        || this instanceof Send;
   }
 
   /** A way to take a node out. */
@@ -117,6 +121,14 @@ public sealed interface WalkStep {
     @Override
     public Write with(List<String> others) {
       return new Write(others);
+    }
+  }
+
+  /** Writes or deletes a given register, and waits as {@link Write} does. */
+  record Change(List<String> nodes, Operation operation) implements WalkStep {
+    @Override
+    public Change with(List<String> others) {
+      return new Change(others, operation);
     }
   }
 

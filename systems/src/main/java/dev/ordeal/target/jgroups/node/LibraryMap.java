@@ -30,6 +30,10 @@ final class LibraryMap extends ReplicatedStateMachine<String, String> {
         put(words[1], words[2]);
         yield "ok " + words[2];
       }
+      case "delete" -> {
+        remove(words[1]);
+        yield "ok " + ABSENT;
+      }
       default -> {
         byte[] cas = request.getBytes(UTF_8);
         yield Member.result(raft.set(cas, 0, cas.length, timeout(), TimeUnit.MILLISECONDS), null);

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.JoiningTarget;
+import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.NodeView;
@@ -47,7 +48,7 @@ record FileTarget(
     Optional<NodeStart> node,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget, DescribedTarget, JoiningTarget, NodePortsTarget {
+    implements CheckedTarget, DescribedTarget, JoiningTarget, LargeValueTarget, NodePortsTarget {
 
   @Override
   public String description() {
@@ -131,6 +132,11 @@ record FileTarget(
   @Override
   public Set<String> functions() {
     return clients.functions();
+  }
+
+  @Override
+  public int valueBytes() {
+    return LargeValueTarget.valueBytes(clients);
   }
 
   @Override

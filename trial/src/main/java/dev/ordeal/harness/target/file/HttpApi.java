@@ -27,7 +27,8 @@ record HttpApi(
 
   static HttpApi read(Value section) {
     Fields http =
-        section.fields(List.of("headers", "fail", "setup", "read", "write", "cas", "create"));
+        section.fields(
+            List.of("headers", "fail", "setup", "read", "write", "delete", "cas", "create"));
     Map<RegisterCall, Call> calls = RegisterCall.read(http, (kind, each) -> call(http, kind, each));
     List<Call> setup =
         http.optional("setup").stream()
@@ -36,6 +37,10 @@ record HttpApi(
             .toList();
     Fields read = http.required("read").fields(keys(ownKeys(RegisterCall.READ)));
     Optional<String> version = read.optional("version").map(Value::text);
+    Call delete = calls.get(RegisterCall.DELETE);
+    if (delete != null && !delete.request().uses(RegisterCall.KEY)) {
+      throw http.required("delete").wrong(RegisterCall.DELETES_MORE);
+    }
     Call cas = calls.get(RegisterCall.CAS);
     if (cas != null && cas.request().uses(RegisterCall.VERSION) && version.isEmpty()) {
       throw read.wrong("cas uses ${version}, so 'version' must say here where the answer has it");
@@ -59,6 +64,7 @@ record HttpApi(
     return switch (kind) {
       case READ -> List.of("absent", "value", "base64", "version");
       case WRITE -> List.of();
+      case DELETE -> List.of("absent");
       case CAS, CREATE -> List.of("mismatch");
     };
   }

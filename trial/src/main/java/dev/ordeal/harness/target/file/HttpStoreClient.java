@@ -108,6 +108,11 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
   }
 
   @Override
+  protected void deleteKey(AutoCloseable none, String key) throws IOException, RefusedException {
+    ask(api.calls().get(RegisterCall.DELETE), Map.of(RegisterCall.KEY, key));
+  }
+
+  @Override
   protected boolean compareAndSet(AutoCloseable none, String key, String expected, String text)
       throws IOException, RefusedException {
     HttpApi.Call call = api.calls().get(expected == null ? RegisterCall.CREATE : RegisterCall.CAS);

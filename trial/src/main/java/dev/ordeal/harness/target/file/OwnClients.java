@@ -1,10 +1,10 @@
 package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
@@ -29,11 +29,12 @@ record OwnClients(
     int port,
     Set<String> functions,
     boolean storesAnyValue,
+    int valueBytes,
     Function<ClientView, Client> clients,
     Supplier<Optional<String>> unusable,
     Supplier<List<Path>> libraries,
     Optional<String> program)
-    implements Target {
+    implements LargeValueTarget {
   static final String PORT = "client";
 
   private static final long READ_SECONDS = 5;

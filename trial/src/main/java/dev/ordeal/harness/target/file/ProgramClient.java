@@ -37,6 +37,7 @@ final class ProgramClient extends BlockingClient<ProgramClient.Running>
   private static final Set<String> CHANGES =
       Set.of(
           "write",
+          "delete",
           "cas",
           "add",
           "append",

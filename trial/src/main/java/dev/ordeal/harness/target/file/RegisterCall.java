@@ -16,6 +16,7 @@ import java.util.function.BiFunction;
 enum RegisterCall {
   READ,
   WRITE,
+  DELETE,
   CAS,
   /** A cas that expects no value. */
   CREATE;
@@ -24,6 +25,7 @@ enum RegisterCall {
   static final String VALUE = "value";
   static final String EXPECTED = "expected";
   static final String VERSION = "version";
+  static final String DELETES_MORE = "it must use ${key}, or it would delete other data too";
 
   String word() {
     return name().toLowerCase(Locale.ROOT);
@@ -31,7 +33,7 @@ enum RegisterCall {
 
   List<String> placeholders() {
     return switch (this) {
-      case READ -> List.of(KEY);
+      case READ, DELETE -> List.of(KEY);
       case WRITE, CREATE -> List.of(KEY, VALUE);
       case CAS -> List.of(KEY, VALUE, EXPECTED);
     };

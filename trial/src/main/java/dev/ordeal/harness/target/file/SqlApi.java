@@ -39,6 +39,7 @@ record SqlApi(
                 "setup",
                 "read",
                 "write",
+                "delete",
                 "cas",
                 "create"));
     Set<String> failures = new TreeSet<>(ROLLED_BACK);
@@ -71,6 +72,9 @@ record SqlApi(
 
   private static Template statement(RegisterCall kind, Value value) {
     Template template = Template.read(value.checkedText(), kind.placeholders());
+    if (kind == RegisterCall.DELETE && template.placeholders().isEmpty()) {
+      throw value.wrong(RegisterCall.DELETES_MORE);
+    }
     long quotes = 0;
     for (int i = 0; i < template.placeholders().size(); i++) {
       quotes += template.texts().get(i).chars().filter(each -> each == '\'').count();

@@ -92,6 +92,11 @@ final class SqlStoreClient extends TemplateClient<Connection> {
   }
 
   @Override
+  protected void deleteKey(Connection connection, String key) throws SQLException {
+    change(connection, RegisterCall.DELETE, Map.of(RegisterCall.KEY, key));
+  }
+
+  @Override
   protected boolean compareAndSet(Connection connection, String key, String expected, String text)
       throws SQLException {
     RegisterCall call = expected == null ? RegisterCall.CREATE : RegisterCall.CAS;

@@ -26,6 +26,7 @@ public final class TargetFile {
           "program",
           "built-in",
           "values",
+          "value-bytes",
           "node",
           "ready",
           "start-limit");
@@ -98,8 +99,10 @@ public final class TargetFile {
   }
 
   private static Target builtIn(Fields file, Function<String, Target> builtIn) {
-    if (file.optional("values").isPresent()) {
-      throw file.required("values").wrong("a built-in client knows which values it stores");
+    for (String key : List.of("values", "value-bytes")) {
+      if (file.optional(key).isPresent()) {
+        throw file.required(key).wrong("a built-in client knows which values it stores");
+      }
     }
     Value name = file.required("built-in");
     Target target;
@@ -120,12 +123,19 @@ public final class TargetFile {
         file.optional("values")
             .map(value -> value.oneOf(List.of("any", "numbers")).equals("numbers"))
             .orElse(false);
+    int bytes =
+        file.optional("value-bytes").map(value -> (int) value.whole(1, 9_999_999)).orElse(0);
+    if (numbers && bytes > 0) {
+      throw file.required("value-bytes")
+          .wrong("a store of numbers takes no texts: leave this or 'values' out");
+    }
     if (file.optional("http").isPresent()) {
       HttpApi api = HttpApi.read(file.required("http"));
       return new OwnClients(
           port,
           api.functions(),
           !numbers,
+          bytes,
           view -> new HttpStoreClient(api, numbers, view.address(OwnClients.PORT)),
           Optional::empty,
           List::of,
@@ -137,6 +147,7 @@ public final class TargetFile {
           port,
           api.functions(),
           !numbers,
+          bytes,
           view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT)),
           api.driver()::refusal,
           api.driver()::jars,
@@ -147,6 +158,7 @@ public final class TargetFile {
         port,
         program.functions(),
         !numbers,
+        bytes,
         view -> new ProgramClient(program.process(view)),
         program::refusal,
         List::of,

@@ -1,0 +1,84 @@
+package dev.ordeal.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.history.Call;
+import dev.ordeal.testing.Needs;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The clients of the built-in targets do more than read and write numbers. */
+@Tag("slow")
+@Tag("nightly")
+class DataOfTargetsTests {
+  private static final TrialSimulator SIMULATOR = new TrialSimulator();
+
+  @AfterAll
+  static void end() {
+    SIMULATOR.close();
+  }
+
+  private static SimulatedTrial run(String text) throws Exception {
+    Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
+    Needs.check(
+        EnvironmentException.class, () -> new SimEnvironment().check(scenario.plan().target()));
+    return ScenarioTrial.run(scenario, SIMULATOR);
+  }
+
+  private static List<Call> valid(String text) throws Exception {
+    SimulatedTrial run = run(text);
+    assertThat(run.verdict().status()).as(run.verdict().reason()).isEqualTo(Verdict.Status.VALID);
+    return run.history().calls().stream()
+        .filter(call -> call.outcome() == Call.Outcome.OK)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "zookeeper, 1",
+    "zookeeper writes=\"multi\", 1",
+    "etcd, 1",
+    "nats, 1",
+    "nats deletion=\"purge\", 1",
+    "postgres, 1",
+    "microraft, 2",
+    "ratis segment=256, 2",
+    "sofa-jraft, 2",
+    "jgroups-raft, 3",
+    "jgroups-raft machine=\"library\", 3"
+  })
+  void deletions_and_values_of_all_sizes_outlive_a_restart(String target, int nodes)
+      throws Exception {
+    List<Call> calls =
+        valid(
+            """
+        target %s
+        workload register deletes=true value-bytes=100000
+        nodes %d
+        write n1: gone 1
+        delete n1: gone
+        delete n1: never
+        write n1: empty ""
+        write n1: long 1:100000B
+        kill n1
+        """
+                .formatted(target, nodes));
+
+    assertThat(calls)
+        .filteredOn(call -> call.operation().f().equals("read"))
+        .map(call -> call.operation().key() + "=" + call.result())
+        .contains("gone=null", "never=null", "empty=", "long=1:100000B");
+  }
+}
