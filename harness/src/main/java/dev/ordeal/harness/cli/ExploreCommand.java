@@ -18,6 +18,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.search.ClusterSearch;
 import dev.ordeal.harness.search.Commands;
+import dev.ordeal.harness.search.CoverageReport;
 import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.version.LaterVersionException;
@@ -113,6 +114,8 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(names = "--threads", description = "Number of concurrent trials (default: one per core).")
   private Integer threads;
 
+  @Mixin private CoverageOption coverage;
+
   @Mixin private StoreOption store;
 
   @Option(names = "--json", description = "Print one JSON object per line instead of text.")
@@ -132,11 +135,17 @@ final class ExploreCommand implements Callable<Integer> {
         try (TrialSimulator simulator =
             timeLimit == null ? new TrialSimulator() : TrialSimulator.forSearchOf(timeLimit)) {
           return one(out, simulator);
+        } finally {
+          coverage.close();
         }
       }
       if (shard != null || corpus != null || known != null) {
         throw new IllegalArgumentException(
             "--known, --shard and --corpus cannot be combined with several planted bugs");
+      }
+      if (coverage.isGiven()) {
+        throw new IllegalArgumentException(
+            "--coverage cannot be combined with several planted bugs");
       }
       return matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
     } catch (IllegalArgumentException | LaterVersionException e) {
@@ -166,7 +175,8 @@ final class ExploreCommand implements Callable<Integer> {
     return bounds;
   }
 
-  private SearchPlan plan(PrintWriter out) throws EnvironmentException, IOException {
+  private SearchPlan plan(PrintWriter out)
+      throws EnvironmentException, IOException, InterruptedException {
     Registry registry = options.registry();
     ExplorationSpace space = options.space(registry, plant);
     new SimEnvironment().check(space.target());
@@ -175,6 +185,7 @@ final class ExploreCommand implements Callable<Integer> {
     if (file.isPresent()) {
       file.get().read(); // Refuses it before anything is printed.
     }
+    coverage.prepare(space.target());
     Shard share = shard == null ? Shard.WHOLE : shard;
     // A node that cannot start is found early, and must not hide a lost write.
     boolean ofPrograms = plant == null && space.isOfJavaPrograms();
@@ -209,8 +220,9 @@ final class ExploreCommand implements Callable<Integer> {
 
   private int one(PrintWriter out, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
-    ExploreOutput output = new ExploreOutput(out, json);
-    ClusterSearch.Result result = ClusterSearch.run(plan(out), simulator, output, () -> false);
+    ExploreOutput output = new ExploreOutput(out, json, coverage::add);
+    SearchPlan plan = plan(out);
+    ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);
     ExplorationProgress progress = result.trials();
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
@@ -218,6 +230,12 @@ final class ExploreCommand implements Callable<Integer> {
     for (FailureStore.Kept each : kept) {
       each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }
+    Optional<CoverageReport> lines =
+        coverage.write(
+            result.page().path().resolveSibling("coverage"),
+            plan.bounds().threads(),
+            output,
+            spec.commandLine().getErr());
     output.say(ExploreLine.words(progress));
     if (json) {
       Map<String, Object> all =
@@ -226,6 +244,7 @@ final class ExploreCommand implements Callable<Integer> {
       all.put("world", result.space().world());
       all.put("failures", search.failures());
       all.put("page", result.page().path().toString());
+      lines.ifPresent(report -> all.put("lineCoverage", report));
       out.print(JsonLine.of(all));
     } else if (search.outcome() != SearchRecord.Outcome.FAILED) {
       out.println(

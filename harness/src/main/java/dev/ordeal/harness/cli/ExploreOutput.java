@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Prints a search as it happens, since it may go on for hours or be interrupted. Thread-safe. */
@@ -53,7 +55,10 @@ final class ExploreOutput implements SearchProgress {
   private final ExploreLine line;
   private final Set<SeedPath> told = new HashSet<>();
 
-  ExploreOutput(PrintWriter out, boolean silent) {
+  private final Consumer<TrialPlan> trials;
+
+  ExploreOutput(PrintWriter out, boolean silent, Consumer<TrialPlan> trials) {
+    this.trials = trials;
     this.out = out;
     this.silent = silent;
     this.line = ExploreLine.on(out);
@@ -66,6 +71,11 @@ final class ExploreOutput implements SearchProgress {
       out.println(words);
       out.flush();
     }
+  }
+
+  @Override
+  public void ran(TrialPlan plan) {
+    trials.accept(plan);
   }
 
   @Override

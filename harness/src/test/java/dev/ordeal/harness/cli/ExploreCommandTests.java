@@ -3,6 +3,8 @@ package dev.ordeal.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.search.SearchPlan;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.example.journal.JournalStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -201,5 +204,46 @@ class ExploreCommandTests {
     assertThat(result.err()).startsWith("ordeal: " + message).hasLineCount(1);
     assertThat(result.out()).isEmpty();
     assertThat(result.exitCode()).isEqualTo(254);
+  }
+
+  @Test
+  @Tag("nightly")
+  void coverage_counts_the_lines_of_the_nodes_and_names_what_never_ran() throws IOException {
+    Needs.tool(SimulatorJvm::find);
+    Result result =
+        run(
+            "explore",
+            "--target=" + JournalStore.describe(store, "none"),
+            "--nemesis=walk,kill",
+            "--seed=1",
+            "--seeds=2",
+            "--threads=1",
+            "--coverage=org.example");
+
+    assertThat(result.out())
+        .containsPattern("coverage: [23]\\d of [\\d,]+ lines ran")
+        .containsPattern("\\d lines  org.example.")
+        .doesNotContain("JournalStore");
+    Path page = Path.of(result.out().replaceFirst("(?s).* lines ran; see (\\S+).*", "$1"));
+    assertThat(page).content().contains("org.example.journal");
+    assertThat(page.resolveSibling("jacoco.csv"))
+        .content()
+        .containsPattern("JournalStore.Truncation,\\d+,0,");
+  }
+
+  @Test
+  void coverage_without_classes_is_refused_before_the_search() throws IOException {
+    Needs.tool(SimulatorJvm::find);
+    Result model = run("explore", "--coverage");
+    Result typo =
+        run(
+            "explore",
+            "--target=" + JournalStore.describe(store, "none"),
+            "--coverage=org.exampel");
+
+    assertThat(model.err()).contains("target paxos has none").hasLineCount(1);
+    assertThat(typo.err()).contains("no class of org.exampel").hasLineCount(1);
+    assertThat(List.of(model.exitCode(), typo.exitCode())).containsOnly(ExitCode.BAD_ARGUMENTS);
+    assertThat(model.out() + typo.out()).isEmpty();
   }
 }

@@ -222,7 +222,8 @@ final class StaticsRewriter extends ClassVisitor {
 
     @Override
     public void visitLdcInsn(Object value) {
-      if (value instanceof ConstantDynamic) {
+      // The probes of JaCoCo are meant to outlive a process.
+      if (value instanceof ConstantDynamic constant && !constant.getName().equals("$jacocoData")) {
         linksForGood();
       }
       super.visitLdcInsn(value);

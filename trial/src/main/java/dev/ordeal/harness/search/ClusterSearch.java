@@ -223,6 +223,7 @@ public final class ClusterSearch {
                   @Override
                   public void ended(SeedPath path, RunOutcome outcome) {
                     outcome.run().ifPresent(counts::add);
+                    progress.ran(outcome.plan());
                     if (outcome.failure().isPresent()) {
                       list.count(path, triage.signature(outcome));
                     }

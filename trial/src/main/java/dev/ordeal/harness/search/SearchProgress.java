@@ -1,5 +1,6 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
@@ -28,4 +29,7 @@ public interface SearchProgress {
 
   /** Called whenever the page has been written. Calls never overlap. */
   default void saved(SearchPage page) {}
+
+  /** A trial has ended; may be called from any thread. */
+  default void ran(TrialPlan plan) {}
 }

@@ -64,7 +64,7 @@ interface NodeCommand {
       String assertions = JvmMachine.assertions(home).toString();
       host.start(
           new Program(
-              command.classPath(),
+              ProbedClasses.addTo(command.classPath()),
               command.mainClass(),
               command.arguments(),
               command.properties(),
