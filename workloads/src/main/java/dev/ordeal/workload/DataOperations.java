@@ -1,5 +1,7 @@
 package dev.ordeal.workload;
 
+import dev.ordeal.history.Event;
+import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import java.util.SplittableRandom;
 
@@ -9,9 +11,10 @@ import java.util.SplittableRandom;
  *
  * @param bytesMax 0 for plain numbers
  * @param written how many values were drawn for this key
- * @param isFilled whether the last change that was drawn is a write
+ * @param isFilled whether a write was drawn since the last acknowledged deletion
  */
-record DataOperations(boolean deletes, int bytesMax, long written, boolean isFilled, long seed)
+record DataOperations(
+    boolean deletes, boolean overwrites, int bytesMax, long written, boolean isFilled, long seed)
     implements Generator {
   @Override
   public Step next(Context context) {
@@ -24,9 +27,9 @@ record DataOperations(boolean deletes, int bytesMax, long written, boolean isFil
       return new Step.Emit(
           thread, new Operation("read", null, null), after(written, isFilled, random));
     }
-    if (deletes && random.nextInt(isFilled ? 2 : 16) == 0) {
+    if (deletes && ((isFilled && !overwrites) || random.nextInt(isFilled ? 2 : 16) == 0)) {
       return new Step.Emit(
-          thread, new Operation("delete", null, null), after(written, false, random));
+          thread, new Operation("delete", null, null), after(written, isFilled, random));
     }
     long number = written + 1;
     Object value = bytesMax == 0 ? (Object) number : SizedValue.draw(number, bytesMax, random);
@@ -34,6 +37,13 @@ record DataOperations(boolean deletes, int bytesMax, long written, boolean isFil
   }
 
   private DataOperations after(long count, boolean filled, SplittableRandom random) {
-    return new DataOperations(deletes, bytesMax, count, filled, random.nextLong());
+    return new DataOperations(deletes, overwrites, bytesMax, count, filled, random.nextLong());
+  }
+
+  @Override
+  public Generator update(Context context, Event event) {
+    return event.type() == EventType.OK && event.operation().f().equals("delete")
+        ? new DataOperations(deletes, overwrites, bytesMax, written, false, seed)
+        : this;
   }
 }

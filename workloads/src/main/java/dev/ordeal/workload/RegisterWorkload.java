@@ -55,6 +55,14 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
           false,
           "Whether keys are also deleted; then there is no cas");
 
+  /** Whether a key that has a value is written again before it is deleted. */
+  public static final Setting<Boolean> OVERWRITES =
+      new Setting<>(
+          "overwrites",
+          ValueType.flag(),
+          true,
+          "With deletes, whether a key is also written while it has a value");
+
   /** The length of the longest {@link SizedValue}; 0 for plain numbers. */
   public static final Setting<Integer> VALUE_BYTES =
       new Setting<>(
@@ -65,7 +73,8 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
 
   /** Ten keys of unique values, 500 operations each. */
   public RegisterWorkload() {
-    this(Settings.of(Keys.IN_USE, Keys.OPERATIONS, VALUES, STALE, DELETES, VALUE_BYTES));
+    this(
+        Settings.of(Keys.IN_USE, Keys.OPERATIONS, VALUES, STALE, DELETES, OVERWRITES, VALUE_BYTES));
   }
 
   @Override
@@ -184,7 +193,7 @@ public record RegisterWorkload(Settings settings) implements WorkloadPlan, Regis
               long own = new SplittableRandom(keySeed + key).nextLong();
               return hasCas
                   ? RegisterOperations.of(settings.get(VALUES), own)
-                  : new DataOperations(deletes, bytes, 0, false, own);
+                  : new DataOperations(deletes, settings.get(OVERWRITES), bytes, 0, false, own);
             },
             random.nextLong());
     Set<String> ofData = deletes ? Set.of("read", "write", "delete") : Set.of("read", "write");

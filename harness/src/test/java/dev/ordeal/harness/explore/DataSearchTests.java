@@ -68,8 +68,8 @@ class DataSearchTests {
       delimiter = '|',
       textBlock =
           """
-      deletion  | Lost deletion: a still had the deleted value 1 at n1
-      overwrite | Lost overwrite: b still had the overwritten value "" at n1
+      deletion  | Lost deletion: a was deleted, but had the old value 1 at n1
+      overwrite | Lost overwrite: b was overwritten, but had the old value "" at n1
       size      | 3:4000B, damaged from byte 1023
       none      | Linearizable
       """)

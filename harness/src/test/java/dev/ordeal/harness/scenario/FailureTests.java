@@ -57,4 +57,17 @@ class FailureTests {
     return Failure.of(List.of(new ObservedViolation(failed, 0, 0)), new Verdict.Valid(""))
         .orElseThrow();
   }
+
+  @Test
+  void only_a_lost_deletion_reproduces_one() {
+    Failure deletion = new Failure("nonlinearizable-read", "", "lost deletion");
+    Failure write = new Failure("nonlinearizable-read", "", "lost");
+    Failure stale = new Failure("nonlinearizable-read", "", "stale read");
+
+    assertThat(List.of(deletion, write, stale))
+        .filteredOn(deletion::isShownBy)
+        .containsExactly(deletion);
+    assertThat(write.isShownBy(deletion)).isFalse();
+    assertThat(stale.isShownBy(deletion)).isTrue();
+  }
 }

@@ -49,9 +49,11 @@ final class WorkloadDraw {
     int most = LargeValueTarget.valueBytes(target);
     int bytes = List.of(0, Math.min(most, PAGE_BYTES), most, most).get(random.nextInt(4));
     WorkloadPlan few = onFewKeys(space, random);
+    boolean deletes = target.functions().contains("delete");
     Settings drawn =
         few.settings()
-            .with(RegisterWorkload.DELETES, target.functions().contains("delete"))
+            .with(RegisterWorkload.DELETES, deletes)
+            .with(RegisterWorkload.OVERWRITES, !deletes || random.nextInt(3) > 0)
             .with(RegisterWorkload.VALUE_BYTES, bytes);
     return Optional.of(few.with(drawn)).filter(workload -> !settings(workload).isEmpty());
   }

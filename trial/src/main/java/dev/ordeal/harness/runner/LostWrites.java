@@ -122,7 +122,7 @@ public final class LostWrites {
     return Optional.of(
         Anomaly.of(
             isDeleted ? "lost deletion" : "lost overwrite",
-            "%s still had the %s value %s at %s after all faults had ended"
+            "%s was %s, but had the old value %s at %s after all faults had ended"
                 .formatted(
                     key,
                     isDeleted ? "deleted" : "overwritten",

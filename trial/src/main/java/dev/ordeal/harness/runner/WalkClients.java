@@ -75,8 +75,9 @@ final class WalkClients {
   private final boolean deletes;
 
   private final PossibleValues values = new PossibleValues();
+  private boolean hasBegun;
   private boolean isEnding;
-  private long lastWrites;
+  private long otherWrites;
 
   WalkClients(ClientThreads clients, Workload workload) {
     this.deletes =
@@ -96,9 +97,7 @@ final class WalkClients {
     return deletes ? WRITES_WITH_DELETIONS : 1;
   }
 
-  /**
-   * Notes that the last step is over. Writes that could hide a loss go to a key of their own now.
-   */
+  /** Notes that the last step is over. */
   void end() {
     isEnding = true;
   }
@@ -116,6 +115,7 @@ final class WalkClients {
   void beginStep(boolean faultPending) {
     lastServer = Optional.empty();
     isFaultPending = faultPending;
+    hasBegun = true;
   }
 
   boolean hasServed(String node) {
@@ -140,8 +140,10 @@ final class WalkClients {
       if (clients.freeThread(node).isEmpty()) {
         return false;
       }
-      if (deletes && isEnding) {
-        return change(new Operation("write", "last", ++lastWrites)).send(node, outcome);
+      if (deletes && (isEnding || !hasBegun)) {
+        // A write that no step names must neither cause a failure nor hide one.
+
+        return change(new Operation("write", "other", ++otherWrites)).send(node, outcome);
       }
       Optional<Step.Emit> drawn = clients.draw(node);
       for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isSkipped(drawn.get(), node); i++) {

@@ -47,6 +47,10 @@ final class WorkloadClients {
           "deletes=true needs the function delete, but clients of '%s' know only %s"
               .formatted(target.name(), words(target.functions())));
     }
+    if (!workload.settings().get(RegisterWorkload.OVERWRITES)
+        && !workload.settings().get(RegisterWorkload.DELETES)) {
+      return Optional.of("overwrites=false needs deletes=true");
+    }
     return workload.settings().get(RegisterWorkload.VALUE_BYTES) > 0 && !target.storesAnyValue()
         ? Optional.of(
             "value-bytes needs a store of texts, but '%s' stores only numbers"

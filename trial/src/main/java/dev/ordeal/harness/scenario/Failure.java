@@ -34,12 +34,13 @@ public record Failure(String kind, String words, String cause) {
   private static final String HISTORY = "wrong-history";
 
   private static final String LOST = "lost";
+  private static final String LOST_DELETION = "lost deletion";
 
   private static final Set<String> LOSSES =
       Set.of("lost write", "lost element", "lost elements", "lost message");
 
   /** Losses that keep their own name as their cause. */
-  private static final Set<String> LOST_CHANGES = Set.of("lost deletion", "lost overwrite");
+  private static final Set<String> LOST_CHANGES = Set.of(LOST_DELETION, "lost overwrite");
 
   /** Which of these a missing write shows as depends on the operations that happen to follow it. */
   private static final Set<String> MISSED_WRITES =
@@ -64,8 +65,8 @@ public record Failure(String kind, String words, String cause) {
    * lost write that later faults have mended, so a loss reproduces it, but not the other way round.
    */
   public boolean isShownBy(Failure other) {
-    if (missesWrite() && other.missesWrite()) {
-      return !isLoss() || other.isLoss();
+    if (missesWrite() && other.missesWrite() && !cause.equals(LOST_DELETION)) {
+      return !isLoss() || (other.isLoss() && !other.cause.equals(LOST_DELETION));
     }
     return kind.equals(other.kind) && (cause.isEmpty() || cause.equals(other.cause));
   }

@@ -75,7 +75,10 @@ final class SimplerData {
     WorkloadPlan workload = scenario.plan().workload();
     WorkloadPlan plain =
         workload.with(
-            workload.settings().with(Map.<String, Object>of(setting.name(), setting.standard())));
+            workload
+                .settings()
+                .with(Map.<String, Object>of(setting.name(), setting.standard()))
+                .with(RegisterWorkload.OVERWRITES, true));
     Stream<WalkStep> steps =
         setting.equals(RegisterWorkload.DELETES)
             ? scenario.steps().stream()
@@ -95,5 +98,24 @@ final class SimplerData {
       return Optional.of(new WalkStep.Change(step.nodes(), change.operation().withValue(number)));
     }
     return Optional.empty();
+  }
+
+  /** Replaces each fault of a disk by the kill that ends it, which may be all that matters. */
+  static List<WalkStep> withKills(List<WalkStep> steps) {
+    List<WalkStep> simpler = new ArrayList<>();
+    List<WalkStep> kills = new ArrayList<>();
+    for (WalkStep step : steps) {
+      if (step.action() instanceof WalkStep.Out out && out.way().isOfDisk()) {
+        kills.add(new WalkStep.Out(WalkStep.Way.KILL, out.nodes()));
+        continue;
+      }
+      if (step instanceof WalkStep.Back) {
+        simpler.addAll(kills);
+        kills.clear();
+      }
+      simpler.add(step);
+    }
+    simpler.addAll(kills);
+    return simpler;
   }
 }

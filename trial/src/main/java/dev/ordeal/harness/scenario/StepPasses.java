@@ -165,6 +165,7 @@ final class StepPasses {
   private void simplifyData() {
     if (!SimplerData.used(best()).isEmpty()) {
       fails(SimplerData.named(best().steps(), shrinker.best().outcome().run().orElseThrow()));
+      fails(SimplerData.withKills(best().steps()));
       SimplerData.used(best()).forEach(setting -> fails(SimplerData.without(best(), setting)));
     }
   }
