@@ -45,6 +45,7 @@ class DataOfTargetsTests {
         .toList();
   }
 
+  /** It waits before the kill, since NATS 2.9 notes a deletion on disk only later. */
   @ParameterizedTest
   @CsvSource({
     "zookeeper, 1",
@@ -72,6 +73,7 @@ class DataOfTargetsTests {
         delete n1: never
         write n1: empty ""
         write n1: long 1:100000B
+        wait 5s
         kill n1
         """
                 .formatted(target, nodes));

@@ -10,9 +10,11 @@ import dev.ordeal.workload.SizedValue;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Setting;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Simplifies what a walk writes, if it has deletions or values of many sizes. */
@@ -78,7 +80,9 @@ final class SimplerData {
             workload
                 .settings()
                 .with(Map.<String, Object>of(setting.name(), setting.standard()))
-                .with(RegisterWorkload.OVERWRITES, true));
+                .with(
+                    RegisterWorkload.OVERWRITES,
+                    overwrites(scenario) || setting.equals(RegisterWorkload.DELETES)));
     Stream<WalkStep> steps =
         setting.equals(RegisterWorkload.DELETES)
             ? scenario.steps().stream()
@@ -117,5 +121,30 @@ final class SimplerData {
     }
     simpler.addAll(kills);
     return simpler;
+  }
+
+  private static boolean overwrites(Scenario scenario) {
+    return !(scenario.plan().workload() instanceof RegisterWorkload workload)
+        || workload.settings().get(RegisterWorkload.OVERWRITES);
+  }
+
+  /**
+   * Drops the writes that a dropped deletion has turned into overwrites, if the workload has none.
+   */
+  static Scenario withinWorkload(Scenario scenario) {
+    if (overwrites(scenario)) {
+      return scenario;
+    }
+    Set<String> filled = new HashSet<>();
+    List<WalkStep> steps = new ArrayList<>();
+    for (WalkStep step : scenario.steps()) {
+      if (!(step instanceof WalkStep.Change change)
+          || (change.operation().value() == null
+              ? filled.remove(change.operation().key())
+              : filled.add(change.operation().key()))) {
+        steps.add(step);
+      }
+    }
+    return scenario.withSteps(steps);
   }
 }

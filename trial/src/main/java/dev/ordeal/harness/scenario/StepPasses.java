@@ -263,7 +263,8 @@ final class StepPasses {
     return fails(List.of(candidate), variants);
   }
 
-  private boolean fails(List<Scenario> candidates, int tries) {
+  private boolean fails(List<Scenario> proposed, int tries) {
+    List<Scenario> candidates = proposed.stream().map(SimplerData::withinWorkload).toList();
     Scenario candidate = candidates.get(0);
     if (candidate.equals(best()) || candidate.steps().isEmpty()) {
       return false;
