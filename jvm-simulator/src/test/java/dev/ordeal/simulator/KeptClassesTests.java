@@ -130,8 +130,20 @@ class KeptClassesTests {
   }
 
   @Test
-  void a_program_that_generates_a_class_differently_gets_new_ones() throws Exception {
+  void a_class_that_is_generated_differently_each_time_leaves_the_others_kept() throws Exception {
     List<List<String>> parts = run("Generates", "varying");
+
+    assertThat(parts.get(0)).isEqualTo(parts.get(1)).isEqualTo(parts.get(2));
+    assertThat(parts.get(2))
+        .filteredOn(line -> line.matches(".* count\\d1"))
+        .map(line -> line.replaceFirst(".* ", ""))
+        .doesNotHaveDuplicates()
+        .hasSize(STARTS);
+  }
+
+  @Test
+  void a_program_that_links_to_a_class_that_varies_gets_new_ones() throws Exception {
+    List<List<String>> parts = run("Generates", "linked");
 
     assertThat(parts.get(0).get(0)).endsWith("Generates$Elsewhere differently each time");
     assertThat(parts.get(0)).endsWith(parts.get(1).toArray(String[]::new));

@@ -161,6 +161,7 @@ public final class Agent {
           return rewritten;
         }
         if (loader != program) {
+          kept.generated().refuseLinksToRenamed(original);
           return orGiveUp(
               kept,
               name,

@@ -73,20 +73,19 @@ public final class KeptHooks {
   /** Returns a class that a loader has; null if only earlier processes have generated it. */
   public static Class<?> loaded(Class<?> type) {
     KeptClasses kept = type == null ? null : Keeping.of(type.getClassLoader());
-    return kept != null && kept.generated().isOfEarlierProcess(type) ? null : type;
+    return kept == null ? type : kept.generated().inPlaceOf(type);
   }
 
   /** The same for {@link Class#forName}, which throws instead. */
   public static Class<?> named(Class<?> type) throws ClassNotFoundException {
-    if (loaded(type) == null) {
+    Class<?> present = loaded(type);
+    if (present == null) {
       throw new ClassNotFoundException(type.getName());
     }
-    return type;
+    return present;
   }
 
-  /**
-   * Returns the class that an earlier process has generated in the same way; null if there is none.
-   */
+  /** Returns the class for a name that an earlier process has generated; null if there is none. */
   public static Class<?> defineAgain(
       ClassLoader loader, String name, byte[] data, int from, int length) {
     KeptClasses kept = name == null ? null : Keeping.of(loader);
@@ -105,7 +104,14 @@ public final class KeptHooks {
       ProtectionDomain domain,
       boolean initialise,
       int flags) {
-    return (flags & HIDDEN_CLASS) == 0 ? defineAgain(loader, name, file, 0, file.length) : null;
+    if ((flags & HIDDEN_CLASS) == 0) {
+      return defineAgain(loader, name, file, 0, file.length);
+    }
+    KeptClasses kept = Keeping.of(loader);
+    if (kept != null) {
+      kept.generated().refuseLinksToRenamed(file);
+    }
+    return null;
   }
 
   /** Called with each proxy class that was just defined. */

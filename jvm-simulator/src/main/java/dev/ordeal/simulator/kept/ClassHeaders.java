@@ -87,10 +87,20 @@ public final class ClassHeaders {
    * killed threads that hold it or wait for it.
    */
   static void renew(Class<?> type, int process) {
+    renewLike(type, type, process);
+  }
+
+  /**
+   * The same for a class that stands for another one. A class that a lookup has defined keeps the
+   * common hash code, which the JVM gave it at once.
+   */
+  static void renewLike(Class<?> type, Class<?> other, int process) {
+    long bits =
+        other.hashCode() == COMMON_HASH ? (long) COMMON_HASH << SHIFT : hashBits(type, process);
     long header;
     do {
       header = header(type);
-    } while (!replace(type, header, NEW | hashBits(type, process)));
+    } while (!replace(type, header, NEW | bits));
   }
 
   private static long hashBits(Class<?> type, int process) {

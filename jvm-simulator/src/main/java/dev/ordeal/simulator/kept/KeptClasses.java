@@ -110,12 +110,12 @@ public final class KeptClasses {
     }
   }
 
-  private static String nameInFiles(Class<?> type) {
-    return type.getName().replace('.', '/');
+  private String nameInFiles(Class<?> type) {
+    return generated.realName(type).replace('.', '/');
   }
 
   synchronized ClassState state(Class<?> type) {
-    ClassState state = states.get(type.getName());
+    ClassState state = states.get(generated.realName(type));
     if (state == null) {
       ClassShape shape = generated.shapes().find(nameInFiles(type)).orElseThrow();
       List<ClassState> before = new ArrayList<>();
@@ -123,7 +123,7 @@ public final class KeptClasses {
         before.add(state(each.name().replace('/', '.')));
       }
       state = new ClassState(type, shape, before);
-      states.put(type.getName(), state);
+      states.put(generated.realName(type), state);
     }
     return state;
   }

@@ -29,10 +29,11 @@ public final class Generates {
   }
 
   /** Is defined from its file. */
-  public static final class Generated extends Parent implements Named {
+  public static class Generated extends Parent implements Named {
     static {
       say("generated");
       say(NAME);
+      say(new Throwable().getStackTrace()[0].getClassName());
     }
 
     @Override
@@ -57,12 +58,16 @@ public final class Generates {
           case "hidden" -> MethodHandles.lookup().defineHiddenClass(file, true).lookupClass();
           case "beside" -> beside(file, "count ");
           case "varying" -> beside(file, "count" + System.nanoTime() / 1_000_000_000);
+          case "linked" -> linked(beside(file, "count" + System.nanoTime() / 1_000_000_000), file);
           default ->
               new ClassLoader(Generates.class.getClassLoader()) {
                 private final Class<?> defined = defineClass(null, file, 0, file.length);
               }.defined;
         };
     System.out.println(type.getConstructor().newInstance());
+    if (!type.isHidden()) {
+      say(type.getName() + " " + type.hashCode());
+    }
   }
 
   /** Defines it under a name that the class path lacks, and with another word of six letters. */
@@ -82,5 +87,18 @@ public final class Generates {
         new String(file, ISO_8859_1).replace("$Generated", "$Elsewhere").replace("count ", word);
     MethodHandles.lookup().defineClass(text.getBytes(ISO_8859_1));
     return Class.forName(name);
+  }
+
+  /** Defines a subclass of a generated class. */
+  private static Class<?> linked(Class<?> parent, byte[] file) throws IllegalAccessException {
+    String text =
+        new String(file, ISO_8859_1)
+            .replace("$Generated", "$Inheritor")
+            .replace(constant(Parent.class), constant(parent));
+    return MethodHandles.lookup().defineClass(text.getBytes(ISO_8859_1));
+  }
+
+  private static String constant(Class<?> type) {
+    return (char) type.getName().length() + type.getName().replace('.', '/');
   }
 }
