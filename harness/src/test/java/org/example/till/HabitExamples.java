@@ -8,6 +8,7 @@ import dev.ordeal.harness.world.World;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,5 +49,12 @@ public class HabitExamples {
   @SimulationTest(seeds = 1)
   void sees_the_jackson_of_its_project(World world) {
     assertEquals(9, new com.fasterxml.jackson.databind.ObjectMapper().version().getMinorVersion());
+  }
+
+  @ParameterizedTest(name = "{0} of a final class")
+  @ValueSource(strings = {"mock", "mockStatic"})
+  @SimulationTest(seeds = 1)
+  void mocks_what_needs_an_agent(String way, World world) throws Exception {
+    Class.forName("org.mockito.Mockito").getMethod(way, Class.class).invoke(null, UUID.class);
   }
 }

@@ -59,7 +59,10 @@ class OrdinaryProjectTests {
             "mocks(World) SUCCESSFUL",
             "sees_the_jackson_of_its_project(World) SUCCESSFUL")
         .containsPattern("nodes 2 FAILED .*but was: <2>\n\tat .*takes_arguments.*\nSeed 1")
-        .containsOnlyOnce("FAILED")
+        .containsPattern("mock of a final class FAILED .*Mockito cannot mock final")
+        .containsPattern("mockStatic of a final class FAILED .*Mockito cannot mock final")
+        .satisfies(
+            output -> assertThat(output.lines().filter(line -> line.contains("FAILED"))).hasSize(3))
         .doesNotContain("not repeatable");
     // JaCoCo lists only classes that ran, and this one runs only as a simulated node.
     assertThat(directory.resolve("lines.exec"))

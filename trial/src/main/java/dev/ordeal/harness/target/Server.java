@@ -116,15 +116,26 @@ public final class Server implements SearchableTarget {
   }
 
   /**
-   * Returns the class path of the tests without Ordeal's trial jar, which would reconfigure the
-   * program's logging.
+   * Returns the class path of the tests without Ordeal's jars trial and harness, which would
+   * reconfigure the program's logging.
    */
   public static ClassPath projectClassPath() {
-    Path own = ClassPath.of().withClassesOf(Server.class).files().get(0);
+    List<Path> own = ownJars().files();
     return ClassPath.of(
         ClassPath.ofThisProgram().files().stream()
-            .filter(entry -> Files.exists(entry) && !isSame(entry, own))
+            .filter(
+                entry -> Files.exists(entry) && own.stream().noneMatch(each -> isSame(entry, each)))
             .toArray(Path[]::new));
+  }
+
+  private static ClassPath ownJars() {
+    ClassPath trial = ClassPath.of().withClassesOf(Server.class);
+    try {
+      return trial.withClassesOf(
+          Class.forName("dev.ordeal.harness.cli.Ordeal", false, Server.class.getClassLoader()));
+    } catch (ClassNotFoundException e) {
+      return trial;
+    }
   }
 
   private static boolean isSame(Path one, Path other) {

@@ -23,9 +23,10 @@ public final class FreshTarget {
   /** A built-in target can be a role of another one. */
   private static final String OF_SYSTEMS = ORDEAL + "target.";
 
-  /** Extensions of JUnit must see the copy of JUnit that the test has. */
-  private static final List<String> OF_JUNIT =
-      List.of(ORDEAL + "harness.junit.", ORDEAL + "testing.");
+  /** Extensions of JUnit and Logback must see the copy of these that the test has. */
+  private static final List<String> EXTENSIONS =
+      List.of(
+          ORDEAL + "harness.junit.", ORDEAL + "testing.", ORDEAL + "harness.runner.QuietLogging");
 
   /** Logging stays outside, so that clients log where the harness does. */
   private static final List<String> LOGGING = List.of("org.slf4j.", "ch.qos.logback.");
@@ -101,7 +102,7 @@ public final class FreshTarget {
         FreshTarget.class.getClassLoader(),
         name ->
             name.startsWith(ORDEAL)
-                && OF_JUNIT.stream().noneMatch(name::startsWith)
+                && EXTENSIONS.stream().noneMatch(name::startsWith)
                 && !name.startsWith(OF_SYSTEMS));
   }
 

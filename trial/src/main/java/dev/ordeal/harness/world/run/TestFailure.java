@@ -1,6 +1,7 @@
 package dev.ordeal.harness.world.run;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +12,10 @@ import java.util.stream.Stream;
  */
 record TestFailure(String kind, String message, List<String> stack) {
   private static final int CAUSES_MAX = 5;
+
+  /** Mockito's own advice is to use its agent, which {@link TestClassPath} has turned off. */
+  private static final Pattern BEYOND_MOCKITO =
+      Pattern.compile("(?s)org\\.mockito\\.exceptions\\..*(\\bfinal\\b|The used MockMaker)");
 
   /** Frames that say nothing about the test. */
   private static final List<String> HIDDEN =
@@ -45,6 +50,11 @@ record TestFailure(String kind, String message, List<String> stack) {
     Stream.iterate(thrown.getCause(), cause -> cause != null, Throwable::getCause)
         .limit(CAUSES_MAX)
         .forEach(cause -> message.append("\nCaused by: ").append(cause));
+    if (BEYOND_MOCKITO.matcher(message).find()) {
+      message.insert(
+          0,
+          "In a simulation test, Mockito cannot mock final classes or methods, static methods or constructors. Mock an interface, or use the real class.\n");
+    }
     return new TestFailure(
         thrown.getClass().getName() + line,
         message.toString(),
