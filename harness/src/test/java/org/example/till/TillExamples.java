@@ -9,9 +9,12 @@ import dev.ordeal.harness.junit.SimulationTest;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
+import org.slf4j.LoggerFactory;
 
 /** Simulation tests as users write them. Some must fail, so another test runs them. */
 public class TillExamples {
@@ -96,6 +100,30 @@ public class TillExamples {
     ledger.powerOff();
     world.heal();
     assertEquals("", Lines.ask(ledger.address(), "list"));
+  }
+
+  @SimulationTest(seeds = 1)
+  void logs(World world) throws Exception {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    LoggerFactory.getLogger("till").info("counting");
+    assertTrue(printed.toString(StandardCharsets.UTF_8).contains("counting"));
+  }
+
+  private static final class Refused extends RuntimeException {}
+
+  @SimulationTest(seeds = 1)
+  void retries_without_a_pause(World world) {
+    long end = System.currentTimeMillis() + 10_000;
+    int tries = 0;
+    while (System.currentTimeMillis() < end) {
+      assertThrows(
+          Refused.class,
+          () -> {
+            throw new Refused();
+          });
+      assertTrue(++tries < 30_000, "too many tries");
+    }
   }
 
   @SimulationTest(seeds = 3)

@@ -214,6 +214,11 @@ public final class Simulation implements AutoCloseable {
     loop.takeShortcuts();
   }
 
+  /** Counts exceptions as work, so that a thread which retries without a pause soon must rest. */
+  public void countExceptions() {
+    loop.countExceptions();
+  }
+
   /** Returns whether the simulation has stopped since its budget of steps is used up. */
   public boolean isOverBudget() {
     return loop.budget().isSpent();

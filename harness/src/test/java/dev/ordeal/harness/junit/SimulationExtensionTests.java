@@ -130,6 +130,16 @@ class SimulationExtensionTests {
   }
 
   @Test
+  void the_logging_of_the_command_line_does_not_reach_a_test() {
+    assertThat(said.get("logs")).startsWith("SUCCESSFUL");
+  }
+
+  @Test
+  void a_thread_that_retries_without_a_pause_needs_few_tries_for_a_long_time() {
+    assertThat(said.get("retries_without_a_pause")).startsWith("SUCCESSFUL");
+  }
+
+  @Test
   void what_tested_nothing_fails() {
     assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault landed in 3 seeds");
 

@@ -43,6 +43,9 @@ public final class ClassHooks {
   public static void identify(Object fresh) {
     ClassHeaders.identify(fresh, Identities.next());
     Preemption.create();
+    if (fresh instanceof Throwable) {
+      Preemption.createException();
+    }
   }
 
   /** {@link System#identityHashCode}, which is from the seed for the JDK's data too. */

@@ -17,6 +17,9 @@ public final class Preemption {
   /** A new object counts as so many, since it shows that a loop does much in each turn. */
   private static final int TICKS_PER_OBJECT = 10;
 
+  /** An exception counts as so many, since its stack trace takes about 10 µs. */
+  private static final int TICKS_PER_EXCEPTION = 2_000;
+
   /** After so many backward jumps a thread that cannot be interrupted works without end. */
   private static final long MOST_ALONE = 1_000_000_000;
 
@@ -69,6 +72,14 @@ public final class Preemption {
   /** Counts an object that the running thread has created. */
   public static void create() {
     count(TICKS_PER_OBJECT, TICKS_PER_OBJECT);
+  }
+
+  /** Counts an exception that the running thread has created, if the simulation does so. */
+  public static void createException() {
+    ThreadLoop loop = CurrentLoop.get();
+    if (loop != null && loop.countsExceptions()) {
+      count(TICKS_PER_EXCEPTION, TICKS_PER_BUSY_CALL);
+    }
   }
 
   /** Counts a task of a pool. One that submits itself again is a loop without a backward jump. */

@@ -97,6 +97,7 @@ public final class ThreadLoop {
   private long now;
   private long beforeVisit;
   private boolean shortcuts;
+  private boolean countsExceptions;
 
   /** Whether the running thread was ready again when its step ended. */
   private boolean yielded;
@@ -140,6 +141,15 @@ public final class ThreadLoop {
   /** Allows what saves processor time but changes the trace, such as {@link Polling}. */
   public void takeShortcuts() {
     shortcuts = true;
+  }
+
+  /** Counts exceptions as work, which changes the trace of a busy thread. */
+  public void countExceptions() {
+    countsExceptions = true;
+  }
+
+  boolean countsExceptions() {
+    return countsExceptions;
   }
 
   /** Returns whether {@link #takeShortcuts} was called. */

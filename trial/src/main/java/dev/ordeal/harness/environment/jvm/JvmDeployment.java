@@ -78,6 +78,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     try {
       this.loop = new SimulationLoop(simulation);
       boolean isTest = target instanceof StartsItsNodes;
+      if (isTest) {
+        simulation.countExceptions();
+      }
       List<String> nodes = isTest ? List.of() : plan.nodes();
       // A full disk must know the holes of its files.
       this.tracksFiles =

@@ -6,7 +6,7 @@ import java.util.List;
  * What a run of a search draws while the test runs. A scenario has the result in its place.
  *
  * @param run how many runs the search has had before this one
- * @param calm the moments of the run without faults, in words
+ * @param calm the moments of the run without faults, or of the run that is mutated, in words
  * @param troubled more such moments, which only runs with faults have had
  * @param inherited the faults of an earlier run; each is injected if the test allows it
  * @param untilMillis the real time at which the run is abandoned
@@ -29,6 +29,18 @@ record TestDraw(
 
   static TestDraw inheriting(List<String> faults) {
     return new TestDraw(Kind.NOTHING, 0, 0, List.of(), List.of(), faults, Long.MAX_VALUE);
+  }
+
+  /**
+   * Adds a fault at a moment of the earlier run itself; at any other, it would only repeat that
+   * run.
+   */
+  static TestDraw oneMore(long seed, List<String> moments, List<String> faults) {
+    List<String> later =
+        moments.stream()
+            .filter(each -> !Sends.isOfFirstStart(TestFault.READER.trigger(each)))
+            .toList();
+    return new TestDraw(Kind.ONE_MORE_FAULT, seed, 0, later, List.of(), faults, Long.MAX_VALUE);
   }
 
   TestDraw until(long millis) {

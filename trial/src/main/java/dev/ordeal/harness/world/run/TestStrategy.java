@@ -37,13 +37,16 @@ final class TestStrategy implements Strategy {
   /** The kinds of moments get their bits above those of the logs. */
   private static final int KINDS = 1 << 16;
 
+  /** A run that passed, and the moments at which one more fault can land in it. */
+  private record Parent(TestRecipe recipe, List<String> moments) {}
+
   private final TestSearch.Request request;
   private final TestTarget test;
   private final TestFolder folder;
   private final Corpus corpus;
   private final Tally tally = new Tally();
   private final Map<SeedPath, TestTarget> chosen = new HashMap<>();
-  private final Map<SeedPath, TestRecipe> parents = new HashMap<>();
+  private final Map<SeedPath, Parent> parents = new HashMap<>();
 
   /** The assumptions that did not hold, one for each run that they ended. */
   private final List<TestSkipped> skipped = new ArrayList<>();
@@ -77,7 +80,7 @@ final class TestStrategy implements Strategy {
       return choose(SeedPath.of(request.firstSeed()), test);
     }
     SeedPath path = run % 2 == 1 ? SeedPath.of(request.firstSeed() + run) : corpus.next();
-    while (!path.changes().isEmpty() && parent(path).faults().isEmpty()) {
+    while (!path.changes().isEmpty() && parent(path).recipe().faults().isEmpty()) {
       path = corpus.next();
     }
     return choose(path, path.changes().isEmpty() ? fresh(path.seed(), run) : mutation(path, run));
@@ -102,15 +105,15 @@ final class TestStrategy implements Strategy {
   /** Keeps seed and settings, so the run is its parent's until a fault is added or replaced. */
   private TestTarget mutation(SeedPath path, int run) {
     SplittableRandom random = new SplittableRandom(path.toString().hashCode());
-    List<String> faults = new ArrayList<>(parent(path).faults());
+    List<String> faults = new ArrayList<>(parent(path).recipe().faults());
     if (faults.size() > 1 && random.nextBoolean()) {
       faults.remove(random.nextInt(faults.size()));
     }
-    return test.varying(parent(path).varied())
-        .drawing(draw(TestDraw.Kind.ONE_MORE_FAULT, random.nextLong(), run, faults));
+    return test.varying(parent(path).recipe().varied())
+        .drawing(TestDraw.oneMore(random.nextLong(), parent(path).moments(), faults));
   }
 
-  private TestRecipe parent(SeedPath path) {
+  private Parent parent(SeedPath path) {
     return parents.get(
         new SeedPath(path.seed(), path.changes().subList(0, path.changes().size() - 1)));
   }
@@ -178,7 +181,7 @@ final class TestStrategy implements Strategy {
     }
     if (run.verdict().status() == Verdict.Status.VALID) {
       tally.add(path, run);
-      parents.put(path, done);
+      parents.put(path, new Parent(done, run.course().eventKinds()));
       BitSet reached = (BitSet) run.footprint().clone();
       run.course()
           .eventKinds()
