@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
 import dev.ordeal.target.etcd.Etcd;
+import dev.ordeal.target.mariadb.MariaDb;
 import dev.ordeal.target.nats.Nats;
 import dev.ordeal.target.postgres.Postgres;
 import dev.ordeal.target.redis.Redis;
@@ -26,7 +27,9 @@ import java.util.List;
 /** Correct clients of the machine's own servers. {@link ApplicationsTests} searches them. */
 class Dependencies {
   private static List<String> sql(Service db, String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(db.url() + "&socketTimeout=10");
+    int tenSeconds = db.url().contains("mariadb") ? 10_000 : 10;
+    try (Connection connection =
+            DriverManager.getConnection(db.url() + "&socketTimeout=" + tenSeconds);
         Statement statement = connection.createStatement()) {
       List<String> column = new ArrayList<>();
       if (statement.execute(sql)) {
@@ -40,7 +43,18 @@ class Dependencies {
 
   void postgres(World world) throws SQLException {
     world.start("first", Server.command("sleep", "1d"));
-    Service db = world.start("db", Postgres.server());
+    keepsCommits(world, world.start("db", Postgres.server()));
+  }
+
+  void mariadb(World world) throws SQLException {
+    Service db = world.start("db", MariaDb.server("--max-connections=17"));
+    sql(db, "create user shop");
+    sql(db, "create function most() returns int return @@max_connections");
+    assertThat(sql(db, "select most()")).containsExactly("17");
+    keepsCommits(world, db);
+  }
+
+  private static void keepsCommits(World world, Service db) throws SQLException {
     sql(db, "create table notes (id text)");
     world.faults(db);
     List<String> accepted = new ArrayList<>();

@@ -22,6 +22,10 @@ final class AttributeCalls {
   private static final int TIME_STAMPS = 3;
   private static final int SECTOR_BYTES = 512;
   private static final long DEVICE = 1;
+
+  /** InnoDB does not force a log that is on the device of {@code /dev/shm}. */
+  private static final long MEMORY_DEVICE = 2;
+
   private static final long EXT4_MAGIC = 0xef53;
   private static final long BLOCKS = 1 << 28;
   private static final long INODES = 1 << 20;
@@ -112,7 +116,8 @@ final class AttributeCalls {
 
   private static long stat(Call call, Inode file, long address) {
     byte[] bytes = new byte[STAT_BYTES];
-    ByteBuffer stat = Struct.wrap(bytes).putLong(DEVICE).putLong(file.number).putLong(file.links);
+    long device = file.name.area() == RealPath.Area.MEMORY ? MEMORY_DEVICE : DEVICE;
+    ByteBuffer stat = Struct.wrap(bytes).putLong(device).putLong(file.number).putLong(file.links);
     stat.putInt(file.mode).putInt(Kernel.USER).putInt(Kernel.USER).putInt(0).putLong(0);
     stat.putLong(file.size)
         .putLong(Inode.BLOCK_BYTES)
