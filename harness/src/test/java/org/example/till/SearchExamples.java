@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.FutureTask;
 
 /** Simulation tests that need one ability of the search each. Another test runs them. */
@@ -186,5 +187,32 @@ public class SearchExamples {
     while (Lines.ask(ledger.address(), "list").isEmpty()) {
       Thread.sleep(1);
     }
+  }
+
+  /** Spins from its second start on. */
+  public static final class Spinning {
+    private static volatile boolean spins;
+
+    private Spinning() {}
+
+    public static void main(String[] ledger) throws Exception {
+      spins = Lines.ask(ledger[0], "add started").contains(" ");
+      while (spins) {
+        Objects.requireNonNull(ledger);
+      }
+      Thread.sleep(Long.MAX_VALUE);
+    }
+  }
+
+  @SimulationTest(budget = "1h")
+  void spins_after_a_restart(World world) throws Exception {
+    Service ledger = world.start("ledger", LEDGER);
+    world.faults("kill", world.start("app", program(Spinning.class, ledger.address())));
+    long begun = System.currentTimeMillis();
+    Thread.sleep(1000);
+    world.heal();
+    long outage = System.currentTimeMillis() - begun;
+    Thread.sleep(70_000);
+    assertTrue(outage < 2_000 || outage > 60_000, "short outage");
   }
 }

@@ -65,6 +65,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private boolean settled;
   private boolean closed;
 
+  private boolean spinsFail = true;
+
   private JvmDeployment(
       Target target, ClusterPlan plan, ProgramWorld world, WorkDirectory directory)
       throws EnvironmentException, IOException {
@@ -375,6 +377,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return machines.get(node).lastException();
   }
 
+  void excuseSpins() {
+    spinsFail = false;
+  }
+
   @Override
   public List<ObservedViolation> violations() {
     Stream<ObservedViolation> asserted =
@@ -382,6 +388,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
             .limit(1)
             .map(violation -> new ObservedViolation(violation, loop.now(), 0));
     return Stream.concat(ProgramDefects.of(simulation, machines.keySet()).stream(), asserted)
+        .filter(each -> spinsFail || !ProgramDefects.isSpin(each))
         .toList();
   }
 

@@ -26,11 +26,15 @@ final class ProgramDefects {
         .toList();
   }
 
+  static boolean isSpin(ObservedViolation observed) {
+    return observed.violation().invariant().equals(TestBed.SPIN);
+  }
+
   private static Violation violation(ProgramDefect defect) {
     String observed = defect.sentence();
     return switch (defect.kind()) {
       case DEADLOCK -> new Violation("deadlock", "No threads wait for each other.", observed);
-      case SPIN -> new Violation("spin", "No thread spins without end.", observed);
+      case SPIN -> new Violation(TestBed.SPIN, "No thread spins without end.", observed);
       case CRASH -> new Violation("crash", "No process panics or gets a fatal signal.", observed);
       case ASSERT -> new Violation("assert", "No assert of the program fails.", observed);
     };

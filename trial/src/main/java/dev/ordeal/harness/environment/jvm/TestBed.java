@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -19,6 +20,9 @@ public final class TestBed {
 
   /** The name of the host on which the test itself runs. */
   public static final String HOST = "test";
+
+  /** The kind of failure of a run in which a thread spins. */
+  public static final String SPIN = "spin";
 
   private final JvmDeployment deployment;
   private final StartedRoles roles;
@@ -89,6 +93,17 @@ public final class TestBed {
     if (role.target().settings().declared().contains(InstalledTarget.FOLDER)) {
       role.nodeNames().forEach(node -> deployment.machine(node).syncDisk());
     }
+  }
+
+  /** Describes the first thread that has spun, which is no failure of its own from now on. */
+  public Optional<String> excuseSpin() {
+    Optional<String> spin =
+        deployment.violations().stream()
+            .filter(ProgramDefects::isSpin)
+            .map(each -> each.violation().observed())
+            .findFirst();
+    deployment.excuseSpins();
+    return spin;
   }
 
   /** Returns the nodes whose process has ended by itself with an error. */

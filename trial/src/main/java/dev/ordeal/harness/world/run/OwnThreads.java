@@ -13,6 +13,10 @@ record OwnThreads(TestMethod test, TestBed bed) {
       Pattern.compile("(?m)^ +at (?:[^(\\n]*/)?([^/\\n]+\\(.*\\))$");
   private static final Pattern AWAITED = Pattern.compile("(?m)^ +waits for (.*) in ");
 
+  /** A proxy has the package of the application, no line, and a name that differs between runs. */
+  private static final Pattern GENERATED =
+      Pattern.compile("\\$.*\\((<generated>|Unknown Source)\\)");
+
   /** A thread with its frames, the innermost first. */
   private record Dumped(String name, Optional<String> awaited, List<String> frames) {
     static Dumped of(String text) {
@@ -33,6 +37,7 @@ record OwnThreads(TestMethod test, TestBed bed) {
   private Optional<String> ownLine(Dumped thread) {
     String own = test.organisation();
     return thread.frames.stream()
+        .filter(GENERATED.asPredicate().negate())
         .filter(
             frame ->
                 own.isEmpty()
@@ -89,6 +94,7 @@ record OwnThreads(TestMethod test, TestBed bed) {
             .frames
             .get(Math.max(0, thread.frames.indexOf(line.get()) - 1))
             .replaceFirst("\\(.*", "")
+            .replaceFirst("^.*\\$Proxy\\d+\\.", "")
             .replaceFirst("^dev\\.ordeal\\..*\\.", "");
     return Optional.of(awaited.orElse("is in " + call) + " at " + line.get());
   }

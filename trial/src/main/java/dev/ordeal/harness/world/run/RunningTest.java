@@ -240,7 +240,12 @@ final class RunningTest {
           hosts.stream()
               .flatMap(node -> threads.waits(node, hosts.subList(0, hosts.indexOf(node))).stream())
               .toList();
-      stage.record(new Operation(TestOutcome.THREADS, null, null), Completion.ok(waits));
+      // Shrinking must keep the test's own failure, and not just a spin beside it.
+      Stream<String> spin =
+          bed.excuseSpin().map(words -> words.replaceFirst("^Thread", "thread")).stream();
+      stage.record(
+          new Operation(TestOutcome.THREADS, null, null),
+          Completion.ok(Stream.concat(spin, waits.stream()).toList()));
     }
     List<String> value =
         Stream.concat(Stream.of(failure.kind()), failure.stack().stream()).toList();

@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.Explorer;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +106,7 @@ public final class TestSearch {
       Optional<TestRecipe> saved = folder.saved();
       TestStrategy strategy = new TestStrategy(request, test, folder, saved);
       try {
-        return search(strategy, saved.isPresent() ? 2 : 1, threads, progress);
+        return search(strategy, saved.isPresent(), threads, progress);
       } catch (TrialException e) {
         return notSimulated(
             e,
@@ -122,20 +124,37 @@ public final class TestSearch {
     }
   }
 
-  private Outcome search(TestStrategy strategy, int alone, int threads, Consumer<String> progress)
+  private Outcome search(
+      TestStrategy strategy, boolean hasSaved, int threads, Consumer<String> progress)
       throws TrialException, InterruptedException, IOException {
-    ExplorationProgress done = explore(strategy, alone, 1, progress);
+    ExplorationProgress done = explore(strategy, 1, 1, progress);
+    if (hasSaved && done.findings().isEmpty()) {
+      done = explore(strategy, 1, 1, progress);
+    }
     String which = strategy.runs() == 0 ? "saved in " + folder.failure() : "run 1 of the search";
     if (done.findings().isEmpty() && request.seeds() > 1) {
       done = explore(strategy, request.seeds() - 1, threads, progress);
-      which =
-          "run %s of the search"
-              .formatted(
-                  1 + done.findings().stream().mapToLong(Finding::afterSeeds).min().orElse(0));
+      which = "run %s of the search".formatted(1 + worst(done).map(Finding::afterSeeds).orElse(0L));
     }
     return done.findings().isEmpty()
         ? strategy.outcome(done.newClassesSince())
-        : shrunk(done.findings().get(0), which);
+        : shrunk(worst(done).orElseThrow(), which);
+  }
+
+  /** Returns the first failure, but a spin only if there is no other. */
+  private static Optional<Finding> worst(ExplorationProgress done) {
+    return done.findings().stream().min(Comparator.comparing(TestSearch::isSpin));
+  }
+
+  private static boolean isSpin(Finding finding) {
+    return finding.failure().kind().equals(TestBed.SPIN);
+  }
+
+  /** After a spin, the first half of the budget is still used to find out what harm it does. */
+  private boolean hasFailed(ExplorationProgress done) {
+    return worst(done)
+        .filter(each -> !isSpin(each) || done.nanos() > request.budget().toNanos() / 2)
+        .isPresent();
   }
 
   private ExplorationProgress explore(
@@ -159,10 +178,11 @@ public final class TestSearch {
         };
     return new Explorer(
             strategy,
-            new Explorer.Bounds(request.firstSeed(), runs, Durations.LONGEST, 1, threads),
+            new Explorer.Bounds(request.firstSeed(), runs, Durations.LONGEST, runs, threads),
             simulator)
         .telling(storing)
         .until(any -> strategy.isEnough())
+        .until(this::hasFailed)
         .run(
             any -> {
               long seconds = Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds();
