@@ -83,7 +83,7 @@ final class TestStrategy implements Strategy {
     while (!path.changes().isEmpty() && parent(path).recipe().faults().isEmpty()) {
       path = corpus.next();
     }
-    return choose(path, path.changes().isEmpty() ? fresh(path.seed(), run) : mutation(path, run));
+    return choose(path, path.changes().isEmpty() ? fresh(path.seed(), run) : mutation(path));
   }
 
   private SeedPath choose(SeedPath path, TestTarget target) {
@@ -103,7 +103,7 @@ final class TestStrategy implements Strategy {
   }
 
   /** Keeps seed and settings, so the run is its parent's until a fault is added or replaced. */
-  private TestTarget mutation(SeedPath path, int run) {
+  private TestTarget mutation(SeedPath path) {
     SplittableRandom random = new SplittableRandom(path.toString().hashCode());
     List<String> faults = new ArrayList<>(parent(path).recipe().faults());
     if (faults.size() > 1 && random.nextBoolean()) {
