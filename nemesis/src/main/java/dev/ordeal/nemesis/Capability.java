@@ -59,7 +59,9 @@ public enum Capability {
    */
   HEAL_CORE,
   /** Break the connections of a node: {@link Cluster#reset}. */
-  RESET;
+  RESET,
+  /** Do what an operator does: {@link Cluster#act}. */
+  ACTION;
 
   /** Returns the word used on the command line and in messages. */
   public String word() {

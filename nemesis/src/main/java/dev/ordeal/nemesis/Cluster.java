@@ -159,6 +159,13 @@ public interface Cluster {
     return unable(nodes, Capability.RESET);
   }
 
+  /**
+   * Does what an operator does. A change of members that is not installed may still take effect.
+   */
+  default CompletionStage<Evidence> act(Action action) {
+    return unable(List.of(action.node()), Capability.ACTION);
+  }
+
   private static CompletionStage<Evidence> unable(Collection<String> nodes, Capability missing) {
     return CompletableFuture.completedFuture(
         Evidence.same(

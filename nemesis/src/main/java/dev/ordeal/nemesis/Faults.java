@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
  */
 public record Faults(List<Fault> known) {
 
-  /** Gives way to a fault of that name on the class path, which earlier releases allowed. */
   private static final Fault RESET =
       new ProcessFault(ProcessFault.Kind.RESET, ProcessFault.CHOICES);
 
@@ -38,7 +37,8 @@ public record Faults(List<Fault> known) {
               new ProcessFault(ProcessFault.Kind.POWER, ProcessFault.CHOICES),
               new ProcessFault(ProcessFault.Kind.LEAVE, ProcessFault.SINGLE),
               new ProcessFault(ProcessFault.Kind.WIPE, List.of(NodeSelector.ONE)),
-              RESET));
+              RESET,
+              ActionFault.ALL));
 
   /** Copies the list. */
   public Faults {
@@ -53,8 +53,11 @@ public record Faults(List<Fault> known) {
   public static Faults load() {
     List<Fault> known = new ArrayList<>(BUILT_IN.known);
     for (Fault added : ServiceLoader.load(Fault.class)) {
-      if (added.family().equals(RESET.family())) {
-        known.remove(RESET);
+      // Earlier releases allowed these names.
+      for (Fault newer : List.of(RESET, ActionFault.ALL)) {
+        if (added.family().equals(newer.family())) {
+          known.remove(newer);
+        }
       }
       for (Fault other : known) {
         if (other.family().equals(added.family())) {

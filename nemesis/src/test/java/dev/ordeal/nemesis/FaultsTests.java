@@ -45,7 +45,7 @@ class FaultsTests {
     assertThatThrownBy(() -> Faults.BUILT_IN.parse("partition,flood"))
         .hasMessage(
             "unknown fault 'flood'; available: partition, kill, pause, delay, loss, duplicate,"
-                + " reorder, corrupt, disk, clock, restarts, shutdown, program, power, leave, wipe, reset,"
+                + " reorder, corrupt, disk, clock, restarts, shutdown, program, power, leave, wipe, reset, action,"
                 + " all, none");
     assertThatThrownBy(() -> Faults.BUILT_IN.parse("kill:some"))
         .hasMessage(
@@ -347,7 +347,10 @@ class FaultsTests {
       if (!Collections.disjoint(ofAll, fault.needs())) {
         continue;
       }
-      FaultInjection strike = fault.choose(context, new SplittableRandom(1));
+      FaultInjection strike =
+          fault instanceof ActionFault
+              ? new Action(Action.Verb.MAINTAIN, "snapshot", "n1")
+              : fault.choose(context, new SplittableRandom(1));
       Evidence evidence = strike.inject(unable).toCompletableFuture().join();
 
       assertThat(evidence.status()).as(strike.what()).isEqualTo(Evidence.Status.REFUSED);

@@ -24,7 +24,10 @@ class RepeatedInjectionTests {
     List<Fault> faults = new ArrayList<>(Faults.BUILT_IN.known());
     for (Fault fault : faults) {
       for (long seed = 0; seed < 50; seed++) {
-        FaultInjection strike = fault.choose(AIM, new SplittableRandom(seed));
+        FaultInjection strike =
+            fault instanceof ActionFault
+                ? new Action(Action.Verb.ADD, ActionFault.MEMBERS, "n1")
+                : fault.choose(AIM, new SplittableRandom(seed));
 
         FaultInjection again =
             Faults.BUILT_IN.repeat(strike.family(), strike.what(), strike.details());

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "FAULTS: partition, kill, pause, delay, loss, duplicate, reorder, corrupt, disk, clock,"
-          + " restarts, shutdown, program, power, leave, wipe, reset; all; none.",
+          + " restarts, shutdown, program, power, leave, wipe, reset, action; all; none.",
       "One variant each after a colon, as in kill:leader; `ordeal list faults` has them.",
       "At a chosen time: kill:leader@5s+10s begins after 5 s and lasts 10 s.",
       "",

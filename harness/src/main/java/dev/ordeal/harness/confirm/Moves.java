@@ -117,7 +117,7 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
       return old.family().equals(fault.family());
     }
     return List.of("kill", "power").contains(fault.family())
-        && List.of("kill", "pause").contains(old.family())
+        && List.of("kill", "pause", "shutdown").contains(old.family())
         && Victims.of(fault).equals(Victims.of(old));
   }
 }

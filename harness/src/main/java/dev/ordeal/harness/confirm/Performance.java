@@ -8,6 +8,8 @@ import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
 import dev.ordeal.harness.runner.Victims;
+import dev.ordeal.nemesis.Action;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
@@ -54,12 +56,16 @@ final class Performance implements Director {
   private final Liveness.Serving whoServes;
   private final Optional<HeldThreads> threads;
   private final boolean hurries;
-  private final boolean nodesAreAlike;
+  private boolean nodesAreAlike;
   private final int clientThreads;
   private final List<Made> pending = new ArrayList<>();
   private final Map<Integer, FaultInjection> inForce = new HashMap<>();
   private final List<String> differences = new CopyOnWriteArrayList<>();
   private volatile Optional<RealStandstill.Seen> standstill = Optional.empty();
+
+  /** If not, a silent node may just be no member. */
+  private volatile boolean areMembersKnown = true;
+
   private Cast cast;
   private Stage stage;
   private RealClients clients;
@@ -140,7 +146,7 @@ final class Performance implements Director {
     for (Made made : pending) {
       await(made.doneAt()::isDone);
     }
-    if (rehearsal.standstill().isPresent() && clients.anySucceeded()) {
+    if (rehearsal.standstill().isPresent() && clients.anySucceeded() && areMembersKnown) {
       standstill =
           new RealStandstill(stage.deployment(), clients, cast)
               .watch(rehearsal.standstill().get(), rehearsal.moves().unanswered());
@@ -247,6 +253,24 @@ final class Performance implements Director {
                     && each.reachedAt().isPresent());
   }
 
+  /**
+   * Returns whether a move takes time in the simulation too, so that faults land before its end.
+   */
+  private static boolean isSlow(Move move) {
+    return move instanceof Move.Begin begin && begin.fault() instanceof Action;
+  }
+
+  /** Notes an action that the real nodes did not confirm. */
+  private void acted(Action action, Evidence seen) {
+    boolean isDone = seen.status() == Evidence.Status.INSTALLED;
+    if (!isDone) {
+      differences.add("the action '" + action.what() + "' was not confirmed");
+    }
+    if (action.kind().equals(ActionFault.MEMBERS)) {
+      areMembersKnown = isDone;
+    }
+  }
+
   /** Waits for an earlier move, if the simulation had finished it before this one. */
   private void awaitIfDue(Made made, Move next) throws InterruptedException {
     long simulated = made.move().atNanos();
@@ -255,6 +279,10 @@ final class Performance implements Director {
         return;
       }
       simulated = call.success().orElseThrow().time();
+    } else if (isSlow(made.move())) {
+      if (!(next instanceof Move.End end && end.number() == ((Move.Begin) made.move()).number())) {
+        return;
+      }
     } else if (!(next instanceof Move.Call) && next.atNanos() - simulated < Hold.AT_ONCE_NANOS) {
       return;
     }
@@ -297,6 +325,10 @@ final class Performance implements Director {
     if (move instanceof Move.Begin begin) {
       begin.replaces().ifPresent(this::endUnhealed);
       FaultInjection fault = RealFaults.of(cast.fault(begin.fault(), faults), threads);
+      if (fault instanceof Action action) {
+        nodesAreAlike &= action.verb() == Action.Verb.MAINTAIN;
+        fault = RealFaults.observed(action, seen -> acted(action, seen));
+      }
       inForce.put(begin.number(), fault);
       done = stage.inject(begin.number(), fault);
     } else {

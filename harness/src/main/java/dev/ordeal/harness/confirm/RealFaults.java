@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Makes faults on real nodes match the simulated faults as closely as possible. */
@@ -78,6 +79,21 @@ final class RealFaults {
       case "disk:slow" -> threads.map(each -> slowFsyncs(fault, each)).orElse(fault);
       default -> fault;
     };
+  }
+
+  /** Returns the same fault, which also tells a listener its evidence. */
+  static FaultInjection observed(FaultInjection fault, Consumer<Evidence> listener) {
+    return new InPlaceOf(
+        fault,
+        cluster ->
+            fault
+                .inject(cluster)
+                .thenApply(
+                    seen -> {
+                      listener.accept(seen);
+                      return seen;
+                    }),
+        fault::heal);
   }
 
   /** Peers must not see connections close, so the process is stopped until the power returns. */

@@ -19,7 +19,11 @@ final class EtcdMembers {
   private final JsonHttp node;
 
   EtcdMembers(HostPort node) {
-    this.node = new JsonHttp(node);
+    this(new JsonHttp(node));
+  }
+
+  EtcdMembers(JsonHttp node) {
+    this.node = node;
   }
 
   /** Returns whether the node leads the cluster. */

@@ -8,11 +8,17 @@ import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.JsonHttp;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.target.VersionStep;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.NodeSelector;
 import dev.ordeal.nemesis.ProcessFault;
@@ -36,7 +42,13 @@ import java.util.stream.Collectors;
  *     to disk
  */
 public record EtcdTarget(Settings settings)
-    implements InstalledTarget, LargeValueTarget, JoiningTarget {
+    implements InstalledTarget,
+        LargeValueTarget,
+        JoiningTarget,
+        SearchableTarget,
+        UpgradableTarget,
+        MaintainedTarget,
+        MembershipTarget {
   static final String CLIENT = "client";
   private static final String PEER = "peer";
   private static final String GROUP = "etcd";
@@ -86,9 +98,26 @@ public record EtcdTarget(Settings settings)
           "on",
           "Whether nodes force writes to disk; off is --unsafe-no-fsync");
 
+  private static final Setting<Integer> SNAPSHOT_AFTER =
+      new Setting<>(
+          "snapshot-after",
+          ValueType.whole(1, 100_000),
+          100_000,
+          "After how many entries a node takes a snapshot (--snapshot-count)");
+  private static final Setting<String> NEXT_FOLDER =
+      new Setting<>(
+          UPGRADE_TO.name(),
+          ValueType.of(
+              "FOLDER",
+              text -> text.equals(UPGRADE_TO.standard()) ? text : FOLDER.type().parse(text),
+              same -> same),
+          UPGRADE_TO.standard(),
+          "Folder with the etcd to which walks upgrade the nodes");
+
   /** With linearizable reads and fsync, which are etcd's defaults, and leases of a minute. */
   public EtcdTarget() {
-    this(Settings.of(READS, LEASE, FSYNC, ChosenImage.SETTING, FOLDER));
+    this(
+        Settings.of(READS, LEASE, FSYNC, SNAPSHOT_AFTER, ChosenImage.SETTING, FOLDER, NEXT_FOLDER));
   }
 
   @Override
@@ -138,10 +167,10 @@ public record EtcdTarget(Settings settings)
         Launch.of(
                 "bash",
                 "-c",
-                SCRIPT,
+                // With a folder for its data, the script joins an existing cluster.
+                (view.joinsAt().isPresent() ? "mkdir -p -m 700 \"$1\"\n" : "") + SCRIPT,
                 "etcd",
                 view.dataDirectory() + "/etcd",
-                "--unsafe-no-fsync=" + settings.get(FSYNC).equals("off"),
                 "--name=" + view.node(),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
@@ -152,7 +181,66 @@ public record EtcdTarget(Settings settings)
                         .map(node -> node + "=" + peerUrl(node))
                         .collect(Collectors.joining(",")))
             .withPeersByName();
+    // Only if set, since older versions refuse options that they do not know.
+    if (settings.get(FSYNC).equals("off")) {
+      launch = launch.environment("ETCD_UNSAFE_NO_FSYNC", "true");
+    }
+    if (!settings.get(SNAPSHOT_AFTER).equals(SNAPSHOT_AFTER.standard())) {
+      launch = launch.environment("ETCD_SNAPSHOT_COUNT", settings.get(SNAPSHOT_AFTER).toString());
+    }
     return fromChosenFolder(view, launch);
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of(new Variation<>(SNAPSHOT_AFTER, List.of(4, 20)));
+  }
+
+  @Override
+  public boolean servesWithMajority() {
+    return true;
+  }
+
+  @Override
+  public Optional<Target> upgraded() {
+    return upgradeTo()
+        .map(next -> with(settings.with(FOLDER, next).with(NEXT_FOLDER, NEXT_FOLDER.standard())));
+  }
+
+  @Override
+  public Optional<String> upgradeRefusal() {
+    try {
+      return versionStep().flatMap(step -> step.refusal(name(), 1));
+    } catch (IllegalArgumentException noEtcd) {
+      return Optional.of(noEtcd.getMessage());
+    }
+  }
+
+  @Override
+  public boolean rollsBack() {
+    return upgradeRefusal().isEmpty() && versionStep().filter(VersionStep::isPatch).isPresent();
+  }
+
+  private Optional<VersionStep> versionStep() {
+    String present =
+        settings.get(FOLDER).equals(FOLDER.standard()) ? "etcd" : settings.get(FOLDER) + "/etcd";
+    return upgradeTo()
+        .map(
+            next ->
+                new VersionStep(InstalledVersion.of(present), InstalledVersion.of(next + "/etcd")));
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(
+        new Task("compact", EtcdMaintenance::compact),
+        new Task("defragment", EtcdMaintenance::defragment),
+        new Task("transfer-leadership", EtcdMaintenance::transferLeadership));
+  }
+
+  @Override
+  public boolean startsBeforeJoining() {
+    return false;
   }
 
   private static String peerUrl(String node) {
@@ -226,8 +314,9 @@ public record EtcdTarget(Settings settings)
       ClientView view, long number, List<String> members) {
     return Probe.ask(
         () -> {
-          new EtcdMembers(view.address(CLIENT))
-              .change(members.stream().map(EtcdTarget::peerUrl).toList());
+          try (JsonHttp node = new JsonHttp(view.address(CLIENT))) {
+            new EtcdMembers(node).change(members.stream().map(EtcdTarget::peerUrl).toList());
+          }
           return true;
         });
   }

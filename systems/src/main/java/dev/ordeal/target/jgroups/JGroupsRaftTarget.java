@@ -13,6 +13,7 @@ import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
+import dev.ordeal.target.raft.AdministeredRaft;
 import dev.ordeal.target.raft.RaftClient;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -29,7 +30,7 @@ import java.util.Optional;
  * @param settings the version on trial, how clients read, and how its protocols are configured
  */
 public record JGroupsRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget {
+    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 
@@ -128,6 +129,16 @@ public record JGroupsRaftTarget(Settings settings)
     return fault.family().equals("power") && !settings.get(FSYNC)
         ? Optional.of("without fsync=true, the library does not force its log to disk")
         : Optional.empty();
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(SNAPSHOT);
+  }
+
+  @Override
+  public boolean startsBeforeJoining() {
+    return false;
   }
 
   @Override

@@ -7,8 +7,10 @@ import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.target.raft.AdministeredRaft;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -24,7 +26,7 @@ import java.util.Optional;
  * @param settings the version on trial, how clients read, time-outs, and where the log is
  */
 public record JRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget {
+    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft, UpgradableTarget {
   private static final int HEAP_MEGABYTES = 128;
 
   private static final Setting<String> VERSION =
@@ -89,7 +91,18 @@ public record JRaftTarget(Settings settings)
 
   /** The newest version, with linearizable reads. */
   public JRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOTS, SYNC_META, LOG, BATCH, CHUNK, PIPELINE));
+    this(
+        Settings.of(
+            VERSION,
+            READS,
+            TIMEOUT,
+            SNAPSHOTS,
+            SYNC_META,
+            LOG,
+            BATCH,
+            CHUNK,
+            PIPELINE,
+            UPGRADE_TO));
   }
 
   @Override

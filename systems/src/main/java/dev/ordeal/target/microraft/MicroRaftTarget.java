@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
+import dev.ordeal.target.raft.AdministeredRaft;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.settings.Setting;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  * @param settings the version on trial, how clients read, time-outs and snapshots
  */
 public record MicroRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget {
+    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
 
@@ -138,7 +139,8 @@ public record MicroRaftTarget(Settings settings)
     return Launch.of(
             server("dev.ordeal.target.microraft.node.MicroRaftServer", HEAP_MEGABYTES)
                 .arguments(
-                    view.node(),
+                    view.node()
+                        + (view.joinsAt().isPresent() ? "~" + view.joinsAt().getAsLong() : ""),
                     members,
                     view.bind(CLIENT).toString(),
                     view.dataDirectory() + "/" + JOURNAL,

@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.settings.Settings;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,8 @@ public final class NamedNodes {
   private static String config(NodeView view, Settings settings) {
     int port = view.bind(PEER).port();
     Map<String, Object> lines = new TreeMap<>(settings.toJson());
+    lines.remove(UpgradableTarget.UPGRADE_TO.name());
+    view.joinsAt().ifPresent(change -> lines.put(NodeConfig.JOINS, change));
     lines.put(NodeConfig.NAME, view.node());
     lines.put(
         NodeConfig.MEMBERS,

@@ -17,6 +17,7 @@ public final class NodeConfig {
   static final String LISTEN = "listen";
   static final String CLIENTS = "clients";
   static final String DATA = "data";
+  static final String JOINS = "joins";
 
   private final Properties lines = new Properties();
 
@@ -49,6 +50,11 @@ public final class NodeConfig {
   /** Returns the name of the node. */
   public String name() {
     return setting(NAME);
+  }
+
+  /** Returns whether the node is added to a running cluster. */
+  public boolean joins() {
+    return lines.containsKey(JOINS);
   }
 
   /** Returns all nodes as {@code NAME:PORT}, separated by commas. */

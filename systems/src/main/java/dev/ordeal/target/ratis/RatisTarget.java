@@ -7,8 +7,10 @@ import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.target.raft.AdministeredRaft;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -24,7 +26,7 @@ import java.util.Optional;
  * @param settings the version on trial, how clients read and write, time-outs and snapshots
  */
 public record RatisTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget {
+    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft, UpgradableTarget {
   private static final int HEAP_MEGABYTES = 192;
 
   private static final Setting<String> VERSION =
@@ -82,7 +84,9 @@ public record RatisTarget(Settings settings)
 
   /** The newest version, with linearizable reads. */
   public RatisTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT, CALLS, SNAPSHOT_AFTER, SEGMENT, PURGE, PRE_VOTE));
+    this(
+        Settings.of(
+            VERSION, READS, TIMEOUT, CALLS, SNAPSHOT_AFTER, SEGMENT, PURGE, PRE_VOTE, UPGRADE_TO));
   }
 
   @Override

@@ -41,6 +41,11 @@ final class ServerConfig {
     ifChanged(config, "snapCount", settings, ZooKeeperTarget.SNAPSHOT_AFTER);
     ifChanged(config, "snapshotSizeFactor", settings, ZooKeeperTarget.LOG_SYNC);
     ifChanged(config, "learner.asyncSending", settings, ZooKeeperTarget.ASYNC_SENDING);
+    ifChanged(config, "snapshot.trust.empty", settings, ZooKeeperTarget.TRUST_EMPTY);
+    if (settings.get(ZooKeeperTarget.RECONFIG)) {
+      line(config, "reconfigEnabled", true);
+      line(config, "skipACL", "yes");
+    }
     if (settings.get(ZooKeeperTarget.PURGE)) {
       // In hours; the first purge is at the start.
       line(config, "autopurge.purgeInterval", 1);

@@ -1,6 +1,6 @@
 package dev.ordeal.target.zookeeper;
 
-import java.util.Arrays;
+import dev.ordeal.harness.target.VersionStep;
 import java.util.regex.Pattern;
 
 /** Knows what differs between versions of ZooKeeper. */
@@ -27,17 +27,16 @@ final class Version {
    * stop them.
    */
   static void requireNames(String version) {
-    int[] first = {3, 8, 2};
-    int[] numbers =
-        Arrays.stream(version.split("-", -1)[0].split("\\.", -1))
-            .mapToInt(Integer::parseInt)
-            .toArray();
-    if (Arrays.compare(numbers, first) < 0) {
+    if (isBefore(version, "3.8.2")) {
       throw new IllegalArgumentException(
           "ZooKeeper "
               + version
               + " cannot be partitioned on local, because its servers find each other by IP"
               + " address. Use version 3.8.2 or newer, or --on docker.");
     }
+  }
+
+  static boolean isBefore(String version, String other) {
+    return new VersionStep(version, other).isForward();
   }
 }

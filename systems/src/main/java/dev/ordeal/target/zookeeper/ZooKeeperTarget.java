@@ -12,17 +12,22 @@ import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.target.VersionStep;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +41,19 @@ import org.apache.zookeeper.version.Info;
  * @param settings the version on trial, how clients read and write, and how servers are configured
  */
 public record ZooKeeperTarget(Settings settings)
-    implements SearchableTarget, LargeValueTarget, JoiningTarget {
+    implements SearchableTarget,
+        LargeValueTarget,
+        JoiningTarget,
+        UpgradableTarget,
+        MembershipTarget {
   static final String CLIENT = "client";
   static final String QUORUM = "quorum";
   static final String ELECTION = "election";
 
   static final String GROUP = "ensemble";
+  static final int CLIENT_PORT = 2181;
+  static final int QUORUM_PORT = 2888;
+  static final int ELECTION_PORT = 3888;
   private static final String CONFIG = "zoo.cfg";
   private static final String HOSTS = "hosts";
   private static final int HEAP_MEGABYTES = 192;
@@ -113,6 +125,19 @@ public record ZooKeeperTarget(Settings settings)
           false,
           "Whether a follower sends in a thread of its own (learner.asyncSending)");
 
+  static final Setting<Boolean> RECONFIG =
+      new Setting<>(
+          "reconfig",
+          ValueType.flag(),
+          false,
+          "Whether any client may change the members (reconfigEnabled and skipACL)");
+  static final Setting<Boolean> TRUST_EMPTY =
+      new Setting<>(
+          "trust-empty",
+          ValueType.flag(),
+          false,
+          "Whether a server accepts logs without a snapshot, as after an upgrade from 3.4 (snapshot.trust.empty)");
+
   /** The newest version, with linearizable reads. */
   public ZooKeeperTarget() {
     this(
@@ -126,6 +151,9 @@ public record ZooKeeperTarget(Settings settings)
             LOG_SYNC,
             PURGE,
             ASYNC_SENDING,
+            RECONFIG,
+            TRUST_EMPTY,
+            UPGRADE_TO,
             ChosenImage.SETTING));
   }
 
@@ -150,6 +178,49 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public ZooKeeperTarget with(Settings chosen) {
     return new ZooKeeperTarget(chosen);
+  }
+
+  @Override
+  public List<Target> simpler() {
+    List<Target> simpler = new ArrayList<>(SearchableTarget.super.simpler());
+    if (settings.get(RECONFIG)) {
+      simpler.add(with(settings.with(RECONFIG, false)));
+    }
+    return simpler;
+  }
+
+  @Override
+  public Optional<Target> upgraded() {
+    return UpgradableTarget.super
+        .upgraded()
+        .map(
+            next ->
+                Version.isBefore(version(), "3.5.0")
+                    ? next.with(next.settings().with(TRUST_EMPTY, true))
+                    : next);
+  }
+
+  /** The release notes name the two minor versions before, but none before 3.6 except the last. */
+  @Override
+  public Optional<String> upgradeRefusal() {
+    return upgradeTo()
+        .flatMap(
+            next ->
+                new VersionStep(version(), next)
+                    .refusal(name(), Version.isBefore(version(), "3.6.0") ? 1 : 2));
+  }
+
+  @Override
+  public Optional<Target> allowingMemberChanges() {
+    return Version.isBefore(version(), "3.5.5")
+        ? Optional.empty()
+        : Optional.of(with(settings.with(RECONFIG, true)));
+  }
+
+  @Override
+  public CompletionStage<Boolean> changeMembers(
+      ClientView view, long number, List<String> members) {
+    return Probe.ask(() -> Reconfiguration.to(members, view));
   }
 
   @Override
@@ -203,9 +274,9 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public List<Port> ports() {
     return List.of(
-        new Port(CLIENT, 2181, Port.Role.CLIENT),
-        new Port(ELECTION, 3888, Port.Role.PEER),
-        new Port(QUORUM, 2888, Port.Role.PEER));
+        new Port(CLIENT, CLIENT_PORT, Port.Role.CLIENT),
+        new Port(ELECTION, ELECTION_PORT, Port.Role.PEER),
+        new Port(QUORUM, QUORUM_PORT, Port.Role.PEER));
   }
 
   private ClassPath classPath() {
@@ -246,7 +317,7 @@ public record ZooKeeperTarget(Settings settings)
     }
     Launch launch =
         Launch.of(server.command(view))
-            .file(CONFIG, ServerConfig.of(view, settings, byName))
+            .file(CONFIG, ServerConfig.of(view, settings, byName || settings.get(RECONFIG)))
             .dataFile("myid", ServerConfig.id(view, view.node()) + "\n");
     return byName ? launch.file(HOSTS, view.hosts(ELECTION)) : launch;
   }

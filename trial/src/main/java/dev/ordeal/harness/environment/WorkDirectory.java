@@ -11,6 +11,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -130,6 +131,36 @@ public final class WorkDirectory {
   /** Writes the config files of a node, in place of those with the same names. */
   public static void writeConfig(Path nodeDirectory, Map<String, String> files) throws IOException {
     write(files, nodeDirectory.resolve(CONFIG));
+  }
+
+  /**
+   * Writes only the files that differ between two launches, since a program may have rewritten the
+   * others.
+   */
+  public static void updateConfig(
+      Path nodeDirectory, Map<String, String> before, Map<String, String> after)
+      throws IOException {
+    Map<String, String> changed = new HashMap<>(after);
+    changed.entrySet().removeAll(before.entrySet());
+    if (!changed.isEmpty()) {
+      writeConfig(withoutLinks(nodeDirectory), changed);
+    }
+  }
+
+  /** Replaces all files of a node's configuration. */
+  public static void resetConfig(Path nodeDirectory, Map<String, String> files) throws IOException {
+    eraseData(withoutLinks(nodeDirectory).resolve(CONFIG));
+    writeConfig(nodeDirectory, files);
+  }
+
+  /** A link that a simulated program has made could lead to any file of this machine. */
+  private static Path withoutLinks(Path nodeDirectory) throws IOException {
+    try (Stream<Path> all = Files.walk(nodeDirectory.resolve(CONFIG))) {
+      if (all.anyMatch(Files::isSymbolicLink)) {
+        throw new IOException("the program has put a link into its configuration");
+      }
+    }
+    return nodeDirectory;
   }
 
   /** Writes the files that a node expects in its data directory, if that is empty. */

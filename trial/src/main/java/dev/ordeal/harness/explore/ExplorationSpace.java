@@ -12,7 +12,9 @@ import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -237,7 +239,7 @@ public record ExplorationSpace(
             .target(target)
             .on(new SimEnvironment())
             .workload(workload)
-            .nemesis(isGeneral() ? "none" : nemesis, known)
+            .nemesis(isGeneral() || !namedActions().isEmpty() ? "none" : nemesis, known)
             .nodes(count)
             .clients(count)
             .plan();
@@ -269,6 +271,11 @@ public record ExplorationSpace(
     if (WorkloadDraw.given(workload).isEmpty()) {
       drawn.putAll(WorkloadDraw.settings(plan.workload()));
     }
+    OfferedActions.allowingMemberChanges(target).stream()
+        .flatMap(allowing -> allowing.settings().changes().keySet().stream())
+        .filter(
+            name -> ofTarget.containsKey(name) && !target.settings().changes().containsKey(name))
+        .forEach(name -> drawn.put(name, ofTarget.get(name)));
     return drawn.entrySet().stream().map(Object::toString).toList();
   }
 
@@ -290,7 +297,7 @@ public record ExplorationSpace(
   /** Returns the faults that timed trials draw from. A single node has no links. */
   List<String> timedFaults() {
     return size(3) > 1 || !isGeneral()
-        ? faults
+        ? faults.stream().filter(each -> !isAction(each)).toList()
         : faults.stream()
             .filter(
                 each ->
@@ -318,7 +325,25 @@ public record ExplorationSpace(
         : List.of();
   }
 
-  private boolean isGeneral() {
+  /** Returns the actions that the nemesis names. */
+  List<Fault> namedActions() {
+    return faults.stream()
+        .filter(this::isAction)
+        .flatMap(each -> known.parse(each).stream())
+        .toList();
+  }
+
+  private boolean isAction(String fault) {
+    return known.parse(fault, RoleTarget.aims(target)).stream()
+        .anyMatch(ActionFault.class::isInstance);
+  }
+
+  /** Returns why an upgrade or an action that is asked for is impossible, in one line. */
+  public Optional<String> actionRefusal() {
+    return WalkActionDraw.refusal(this);
+  }
+
+  boolean isGeneral() {
     return nemesis.strip().matches(ALL + "|" + WalkText.WALK + "(:\\w+)?");
   }
 

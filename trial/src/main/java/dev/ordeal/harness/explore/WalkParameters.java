@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The parameters that an exploration varies from walk to walk.
@@ -61,7 +63,11 @@ record WalkParameters(
   }
 
   TrialPlan plan(ExplorationSpace space) {
-    TrialPlan usual = plan(space, WalkText.WALK + ":" + ROUNDS);
+    WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
+    String walk =
+        Stream.concat(Stream.of(WalkText.WALK + ":" + ROUNDS), actions.faults().stream())
+            .collect(Collectors.joining(","));
+    TrialPlan usual = plan(space, walk).with(actions.target());
     return WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
         .map(other -> usual.change().workload(other).plan())
         .orElse(usual);

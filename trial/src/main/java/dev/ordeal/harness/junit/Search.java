@@ -307,6 +307,12 @@ public final class Search {
                 workload.orElseGet(() -> FittingWorkloads.usual(system())),
                 Faults.load(),
                 nemesis));
+    space
+        .actionRefusal()
+        .ifPresent(
+            why -> {
+              throw new IllegalArgumentException(why);
+            });
     try {
       new SimEnvironment().check(space.target());
     } catch (EnvironmentException e) {

@@ -223,7 +223,10 @@ public final class TrialLifecycle {
           "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
               .formatted(plan.target().name(), plan.nodes()));
     }
-    Optional<String> ofNodes = SingleNode.refusal(plan).or(() -> Aims.refusal(plan));
+    Optional<String> ofNodes =
+        SingleNode.refusal(plan)
+            .or(() -> Aims.refusal(plan))
+            .or(() -> WalkActions.refusal(plan, script));
     if (ofNodes.isPresent()) {
       return ofNodes;
     }
@@ -392,6 +395,7 @@ public final class TrialLifecycle {
       remarks.addAll(cluster.deployment().notes());
       remarks.addAll(driven.remarks());
       SingleNode.remark(plan).ifPresent(remarks::add);
+      WalkActions.remark(plan).ifPresent(remarks::add);
       remarks.forEach(events::remark);
       Optional<Trace> trace = cluster.deployment().trace();
       if (trace.isPresent()) {

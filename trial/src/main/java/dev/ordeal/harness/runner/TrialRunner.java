@@ -369,9 +369,12 @@ final class TrialRunner {
     walker.get().begin(limits.timeLimitNanos(), this::walked);
   }
 
-  /** A cluster that has stopped for good would only let the final phase wait once more. */
+  /**
+   * A cluster that has stopped for good, or lacks a member, would only let the final phase wait
+   * once more.
+   */
   private void walked() {
-    if (standstills.isEmpty()) {
+    if (standstills.isEmpty() && walker.orElseThrow().hasAllMembers()) {
       heal();
     } else {
       finish(null);

@@ -2,12 +2,14 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
 import dev.ordeal.harness.walk.TimedWalk;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.Schedule;
@@ -74,9 +76,17 @@ public record TrialScript(
       boolean isUnknown = !Liveness.of(plan.environment()).isOwedByMajority(plan.target());
       List<Fault> injected =
           plan.nemesis().faults().stream()
-              .filter(each -> WalkText.isInjected(each.family()))
+              .filter(each -> WalkText.isInjected(each.family()) && !(each instanceof ActionFault))
               .toList();
-      RandomWalk random = new RandomWalk(nodes, groups, text.get(), until, seed, injected);
+      RandomWalk random =
+          new RandomWalk(
+              nodes,
+              groups,
+              text.get(),
+              until,
+              seed,
+              injected,
+              new OfferedActions(plan.target(), nodes).named(plan.nemesis().faults()));
       Walk walk =
           switch (text.get().kind()) {
             case ROUNDS -> random;

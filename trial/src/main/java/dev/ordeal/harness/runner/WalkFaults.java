@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
@@ -14,6 +15,7 @@ import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.nemesis.ProcessFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Takes nodes out and brings them back. The history gets ordinary faults: one for each process and
@@ -33,6 +36,7 @@ public final class WalkFaults {
   private static final long MILLI = 1_000_000;
   private static final String PARTITION = Way.CUT.fault();
   private static final String DELAY = "delay";
+  private static final String SHUTDOWN = ProcessFault.Kind.SHUTDOWN.word();
   private static final String DISK_OF = "disk of ";
 
   private static final String FAILED_DISK_OF = "failed disk of ";
@@ -79,6 +83,12 @@ public final class WalkFaults {
   /** By what they act on: a node, its disk, or the links. */
   private final Map<String, InForce> inForce = new TreeMap<>();
 
+  /** The nodes that may be no members. They do not count as in. */
+  private final Set<String> nonMembers = new TreeSet<>();
+
+  /** The nodes that no step starts, since they were removed. */
+  private final Set<String> retired = new TreeSet<>();
+
   private int numbers;
 
   WalkFaults(NemesisProcess nemesis, Deployment deployment) {
@@ -94,7 +104,67 @@ public final class WalkFaults {
   public List<String> in() {
     return cluster.nodes().stream()
         .filter(node -> runs(node) && !cut.contains(node) && !hasFailedDisk(node))
+        .filter(this::isMember)
         .toList();
+  }
+
+  boolean isMember(String node) {
+    return !nonMembers.contains(node);
+  }
+
+  void setMember(String node, boolean isMember) {
+    if (isMember) {
+      nonMembers.remove(node);
+    } else {
+      nonMembers.add(node);
+    }
+  }
+
+  /** Kills a node, which then stays down until {@link #reinstate}. */
+  void retire(String node, Runnable then) {
+    retired.add(node);
+    out(new WalkStep.Out(Way.KILL, List.of(node)), then);
+  }
+
+  void reinstate(String node, Runnable then) {
+    retired.remove(node);
+    back(List.of(node), then);
+  }
+
+  /** Stops a node in order, lets it be changed, and starts it unless a fault keeps it down. */
+  void whileStopped(String node, Consumer<Runnable> change, Runnable then) {
+    List<String> alone = List.of(node);
+    if (!runs(node)) { // A paused process cannot end in order.
+      out(new WalkStep.Out(Way.KILL, alone), () -> change.accept(then));
+      return;
+    }
+    FaultInjection stop = injection(SHUTDOWN, node, Map.of("nodes", alone));
+    Runnable start =
+        () ->
+            goOn(
+                !runs(node) && inForce.get(node).injection().equals(stop) ? alone : List.of(),
+                then);
+    Join stopped = new Join(() -> change.accept(start));
+    begin(node, stop, deployment.cluster(), stopped);
+    inForce.put(node, new InForce(numbers, stop, cluster));
+    stopped.run();
+  }
+
+  /** Takes an action, and tells what was seen of it. */
+  void act(Action action, Consumer<Evidence.Effect> then) {
+    int number = ++numbers;
+    CompletableFuture<Evidence> seen = action.inject(deployment.cluster()).toCompletableFuture();
+    Evidence late =
+        Evidence.same(List.of(action.node()), Evidence.Status.UNOBSERVED, "it did not end");
+    nemesis.begin(
+        number,
+        action,
+        () -> seen,
+        () ->
+            nemesis.end(
+                number,
+                () -> action.heal(cluster),
+                () -> then.accept(seen.getNow(late).effects().get(action.node()))));
   }
 
   boolean hasFailedDisk(String node) {
@@ -187,7 +257,8 @@ public final class WalkFaults {
   /** A paused node can still be killed, and a killed one can still lose its power. */
   private boolean adds(Way way, String node) {
     List<String> severity =
-        List.of(Way.PAUSE.fault(), Way.KILL.fault(), Way.VANISH.fault(), Way.POWER.fault());
+        List.of(
+            Way.PAUSE.fault(), SHUTDOWN, Way.KILL.fault(), Way.VANISH.fault(), Way.POWER.fault());
     return runs(node)
         || severity.indexOf(way.fault()) > severity.indexOf(inForce.get(node).injection().family());
   }
@@ -210,7 +281,7 @@ public final class WalkFaults {
     if (cut.removeAll(nodes)) {
       cutAnew(all);
     }
-    nodes.forEach(node -> end(node, all));
+    nodes.stream().filter(node -> !retired.contains(node)).forEach(node -> end(node, all));
     all.run();
   }
 

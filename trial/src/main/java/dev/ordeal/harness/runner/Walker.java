@@ -70,6 +70,7 @@ final class Walker implements Walk.Position {
   private final Walk.Steps steps;
   private final Patience patience;
   private final WalkRouting routing;
+  private final WalkActions actions;
   private final ScheduledFaults scheduled;
   private final Consumer<Violation> stopped;
   private final List<String> nodes;
@@ -104,6 +105,7 @@ final class Walker implements Walk.Position {
     this.scheduled =
         new ScheduledFaults(trial.scheduler(), trial.recorder(), trial.deployment(), faults);
     this.routing = new WalkRouting(trial);
+    this.actions = new WalkActions(trial, walk.guesses());
     this.patience =
         new Patience(
             trial,
@@ -196,6 +198,10 @@ final class Walker implements Walk.Position {
   }
 
   private void next() {
+    if (actions.setup().isBusy()) {
+      actions.setup().await(goOn());
+      return;
+    }
     if (taken.isEmpty()) {
       scheduled.open();
     }
@@ -233,6 +239,9 @@ final class Walker implements Walk.Position {
         untilNanos = Math.max(untilNanos, later(time.nanos() - scheduled.elapsed() + 1));
       }
       after(0, then);
+    } else if (step instanceof WalkStep.OfOperator action) {
+      PresentTurn own = new PresentTurn();
+      each(step.nodes(), (node, rest) -> actions.take(action, node, own, rest), then);
     } else if (trap.isEmpty() && (step.fault().isPresent() || step instanceof WalkStep.Reset)) {
       faults.inject(step, then);
     } else if (step instanceof WalkStep.Back) {
@@ -260,6 +269,20 @@ final class Walker implements Walk.Position {
       each(step.nodes(), (node, rest) -> read(node, clients.missedReads(node), rest), then);
     } else {
       then.run();
+    }
+  }
+
+  private final class PresentTurn implements WalkActions.Turn {
+    private final int number = turn;
+
+    @Override
+    public boolean lasts() {
+      return number == turn;
+    }
+
+    @Override
+    public void write(List<String> some, Consumer<Boolean> served) {
+      ask(some, clients.change(), "write", served);
     }
   }
 
@@ -296,7 +319,8 @@ final class Walker implements Walk.Position {
 
   /** After a further fault, the cluster may no longer owe the answer that a step waits for. */
   private void stopAsking() {
-    if (ending || taken.get(taken.size() - 1).step().isOfClients()) {
+    WalkStep last = taken.get(taken.size() - 1).step();
+    if (ending || last.isOfClients() || last instanceof WalkStep.OfOperator) {
       patience.cancel();
       goOn().run();
     }
@@ -359,6 +383,8 @@ final class Walker implements Walk.Position {
   private boolean isPromised() {
     return trial.deployment().trace().isPresent()
         && !hasStalled
+        // A node that has missed a change still counts the earlier members.
+        && Walk.Position.super.hasQuorum(actions.members().settled(in()), groups)
         && !faults.isAnyDiskFull()
         && trial.liveness().isOwed(trial.target(), nodes.size() - in().size());
   }
@@ -378,6 +404,7 @@ final class Walker implements Walk.Position {
   private void end() {
     ending = true;
     clients.end();
+    PresentTurn own = new PresentTurn();
     if (walk.guesses()) {
       removeTraps();
     }
@@ -391,7 +418,7 @@ final class Walker implements Walk.Position {
         walk.drivesClients()
             ? () -> ask(trial.withClients(), clients.change(), "write", served -> readAll.run())
             : done;
-    faults.fast(() -> faults.back(nodes, check));
+    faults.fast(() -> faults.back(nodes, () -> actions.finish(own, check)));
   }
 
   /** Asks nodes again for the writes that they lack, since they may only be behind. */
@@ -452,6 +479,30 @@ final class Walker implements Walk.Position {
   }
 
   @Override
+  public List<String> upgraded() {
+    return actions.upgraded();
+  }
+
+  @Override
+  public Optional<String> changing() {
+    return actions.members().changing();
+  }
+
+  @Override
+  public boolean isMember(String node) {
+    return faults.isMember(node);
+  }
+
+  boolean hasAllMembers() {
+    return actions.members().isWhole();
+  }
+
+  @Override
+  public boolean hasQuorum(List<String> some, List<List<String>> first) {
+    return Walk.Position.super.hasQuorum(some, actions.members().groups(first));
+  }
+
+  @Override
   public int quorum(int groupSize) {
     return trial.liveness().quorum(trial.target(), groupSize);
   }
@@ -494,6 +545,7 @@ final class Walker implements Walk.Position {
   /** Returns what the walk did, without violations. */
   Course course() {
     List<String> doubts = new ArrayList<>(this.doubts);
+    doubts.addAll(actions.doubts());
     if (!walk.guesses()) {
       taken.stream()
           .flatMap(each -> each.trap().stream())

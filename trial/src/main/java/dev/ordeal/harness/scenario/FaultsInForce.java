@@ -24,7 +24,7 @@ record FaultsInForce(List<WalkStep> faults, List<WalkStep> traps) {
         left.add(step);
       } else if (step instanceof WalkStep.AtEvent) {
         traps.add(step);
-      } else if (step.fault().isPresent()) {
+      } else if (step.fault().isPresent() && !(step instanceof WalkStep.OfOperator)) {
         left.addAll(byNode(step));
       } else if (!(step instanceof WalkStep.Send)) {
         traps.forEach(trap -> left.addAll(byNode(trap.action())));

@@ -24,8 +24,24 @@ final class FewerSteps {
     List<WalkStep> rest =
         new ArrayList<>(
             FaultsInForce.after(beginning).stepsTo(FaultsInForce.after(walk.subList(0, index))));
+    List<String> lacking = upgraded(walk.subList(0, index));
+    lacking.removeAll(upgraded(beginning));
+    if (!lacking.isEmpty()) {
+      rest.add(0, new WalkStep.Operate(WalkStep.Procedure.UPGRADE, lacking));
+    }
     rest.addAll(walk.subList(index, walk.size()));
     return Stream.concat(beginning.stream(), tidy(beginning, rest).stream()).toList();
+  }
+
+  private static List<String> upgraded(List<WalkStep> steps) {
+    List<String> nodes = new ArrayList<>();
+    for (WalkStep step : steps) {
+      if (step instanceof WalkStep.Operate operate && operate.changesVersion()) {
+        nodes.removeAll(step.nodes());
+        nodes.addAll(operate.procedure() == WalkStep.Procedure.UPGRADE ? step.nodes() : List.of());
+      }
+    }
+    return nodes;
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
@@ -176,8 +177,10 @@ public record Scenario(
 
   private static Faults withBuiltIn(Stream<Fault> more) {
     Stream<Fault> builtIn =
-        Faults.BUILT_IN.known().stream().filter(each -> !WalkStep.Reset.isStepOf(each));
-    return new Faults(Stream.concat(builtIn, more).toList());
+        Faults.BUILT_IN.known().stream()
+            .filter(each -> !WalkStep.Reset.isStepOf(each) && !(each instanceof ActionFault));
+    return new Faults(
+        Stream.concat(Stream.concat(builtIn, more), Stream.of(ActionFault.ALL)).toList());
   }
 
   /** Returns the time of the last heal, when the operations of the final phase begin. */

@@ -198,6 +198,8 @@ final class StepPasses {
         List.of(
             List.of(WalkStep.Slow.class, WalkStep.Fast.class),
             List.of(WalkStep.Inject.class),
+            List.of(WalkStep.Operate.class),
+            List.of(WalkStep.Maintain.class),
             List.of(WalkStep.Read.class),
             List.of(WalkStep.Send.class),
             List.of(WalkStep.Wait.class, WalkStep.PauseClients.class));

@@ -47,7 +47,8 @@ public record SpaceOptions(
     if (ChosenImage.name(space.target().settings()).isPresent()) {
       throw new IllegalArgumentException("an image cannot be simulated: use --set version");
     }
-    Optional<String> refusal = FittingWorkloads.refusal(space.target(), space.workload());
+    Optional<String> refusal =
+        FittingWorkloads.refusal(space.target(), space.workload()).or(space::actionRefusal);
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
     }

@@ -205,14 +205,19 @@ final class Triage implements SearchListener {
       forget(path);
       return;
     }
+    Optional<String> withoutUpgrade =
+        new UpgradeComparison(shrunk.scenario(), shrunk.failure(), finding.quickest(simulator))
+            .words(deadline.atMost(most));
     forget(path);
     fresh.put(finding, kept);
     listAsNew(
         path,
         signature,
         directory,
-        isCutShort ? " Shrinking ran out of time, so it may need less." : "");
+        (isCutShort ? " Shrinking ran out of time, so it may need less." : "")
+            + withoutUpgrade.map(words -> " " + words).orElse(""));
     progress.shrunk(finding, kept, space, store.command(path));
+    withoutUpgrade.ifPresent(progress::say);
     Recheck around =
         plan.rechecks(deadline.atMost(most), simulator).toSave(shrunk.scenario().failingAtStall());
     if (!around.same().isEmpty()) {

@@ -20,8 +20,8 @@ public interface DescribedTarget extends Target {
   /** Returns the jars that its clients load, and downloads them if need be. */
   List<Path> clientLibraries();
 
-  /** Returns the program that its clients start. */
-  Optional<String> clientProgram();
+  /** Returns the programs that its clients and its actions start. */
+  List<String> clientPrograms();
 
   /**
    * Returns the same target with the classes of another loader.

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 /** What a target needs to know to launch a node: its place in the cluster and its addresses. */
 public interface NodeView {
@@ -24,6 +25,14 @@ public interface NodeView {
 
   /** Returns the names of all nodes, in order. */
   List<String> nodes();
+
+  /**
+   * Returns the number of the {@link MembershipTarget#changeMembers change} that adds this node to
+   * a running cluster; empty for its first members.
+   */
+  default OptionalLong joinsAt() {
+    return OptionalLong.empty();
+  }
 
   /** Returns the address that the node must listen on for the named port. */
   HostPort bind(String port);

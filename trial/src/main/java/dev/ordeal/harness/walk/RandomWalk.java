@@ -11,6 +11,7 @@ import java.util.List;
  * @param groups the sets of nodes that each need a majority
  * @param untilNanos no round begins after this time
  * @param injected the faults for which a walk has no steps of its own
+ * @param actions the kinds of action that it takes
  */
 public record RandomWalk(
     List<String> nodes,
@@ -18,12 +19,13 @@ public record RandomWalk(
     WalkText text,
     long untilNanos,
     long seed,
-    List<Fault> injected)
+    List<Fault> injected,
+    List<String> actions)
     implements Walk {
   /** Creates a walk with only its own faults. */
   public RandomWalk(
       List<String> nodes, List<List<String>> groups, WalkText text, long untilNanos, long seed) {
-    this(nodes, groups, text, untilNanos, seed, List.of());
+    this(nodes, groups, text, untilNanos, seed, List.of(), List.of());
   }
 
   @Override

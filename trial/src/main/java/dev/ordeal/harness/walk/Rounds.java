@@ -19,9 +19,13 @@ final class Rounds implements Walk.Steps {
   private static final int STALLS_MAX = 3;
 
   private final RandomWalk walk;
-  private final List<String> nodes;
+
   private final Position position;
   private final StepDraw draw;
+  private final ActionRounds actions;
+
+  /** The members at the beginning of the round. */
+  private List<String> nodes;
 
   /** The nodes that every quorum has, such as a single coordinator. */
   private final List<String> indispensable;
@@ -59,6 +63,7 @@ final class Rounds implements Walk.Steps {
     this.nodes = walk.nodes();
     this.position = position;
     this.draw = new StepDraw(walk);
+    this.actions = new ActionRounds(walk, position, draw);
     this.indispensable =
         nodes.stream().filter(node -> !isQuorum(without(nodes, List.of(node)))).toList();
     boolean isMixed = nodes.size() > 2 && draw.oneIn(2);
@@ -103,6 +108,7 @@ final class Rounds implements Walk.Steps {
   }
 
   private void drawRound() {
+    nodes = walk.nodes().stream().filter(position::isMember).toList();
     filling.removeAll(position.in());
     if (position.sprung() && !filling.isEmpty()) {
       round.addAll(draw.afterFilling(List.copyOf(filling)));
@@ -122,6 +128,8 @@ final class Rounds implements Walk.Steps {
       regroup(nodes, List.of());
     } else if (interrupted.isPresent()) {
       leaveSources(interrupted.get());
+    } else if (actions.isDue(rounds)) {
+      round.addAll(actions.round());
     } else if (lot < catchUps && canCatchUp()) {
       catchUp();
     } else if (!position.sprung() && lot >= 12 - minorities) {

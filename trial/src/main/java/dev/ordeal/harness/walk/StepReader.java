@@ -2,6 +2,7 @@ package dev.ordeal.harness.walk;
 
 import dev.ordeal.harness.walk.WalkStep.Part;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
@@ -51,7 +52,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
     if (trigger.isEmpty() && rest.nanos.isEmpty()) {
       return action;
     }
-    if (!(action instanceof WalkStep.Reset) && action.fault().isEmpty()) {
+    if (action instanceof WalkStep.OfOperator
+        || (!(action instanceof WalkStep.Reset) && action.fault().isEmpty())) {
       throw notAFault(line);
     }
     return trigger.isPresent()
@@ -91,7 +93,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
    */
   public boolean isInjection(String action) {
     String[] words = action.split(" +", 2);
-    return faults.known().stream().anyMatch(each -> each.family().equals(words[0]))
+    return faults.known().stream()
+            .anyMatch(each -> each.family().equals(words[0]) && !(each instanceof ActionFault))
         && (!words[0].equals(Part.LINKS.word) || action.contains("{"))
         && (!WalkStep.Reset.isStepOf(faults.family(words[0])) || LASTING.matcher(action).matches());
   }
@@ -128,6 +131,17 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
         }
         yield new WalkStep.Send(what.equals("write"), nodes(what, words));
       }
+      case "upgrade", "rollback", "restart", "remove", "add", "replace" ->
+          new WalkStep.Operate(
+              find("step", first, WalkStep.Procedure.values(), WalkStep.Procedure::word),
+              nodes(first, words));
+      case "maintain" -> {
+        if (words.size() < 2 || ActionFault.KINDS.contains(words.get(0))) {
+          throw new IllegalArgumentException(
+              "expected a task and a node, such as 'maintain snapshot n1', found '" + line + "'");
+        }
+        yield new WalkStep.Maintain(words.remove(0), nodes(first, words));
+      }
       case "back" -> new WalkStep.Back(nodes(first, words));
       case "reset" -> new WalkStep.Reset(nodes(first, words));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));
@@ -158,7 +172,9 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
         Stream.of(
                 Stream.of(Way.values()).map(each -> each.word),
                 Stream.of(Part.DISK.word, "reset"),
-                faults.known().stream().map(Fault::family))
+                faults.known().stream()
+                    .filter(each -> !(each instanceof ActionFault))
+                    .map(Fault::family))
             .flatMap(each -> each)
             .distinct()
             .toList();

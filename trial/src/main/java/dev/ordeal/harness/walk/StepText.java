@@ -29,6 +29,13 @@ public final class StepText {
           "fast",
           "wait",
           "await-election",
+          "upgrade",
+          "rollback",
+          "restart",
+          "remove",
+          "add",
+          "replace",
+          "maintain",
           "before",
           "after");
 
@@ -62,6 +69,12 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Inject inject) {
       return InjectionText.of(inject.injection());
+    }
+    if (step instanceof WalkStep.Operate operate) {
+      return operate.procedure().word() + " " + nodes;
+    }
+    if (step instanceof WalkStep.Maintain task) {
+      return "maintain " + task.kind() + " " + nodes;
     }
     if (step instanceof WalkStep.Reset) {
       return "reset " + nodes;

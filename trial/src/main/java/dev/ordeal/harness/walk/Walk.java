@@ -38,6 +38,21 @@ public interface Walk {
     /** Removes all traps. */
     void removeTraps();
 
+    /** Returns the nodes that have the next version. */
+    default List<String> upgraded() {
+      return List.of();
+    }
+
+    /** Returns the node that is being removed or added; it takes an {@code add} to end that. */
+    default Optional<String> changing() {
+      return Optional.empty();
+    }
+
+    /** Returns whether a node is known to be a member. */
+    default boolean isMember(String node) {
+      return true;
+    }
+
     /** Returns how many nodes of a group the system needs. */
     default int quorum(int groupSize) {
       return groupSize / 2 + 1;

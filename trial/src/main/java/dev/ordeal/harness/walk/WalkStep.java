@@ -1,10 +1,12 @@
 package dev.ordeal.harness.walk;
 
 import dev.ordeal.history.Operation;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultInjection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -249,6 +251,65 @@ public sealed interface WalkStep {
     @Override
     public Reset with(List<String> others) {
       return new Reset(others);
+    }
+  }
+
+  /** What an operator does, to one node after the other. */
+  sealed interface OfOperator extends WalkStep {
+    /** Returns its variant of {@link ActionFault}. */
+    String kind();
+
+    @Override
+    default Optional<String> fault() {
+      return Optional.of(ActionFault.word(kind()));
+    }
+  }
+
+  /** A procedure that changes the version or the membership of a node. */
+  enum Procedure {
+    UPGRADE(ActionFault.UPGRADE),
+    ROLLBACK(ActionFault.ROLLBACK),
+    RESTART(ActionFault.RESTART),
+    REMOVE(ActionFault.MEMBERS),
+    ADD(ActionFault.MEMBERS),
+    REPLACE(ActionFault.MEMBERS);
+
+    private final String kind;
+
+    Procedure(String kind) {
+      this.kind = kind;
+    }
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * Takes nodes through a procedure. Where that would be no legal use of the system, it does
+   * nothing.
+   */
+  record Operate(Procedure procedure, List<String> nodes) implements OfOperator {
+    @Override
+    public String kind() {
+      return procedure.kind;
+    }
+
+    @Override
+    public Operate with(List<String> others) {
+      return new Operate(procedure, others);
+    }
+
+    public boolean changesVersion() {
+      return procedure == Procedure.UPGRADE || procedure == Procedure.ROLLBACK;
+    }
+  }
+
+  /** Runs the target's task of this name, and waits for its end. */
+  record Maintain(String kind, List<String> nodes) implements OfOperator {
+    @Override
+    public Maintain with(List<String> others) {
+      return new Maintain(kind, others);
     }
   }
 

@@ -60,13 +60,20 @@ class TargetFileTests {
   @Test
   void the_schema_says_what_the_reader_does() throws IOException {
     Target paxos = new PaxosTarget();
+    String actions =
+        """
+    {"built-in": "paxos", "node": {"command": ["old"]},
+     "upgrade": {"command": ["new"], "rollback": true},
+     "maintenance": {"compact": {"request": "POST /compact"}},
+     "members": {"change": {"command": ["change"]}, "join": ["--join"], "start-first": false}}
+    """;
     SchemaCase schema =
         new SchemaCase(
             "target.schema.json",
             root -> TargetFile.of("t.yml", root, name -> paxos, VARIABLES),
             1);
 
-    assertThat(schema.agreeOnChangesOf(List.of(HTTP, SQL, PROGRAM, BUILT_IN), 1_500))
+    assertThat(schema.agreeOnChangesOf(List.of(HTTP, SQL, PROGRAM, BUILT_IN, actions), 1_500))
         .isBetween(100, 1_000);
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.target.jgroups.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.target.raft.Admin;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -75,6 +76,10 @@ final class Member {
     }
     byte[] command = request.getBytes(UTF_8);
     return handle.setAsync(command, 0, command.length).handle(Member::result);
+  }
+
+  Admin admin() {
+    return new JGroupsAdmin(handle);
   }
 
   private String leader() {

@@ -1,5 +1,6 @@
 package dev.ordeal.target.jgroups.node;
 
+import dev.ordeal.target.raft.Admin;
 import dev.ordeal.target.raft.ClientPort;
 import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
@@ -33,7 +34,9 @@ public final class RaftServer {
   private static void serve(String[] args) throws Exception {
     Map<InetSocketAddress, InetSocketAddress> links =
         args.length > 3 ? links(Path.of(args[3])) : Map.of();
-    new ClientPort(join(args[0], args[1], links)::answer).serve(NodeConfig.address(args[2]));
+    Member member = join(args[0], args[1], links);
+    new ClientPort(Admin.before(member::answer, args[0], member::admin))
+        .serve(NodeConfig.address(args[2]));
   }
 
   /** Joins the cluster, which refuses a node until it has noticed that its last process ended. */

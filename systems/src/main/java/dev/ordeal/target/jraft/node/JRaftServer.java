@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import dev.ordeal.target.raft.Admin;
 import dev.ordeal.target.raft.ClientPort;
 import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
@@ -37,7 +38,7 @@ public final class JRaftServer {
     ReplicatedMap map = new ReplicatedMap();
     NodeOptions options = new NodeOptions();
     options.setFsm(map);
-    options.setInitialConf(JRaftUtils.getConfiguration(config.members()));
+    options.setInitialConf(JRaftUtils.getConfiguration(config.joins() ? "" : config.members()));
     options.setLogUri(config.data() + "/log");
     options.setRaftMetaUri(config.data() + "/meta");
     options.setSnapshotUri(config.data() + "/snapshot");
@@ -62,7 +63,12 @@ public final class JRaftServer {
     PeerId self = new PeerId(config.name(), listen.getPort());
     RaftGroupService group = new RaftGroupService("ordeal", self, options, server(listen, options));
     Node node = group.start();
-    new ClientPort(new Requests(node, map, reads)::answer).serve(config.clients());
+    new ClientPort(
+            Admin.before(
+                new Requests(node, map, reads)::answer,
+                config.name(),
+                () -> new JRaftAdmin(node, listen.getPort())))
+        .serve(config.clients());
   }
 
   /** The library's own service would listen at all addresses of the machine. */

@@ -1,6 +1,7 @@
 package dev.ordeal.target.microraft.node;
 
 import dev.ordeal.target.raft.LongText;
+import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.model.RaftModel;
 import io.microraft.model.RaftModelFactory;
@@ -91,6 +92,9 @@ final class Encoding {
     } else if (object instanceof RaftEndpoint endpoint) {
       out.writeByte('e');
       out.writeUTF((String) endpoint.getId());
+    } else if (object instanceof MembershipChangeMode mode) {
+      out.writeByte('o');
+      out.writeUTF(mode.name());
     } else if (object instanceof Collection<?> all) {
       out.writeByte('c');
       out.writeInt(all.size());
@@ -125,6 +129,7 @@ final class Encoding {
       case 'l' -> in.readLong();
       case 'b' -> in.readBoolean();
       case 'e' -> new Endpoint(in.readUTF());
+      case 'o' -> MembershipChangeMode.valueOf(in.readUTF());
       case 'c' -> {
         List<Object> all = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {

@@ -1,5 +1,6 @@
 package dev.ordeal.target.microraft.node;
 
+import dev.ordeal.target.raft.Admin;
 import dev.ordeal.target.raft.ClientPort;
 import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
@@ -68,6 +69,11 @@ public final class MicroRaftServer {
     RaftNode node = builder.build();
     peers.listen(node::handle);
     node.start().join();
-    new ClientPort(new Requests(node, args[4])::answer).serve(NodeConfig.address(args[2]));
+    new ClientPort(
+            Admin.before(
+                new Requests(node, args[4])::answer,
+                Endpoint.nodeOf(self),
+                () -> new MicroRaftAdmin(node)))
+        .serve(NodeConfig.address(args[2]));
   }
 }

@@ -23,16 +23,20 @@ final class Peers implements Transport {
   private static final int CONNECT_MILLIS = 1_000;
   private static final int RETRY_MILLIS = 200;
 
+  private record Addressed(RaftEndpoint to, RaftMessage message) {}
+
+  private final Endpoint self;
   private final InetSocketAddress own;
-  private final Map<RaftEndpoint, BlockingQueue<RaftMessage>> waiting = new HashMap<>();
+  private final Map<RaftEndpoint, BlockingQueue<Addressed>> waiting = new HashMap<>();
 
   /** Starts to connect to the other members. */
   Peers(Endpoint self, Map<RaftEndpoint, InetSocketAddress> members) {
-    own = members.get(self);
+    this.self = self;
+    own = members.get(Endpoint.firstAt(self));
     members.forEach(
         (member, address) -> {
-          if (!member.equals(self)) {
-            BlockingQueue<RaftMessage> messages = new LinkedBlockingQueue<>(MOST_WAITING);
+          if (!member.equals(Endpoint.firstAt(self))) {
+            BlockingQueue<Addressed> messages = new LinkedBlockingQueue<>(MOST_WAITING);
             waiting.put(member, messages);
             start("to " + member.getId(), () -> sendAll(address, messages));
           }
@@ -49,7 +53,10 @@ final class Peers implements Transport {
   @Override
   @SuppressWarnings("ReturnValueIgnored")
   public void send(RaftEndpoint target, RaftMessage message) {
-    waiting.get(target).offer(message);
+    BlockingQueue<Addressed> messages = waiting.get(Endpoint.firstAt(target));
+    if (messages != null) { // Else it is for an earlier member on this node.
+      messages.offer(new Addressed(target, message));
+    }
   }
 
   @Override
@@ -57,7 +64,7 @@ final class Peers implements Transport {
     return true;
   }
 
-  private static void sendAll(InetSocketAddress address, BlockingQueue<RaftMessage> messages) {
+  private static void sendAll(InetSocketAddress address, BlockingQueue<Addressed> messages) {
     while (true) {
       try (Socket socket = new Socket()) {
         socket.connect(address, CONNECT_MILLIS);
@@ -65,7 +72,11 @@ final class Peers implements Transport {
         DataOutputStream out =
             new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
         while (true) {
-          Encoding.write(messages.take(), out);
+          Addressed next = messages.take();
+          if (!next.to.equals(Endpoint.firstAt(next.to))) {
+            Encoding.write(next.to, out);
+          }
+          Encoding.write(next.message, out);
           out.flush();
         }
       } catch (IOException e) {
@@ -100,12 +111,20 @@ final class Peers implements Transport {
         });
   }
 
-  private static void receive(Socket socket, Consumer<RaftMessage> node) {
+  /** A message is for the first member on this node, unless another one is named before it. */
+  private void receive(Socket socket, Consumer<RaftMessage> node) {
     try (socket;
         DataInputStream in =
             new DataInputStream(new BufferedInputStream(socket.getInputStream()))) {
       while (true) {
-        node.accept((RaftMessage) Encoding.read(in));
+        Object first = Encoding.read(in);
+        Addressed next =
+            first instanceof Endpoint to
+                ? new Addressed(to, (RaftMessage) Encoding.read(in))
+                : new Addressed(Endpoint.firstAt(self), (RaftMessage) first);
+        if (next.to.equals(self)) {
+          node.accept(next.message);
+        }
       }
     } catch (IOException e) {
       // The peer is gone; it will connect again.

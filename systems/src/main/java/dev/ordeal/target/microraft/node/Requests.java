@@ -35,7 +35,7 @@ final class Requests {
     if (request.equals("leader")) {
       RaftEndpoint leader = node.getTerm().getLeaderEndpoint();
       return CompletableFuture.completedFuture(
-          leader == null ? "fail no leader" : "ok " + leader.getId());
+          leader == null ? "fail no leader" : "ok " + Endpoint.nodeOf(leader));
     }
     return execute(request).handle(this::result);
   }
@@ -63,7 +63,7 @@ final class Requests {
     if (cause instanceof NotLeaderException refusal) {
       RaftEndpoint leader = refusal.getLeader();
       boolean moved = leader != null && !leader.equals(node.getLocalEndpoint());
-      return moved ? "moved " + leader.getId() : "fail " + words;
+      return moved ? "moved " + Endpoint.nodeOf(leader) : "fail " + words;
     }
     return (cause instanceof CannotReplicateException ? "fail " : "info ") + words;
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.target.ratis.node;
 
+import dev.ordeal.target.raft.Admin;
 import dev.ordeal.target.raft.ClientPort;
 import dev.ordeal.target.raft.MainThread;
 import dev.ordeal.target.raft.NodeConfig;
@@ -57,7 +58,7 @@ public final class RatisServer {
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf(config.name()))
-            .setGroup(group)
+            .setGroup(config.joins() ? RaftGroup.valueOf(GROUP) : group)
             .setStateMachine(map)
             .setProperties(properties(config, reads))
             .setOption(RaftStorage.StartupOption.RECOVER)
@@ -65,7 +66,11 @@ public final class RatisServer {
     server.start();
     Optional<RaftClient> client =
         config.setting("calls").equals("client") ? Optional.of(client(group)) : Optional.empty();
-    new ClientPort(new Requests(server.getDivision(GROUP), client, map, reads)::answer)
+    new ClientPort(
+            Admin.before(
+                new Requests(server.getDivision(GROUP), client, map, reads)::answer,
+                config.name(),
+                () -> new RatisAdmin(server, group)))
         .serve(config.clients());
   }
 

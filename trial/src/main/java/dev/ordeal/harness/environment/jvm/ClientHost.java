@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.CheckedTarget;
@@ -92,6 +93,12 @@ final class ClientHost {
   /** Asks the node for the leader of each group; an empty map if it does not answer in time. */
   CompletableFuture<Map<String, String>> leaders(String node) {
     return ask("leaders " + node, () -> target.leaders(view(node)), Map.of());
+  }
+
+  /** Sends the request of an action, which has its own time limit. */
+  CompletionStage<Boolean> send(String node, ClusterActions.Request request) {
+    return CompletableFuture.completedFuture(view(node))
+        .thenComposeAsync(view -> request.send(target, view), task -> run("action " + node, task));
   }
 
   /** Runs a task in a new thread, in which libraries find their classes by name. */

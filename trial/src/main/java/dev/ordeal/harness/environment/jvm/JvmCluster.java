@@ -1,9 +1,12 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.Answers;
+import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.environment.machine.MachineNetwork;
+import dev.ordeal.nemesis.Action;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.simulator.Host;
@@ -36,6 +39,8 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
           Capability.DISK_FULL,
           Capability.DISK_EIO,
           Capability.RESET,
+          Capability.UPGRADE,
+          Capability.ACTION,
           Capability.HEAL_CORE);
 
   private static final long SECOND = 1_000_000_000L;
@@ -46,6 +51,7 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   private final SimulationLoop loop;
   private final Map<String, JvmMachine> machines;
   private final ClientHost clients;
+  private final ClusterActions actions;
   private Map<String, String> leaders;
   private long askedAt;
 
@@ -53,11 +59,13 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
       SimulationLoop loop,
       MachineNetwork network,
       Map<String, JvmMachine> machines,
-      ClientHost clients) {
+      ClientHost clients,
+      ClusterActions actions) {
     super(loop, network, machines);
     this.loop = loop;
     this.machines = machines;
     this.clients = clients;
+    this.actions = actions;
   }
 
   @Override
@@ -90,7 +98,23 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
         .map(Host::network);
   }
 
-  /** Only a simulation test has this fault. */
+  @Override
+  public CompletionStage<Evidence> act(Action action) {
+    return actions.act(action);
+  }
+
+  @Override
+  public CompletionStage<Evidence> upgrade(Set<String> nodes) {
+    return shutDown(nodes)
+        .thenApply(
+            ended -> {
+              nodes.forEach(
+                  node -> act(new Action(Action.Verb.UPGRADE, ActionFault.UPGRADE, node)));
+              return ended;
+            });
+  }
+
+  /** Only simulation tests and actions have this fault. */
   @Override
   public CompletionStage<Evidence> shutDown(Set<String> nodes) {
     Map<String, Integer> asked = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -110,8 +111,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         clientHost.start(System.out, variables);
         Optional<DescribedTarget> described = FreshTarget.described(target);
         described
-            .flatMap(DescribedTarget::clientProgram)
-            .map(program -> Map.of(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program))))
+            .map(DescribedTarget::clientPrograms)
+            .filter(programs -> !programs.isEmpty())
+            .map(programs -> Map.of(ProgramPath.VARIABLE, ProgramPath.finding(programs)))
             .ifPresent(clientHost::allowChildren);
         this.testBed = Optional.empty();
         List<Path> libraries =
@@ -121,7 +123,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       }
       this.clients = new ClientHost(loop, clientHost, fresh, hosts, plan.workload());
       this.network = new JvmNetwork(loop, hosts);
-      this.cluster = new JvmCluster(loop, network, machines, clients);
+      this.cluster =
+          new JvmCluster(
+              loop,
+              network,
+              machines,
+              clients,
+              new ClusterActions(
+                  loop,
+                  target,
+                  new SimulatedNodes(simulation, world, directory, machines, clients)));
       start(target, nodes);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       simulation.close();
@@ -209,7 +220,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     if (lacking.isPresent()) {
       throw EnvironmentException.refusal(lacking.get());
     }
-    if (described.flatMap(DescribedTarget::clientProgram).isPresent()) {
+    if (described
+        .map(DescribedTarget::clientPrograms)
+        .filter(programs -> !programs.isEmpty())
+        .isPresent()) {
       LinuxCommand.checkMachine(target);
     }
     Map<String, String> address = new LinkedHashMap<>();
@@ -218,6 +232,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     }
     for (String node : address.keySet()) {
       checkCommand(target, node, address);
+      if (target.upgraded().isPresent()) {
+        checkCommand(target.upgraded().get(), node, address);
+      }
     }
   }
 

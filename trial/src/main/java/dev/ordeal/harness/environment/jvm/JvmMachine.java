@@ -29,11 +29,11 @@ final class JvmMachine implements Machine {
 
   private final SimulationLoop loop;
   private final Host host;
-  private final Launch launch;
+  private Launch launch;
   private final Path directory;
   private final List<Port> clientPorts;
   private final ClientHost clients;
-  private final NodeCommand command;
+  private NodeCommand command;
   private final List<String> endings = new ArrayList<>();
 
   /** A log of process starts and unprompted exits, which the history does not record. */
@@ -202,6 +202,27 @@ final class JvmMachine implements Machine {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start node " + name(), e);
     }
+  }
+
+  /** Lets later processes run another command; if {@code anew}, on an empty disk. */
+  void install(NodeCommand next, boolean anew) throws IOException {
+    if (anew) {
+      if (lives()) {
+        kill("it is replaced");
+      }
+      erase();
+      WorkDirectory.resetConfig(directory, next.launch().files());
+      WorkDirectory.fillData(directory.resolve(WorkDirectory.DATA), next.launch().dataFiles());
+      syncDisk();
+    } else if (!next.launch().files().equals(launch.files())) {
+      host.disk().commit();
+      WorkDirectory.updateConfig(directory, launch.files(), next.launch().files());
+      syncDisk();
+    }
+    noteLife(anew ? "is replaced" : "gets another version");
+    command = next;
+    launch = next.launch();
+    next.prepare(host);
   }
 
   private void noteLife(String what) {

@@ -41,7 +41,8 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
     Launch launch =
         NodeLaunch.of(
             target,
-            new SimulatedView(view.node(), view.addresses(), view.ports(), LinuxProgram.HOME));
+            new SimulatedView(
+                view.node(), view.addresses(), view.ports(), LinuxProgram.HOME, view.joinsAt()));
     List<String> programs = new ArrayList<>(launch.command().subList(0, 1));
     // The node's own files are not written yet.
     programs.removeIf(

@@ -4,9 +4,11 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.world.World;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Describes a simulated node to its target. The command is the same as on this machine, so that is
@@ -14,11 +16,20 @@ import java.util.Map;
  *
  * @param addresses the address of each node, which is the same for all others
  */
-record SimulatedView(String node, Map<String, String> addresses, List<Port> ports, Path directory)
+record SimulatedView(
+    String node,
+    Map<String, String> addresses,
+    List<Port> ports,
+    Path directory,
+    OptionalLong joinsAt)
     implements NodeView {
 
   /** The same for every trial, since programs may act on it. */
   private static final String CLUSTER = "simulated";
+
+  SimulatedView(String node, Map<String, String> addresses, List<Port> ports, Path directory) {
+    this(node, addresses, ports, directory, OptionalLong.empty());
+  }
 
   @Override
   public World world() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.local;
 
+import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
@@ -38,7 +39,8 @@ import java.util.function.BooleanSupplier;
 
 /** A cluster of local processes, from its launch until it is closed. */
 final class LocalDeployment implements Deployment, NodeFiles {
-  static final Set<Capability> CAPABILITIES = RealCluster.capabilitiesWith(Capability.CORRUPT);
+  static final Set<Capability> CAPABILITIES =
+      RealCluster.capabilitiesWith(Capability.CORRUPT, Capability.ACTION);
 
   private static final Log LOG = Log.of(LocalDeployment.class);
 
@@ -92,6 +94,9 @@ final class LocalDeployment implements Deployment, NodeFiles {
             Optional.of(new RealLinks(partition, impairments, /* includeClients= */ true)),
             CAPABILITIES,
             failure -> Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+    cluster.allow(
+        new ClusterActions(
+            loop, target, new LocalNodes(target, cluster, parts.processes(), clients)));
   }
 
   @Override

@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -95,7 +96,8 @@ public final class LocalEnvironment implements Environment {
     try (LoopbackBlock block = LoopbackBlock.take(nodes, target.ports())) {
       Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
       LocalNodeView view =
-          new LocalNodeView("check", nodes.get(0), nodes, target.ports(), block, nowhere);
+          new LocalNodeView(
+              "check", nodes.get(0), nodes, target.ports(), block, nowhere, OptionalLong.empty());
       Launch launch = NodeLaunch.of(target, view);
       checkProgram(target, launch);
       if (launch.container().isLimited()) {
@@ -193,7 +195,14 @@ public final class LocalEnvironment implements Environment {
       for (String node : plan.nodes()) {
         Path home = directory.nodeDirectory(node);
         LocalNodeView view =
-            new LocalNodeView(plan.cluster(), node, plan.nodes(), target.ports(), block, home);
+            new LocalNodeView(
+                plan.cluster(),
+                node,
+                plan.nodes(),
+                target.ports(),
+                block,
+                home,
+                OptionalLong.empty());
         Launch launch = NodeLaunch.of(target, view);
         Optional<Launch> nextVersion = Optional.empty();
         if (target.upgraded().isPresent()) {
@@ -211,7 +220,7 @@ public final class LocalEnvironment implements Environment {
         }
         events.ifPresent(watched -> watched.addTo(variables, node));
         processes.put(
-            node, new NodeProcess(node, home, launch, nextVersion, variables, disks, ports::ended));
+            node, new NodeProcess(view, launch, nextVersion, variables, disks, ports::ended));
       }
       return new LocalDeployment.Parts(
           plan.cluster(), harness, block, directory, links, ports, disks, clocks, processes);

@@ -4,9 +4,11 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.world.World;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Describes a node that runs as a local process to its target. */
 record LocalNodeView(
@@ -15,8 +17,12 @@ record LocalNodeView(
     List<String> nodes,
     List<Port> ports,
     LoopbackBlock block,
-    Path directory)
+    Path directory,
+    OptionalLong joinsAt)
     implements NodeView {
+  LocalNodeView joining(OptionalLong change) {
+    return new LocalNodeView(cluster, node, nodes, ports, block, directory, change);
+  }
 
   @Override
   public World world() {

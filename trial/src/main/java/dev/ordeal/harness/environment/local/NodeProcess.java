@@ -2,6 +2,9 @@ package dev.ordeal.harness.environment.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.environment.ClusterActions;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.OtherUser;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.real.NodeParts;
@@ -37,6 +40,7 @@ final class NodeProcess {
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
   private final String node;
+  private final LocalNodeView view;
   private final Path directory;
   private final Optional<Launch> nextVersion;
   private final Map<String, String> variables;
@@ -66,15 +70,15 @@ final class NodeProcess {
    * @param whenEnded called from any thread each time the process has ended, for whatever reason
    */
   NodeProcess(
-      String node,
-      Path directory,
+      LocalNodeView view,
       Launch launch,
       Optional<Launch> nextVersion,
       Map<String, String> variables,
       Optional<LocalDisks> disks,
       Consumer<NodeProcess> whenEnded) {
-    this.node = node;
-    this.directory = directory;
+    this.view = view;
+    this.node = view.node();
+    this.directory = view.directory();
     this.launch = launch;
     this.nextVersion = nextVersion;
     this.variables = Map.copyOf(variables);
@@ -108,6 +112,25 @@ final class NodeProcess {
   private synchronized void upgrade(Launch next) throws IOException {
     WorkDirectory.writeConfig(directory, next.files());
     log.mark("upgrade of " + node);
+    launch = next;
+  }
+
+  /** Lets later processes run another setup; if {@code anew}, its data has just been deleted. */
+  synchronized void install(ClusterActions.Setup setup, boolean anew) throws IOException {
+    Launch next;
+    try {
+      next = NodeLaunch.of(setup.target(), view.joining(setup.joinsAt()));
+    } catch (EnvironmentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    if (anew) {
+      WorkDirectory.resetConfig(directory, next.files());
+      WorkDirectory.fillData(file(WorkDirectory.DATA), next.dataFiles());
+      disks.ifPresent(all -> all.of(node).sync());
+    } else {
+      WorkDirectory.updateConfig(directory, launch.files(), next.files());
+    }
+    log.mark(node + (anew ? " is replaced" : " gets another version"));
     launch = next;
   }
 

@@ -1,11 +1,13 @@
 package dev.ordeal.harness.environment.real;
 
 import dev.ordeal.harness.environment.Answers;
+import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.LiveMembers;
 import dev.ordeal.harness.environment.real.RealNode.State;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
@@ -49,7 +51,7 @@ public final class RealCluster implements Cluster, AutoCloseable {
 
   private record Node(NodeParts parts, NodeFaults faults, SerialExecutor queue) {}
 
-  private interface Action {
+  private interface NodeWork {
     Effect on(NodeFaults node) throws IOException, InterruptedException;
   }
 
@@ -64,6 +66,7 @@ public final class RealCluster implements Cluster, AutoCloseable {
   private final ExecutorService workers = Executors.newCachedThreadPool(RealCluster::daemon);
   private final SerialExecutor linkQueue = new SerialExecutor(workers);
   private final SerialExecutor memberQueue = new SerialExecutor(workers);
+  private Optional<ClusterActions> actions = Optional.empty();
 
   /**
    * Creates a cluster.
@@ -225,6 +228,30 @@ public final class RealCluster implements Cluster, AutoCloseable {
     return each(nodes, NodeFaults::upgrade);
   }
 
+  /** Lets it take actions; call it before the first fault. */
+  public void allow(ClusterActions possible) {
+    actions = Optional.of(possible);
+  }
+
+  @Override
+  public CompletionStage<Evidence> act(Action action) {
+    return actions.map(possible -> possible.act(action)).orElseGet(() -> Cluster.super.act(action));
+  }
+
+  /** Sets a node up after its earlier faults have landed; if {@code anew}, wipes it first. */
+  public CompletionStage<Evidence> install(String name, NodeParts.NextVersion next, boolean anew) {
+    return each(
+        List.of(name),
+        node -> {
+          Effect effect =
+              anew ? node.wipe() : new Effect(Status.INSTALLED, "it has the other version");
+          if (effect.status() == Status.INSTALLED) {
+            next.install();
+          }
+          return effect;
+        });
+  }
+
   @Override
   public CompletionStage<Evidence> start(Set<String> nodes) {
     return each(nodes, NodeFaults::start);
@@ -331,7 +358,7 @@ public final class RealCluster implements Cluster, AutoCloseable {
   }
 
   /** Acts on all these nodes at the same moment. A failure on one does not affect the others. */
-  private CompletionStage<Evidence> each(Collection<String> nodes, Action action) {
+  private CompletionStage<Evidence> each(Collection<String> nodes, NodeWork action) {
     return ifKnown(
         nodes,
         () -> {

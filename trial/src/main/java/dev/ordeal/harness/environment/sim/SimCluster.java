@@ -46,6 +46,7 @@ final class SimCluster extends MachineCluster<SimMachine> {
             Capability.PROGRAM,
             Capability.MACHINES,
             Capability.RESET,
+            Capability.ACTION,
             Capability.PARTITION_CLIENTS));
   }
 

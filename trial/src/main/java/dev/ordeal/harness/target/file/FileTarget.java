@@ -10,12 +10,16 @@ import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
+import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
 import java.lang.reflect.InvocationTargetException;
@@ -30,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The target that a target file describes.
@@ -46,9 +51,17 @@ record FileTarget(
     Port port,
     Map<String, Integer> nodePorts,
     Optional<NodeStart> node,
+    FileActions actions,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
-    implements CheckedTarget, DescribedTarget, JoiningTarget, LargeValueTarget, NodePortsTarget {
+    implements CheckedTarget,
+        DescribedTarget,
+        JoiningTarget,
+        LargeValueTarget,
+        NodePortsTarget,
+        UpgradableTarget,
+        MaintainedTarget,
+        MembershipTarget {
 
   @Override
   public String description() {
@@ -97,6 +110,8 @@ record FileTarget(
   public Launch launch(NodeView view) {
     Launch launch =
         node.orElseThrow(() -> new IllegalStateException(name + " has no section 'node'"))
+            .followedBy(
+                view.joinsAt().isPresent() ? actions.members().orElseThrow().join() : List.of())
             .launch(view, port.name());
     return clients instanceof InstalledTarget installed
         ? installed.fromChosenFolder(view, launch)
@@ -171,20 +186,21 @@ record FileTarget(
 
   @Override
   public Target with(Settings chosen) {
-    return new FileTarget(name, clients.with(chosen), port, nodePorts, node, readyTest, startLimit);
+    return new FileTarget(
+        name, clients.with(chosen), port, nodePorts, node, actions, readyTest, startLimit);
   }
 
   @Override
   public Target joining() {
     return clients instanceof JoiningTarget own
-        ? new FileTarget(name, own.joining(), port, nodePorts, node, readyTest, startLimit)
+        ? new FileTarget(name, own.joining(), port, nodePorts, node, actions, readyTest, startLimit)
         : this;
   }
 
   @Override
   public Optional<String> whyNoNodeStarts() {
     return node.isPresent()
-        ? node.get().beside().missing()
+        ? node.get().beside().missing().or(actions::missing)
         : Optional.of(
             name
                 + " does not say how nodes start: add the section 'node', or use test with --compose");
@@ -201,8 +217,79 @@ record FileTarget(
   }
 
   @Override
-  public Optional<String> clientProgram() {
-    return clients instanceof OwnClients own ? own.program() : Optional.empty();
+  public List<String> clientPrograms() {
+    return Stream.concat(
+            clients instanceof OwnClients own ? own.program().stream() : Stream.empty(),
+            actions.programs().stream().map(each -> each.beside().words().get(0).scalar()))
+        .toList();
+  }
+
+  @Override
+  public Optional<Target> upgraded() {
+    return actions
+        .upgrade()
+        .map(
+            next ->
+                new FileTarget(
+                    name,
+                    clients,
+                    port,
+                    nodePorts,
+                    Optional.of(next),
+                    actions.afterUpgrade(),
+                    readyTest,
+                    startLimit));
+  }
+
+  @Override
+  public Optional<String> upgradeRefusal() {
+    return upgradeTo()
+        .map(
+            any ->
+                "upgrade-to does not change the command of "
+                    + name
+                    + ": use its section 'upgrade'");
+  }
+
+  @Override
+  public boolean rollsBack() {
+    return actions.rollsBack();
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return actions.tasks().entrySet().stream()
+        .map(
+            task ->
+                new Task(task.getKey(), view -> task.getValue().run(view, port.name(), Map.of())))
+        .toList();
+  }
+
+  @Override
+  public Optional<Target> allowingMemberChanges() {
+    return actions.members().map(any -> this);
+  }
+
+  @Override
+  public boolean startsBeforeJoining() {
+    return actions.members().orElseThrow().startsFirst();
+  }
+
+  @Override
+  public CompletionStage<Boolean> changeMembers(
+      ClientView view, long number, List<String> members) {
+    return Probe.ask(
+        () -> {
+          actions
+              .members()
+              .orElseThrow()
+              .change()
+              .run(
+                  view,
+                  port.name(),
+                  Map.of("members", String.join(",", members), "change", number));
+          return true;
+        });
   }
 
   @Override

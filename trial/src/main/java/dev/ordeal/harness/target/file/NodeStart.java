@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The section {@code node} of a target file: how Ordeal starts a node if Compose does not.
@@ -36,7 +37,7 @@ record NodeStart(
         section.fields(
             List.of("command", "image", "debian", "peer-ports", "environment", "files", "user"));
     return new NodeStart(
-        node.required("command").list().stream().map(word -> Template.read(word, NAMES)).toList(),
+        words(node.required("command").list()),
         new CommandFiles(node.required("command").list(), folder),
         templates(node.optional("environment")),
         templates(node.optional("files")),
@@ -48,6 +49,32 @@ record NodeStart(
             .toList(),
         image(node),
         node.optional("user").map(Value::text).orElse(""));
+  }
+
+  static List<Template> words(List<Value> command) {
+    return command.stream().map(word -> Template.read(word, NAMES)).toList();
+  }
+
+  NodeStart withCommand(List<Value> other) {
+    return new NodeStart(
+        words(other),
+        new CommandFiles(other, beside.folder()),
+        environment,
+        files,
+        peerPorts,
+        image,
+        user);
+  }
+
+  NodeStart followedBy(List<Template> more) {
+    return new NodeStart(
+        Stream.concat(command.stream(), more.stream()).toList(),
+        beside,
+        environment,
+        files,
+        peerPorts,
+        image,
+        user);
   }
 
   private static Map<String, Template> templates(Optional<Value> mapping) {

@@ -28,6 +28,9 @@ public final class TargetFile {
           "values",
           "value-bytes",
           "node",
+          "upgrade",
+          "maintenance",
+          "members",
           "ready",
           "start-limit");
 
@@ -86,6 +89,7 @@ public final class TargetFile {
         new Port(usual.name(), port, Port.Role.CLIENT),
         nodePorts,
         file.optional("node").map(node -> NodeStart.read(node, folder)),
+        FileActions.read(file, folder),
         file.optional("ready").map(ReadyTest::read),
         file.optional("start-limit").map(Value::length).orElse(clients.startLimit()));
   }

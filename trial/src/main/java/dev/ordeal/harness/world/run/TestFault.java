@@ -8,6 +8,7 @@ import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
@@ -36,6 +37,7 @@ record TestFault(String word) {
   static TestFault named(String word) {
     Stream<String> others =
         READER.faults().known().stream()
+            .filter(each -> !(each instanceof ActionFault))
             .filter(each -> TestBed.capabilities().containsAll(each.needs()))
             .map(Fault::family)
             .filter(WalkText::isInjected);

@@ -1,0 +1,50 @@
+package dev.ordeal.target.microraft.node;
+
+import dev.ordeal.target.raft.Admin;
+import io.microraft.MembershipChangeMode;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import java.util.List;
+import java.util.Optional;
+
+/** Executes the requests of an operator on the library's node. */
+record MicroRaftAdmin(RaftNode raft) implements Admin {
+  @Override
+  public void snapshot() throws Exception {
+    Admin.await(raft.takeSnapshot());
+  }
+
+  @Override
+  public void transferLeadership(String node) throws Exception {
+    Admin.await(raft.transferLeadership(member(node).orElseThrow()));
+  }
+
+  private Optional<RaftEndpoint> member(String node) {
+    return raft.getCommittedMembers().getMembers().stream()
+        .filter(each -> Endpoint.nodeOf(each).equals(node))
+        .findFirst();
+  }
+
+  /** A new member begins as a learner. */
+  @Override
+  public void changeMembers(long number, List<String> nodes) throws Exception {
+    for (RaftEndpoint member : raft.getCommittedMembers().getMembers()) {
+      if (!nodes.contains(Endpoint.nodeOf(member))) {
+        change(member, MembershipChangeMode.REMOVE_MEMBER);
+      }
+    }
+    for (String node : nodes) {
+      RaftEndpoint member = member(node).orElse(new Endpoint(node + "~" + number));
+      if (member(node).isEmpty()) {
+        change(member, MembershipChangeMode.ADD_LEARNER);
+      }
+      if (!raft.getCommittedMembers().getVotingMembers().contains(member)) {
+        change(member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
+      }
+    }
+  }
+
+  private void change(RaftEndpoint member, MembershipChangeMode mode) throws Exception {
+    Admin.await(raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex()));
+  }
+}

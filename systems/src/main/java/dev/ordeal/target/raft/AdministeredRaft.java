@@ -1,0 +1,43 @@
+package dev.ordeal.target.raft;
+
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
+import dev.ordeal.harness.target.Probe;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** A target whose nodes have an {@link Admin}. */
+public interface AdministeredRaft extends MaintainedTarget, MembershipTarget {
+  Task SNAPSHOT = new Task("snapshot", view -> ask(view, view.node(), "admin snapshot"));
+
+  @Override
+  default List<Task> maintenance() {
+    return List.of(
+        SNAPSHOT,
+        new Task(
+            "transfer-leadership",
+            view -> ask(view, ask(view, view.node(), "leader"), "admin transfer " + view.node())));
+  }
+
+  @Override
+  default CompletionStage<Boolean> changeMembers(
+      ClientView view, long number, List<String> members) {
+    return Probe.ask(
+        () -> {
+          ask(view, view.node(), "admin members " + number + " " + String.join(" ", members));
+          return true;
+        });
+  }
+
+  private static String ask(ClientView view, String node, String request) throws IOException {
+    try (NodeConnection connection = new NodeConnection(view.address(node, NamedNodes.CLIENT))) {
+      String[] answer = connection.ask(request).split(" ", 2);
+      if (!answer[0].equals("ok")) {
+        throw new IOException(answer[1]);
+      }
+      return answer[1];
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.ordeal.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.EventType;
+import dev.ordeal.testing.Needs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Upgrades, maintenance and changes of members of real systems. */
+class ActionsTests {
+  /** etcd with a command that says yes, and changes no members. */
+  private static final String NO_CHANGE =
+      """
+    built-in: etcd
+    node:
+      peer-ports: [2380]
+      command: [etcd, '--name=${node}', '--data-dir=${data}/etcd', '--initial-cluster=${nodes:%=http://%:2380}',
+        '--listen-client-urls=http://${host}:${port}', '--advertise-client-urls=http://${host}:${port}',
+        '--listen-peer-urls=http://${host}:2380', '--initial-advertise-peer-urls=http://${node}:2380']
+    members:
+      change: {command: [test, -n, '${members}']}
+      join: [--initial-cluster-state=existing]
+      start-first: false
+    """;
+
+  private static SimulatedTrial run(String target, String steps) throws Exception {
+    String text = "target " + target + "\nnodes 3\nseed 1\nwrite n1\n" + steps.replace(", ", "\n");
+    Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
+    Needs.check(
+        EnvironmentException.class, () -> new SimEnvironment().check(scenario.plan().target()));
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      return ScenarioTrial.run(scenario, simulator);
+    }
+  }
+
+  private static void assertValid(SimulatedTrial run) {
+    assertThat(run.verdict().status()).as(run.verdict().reason()).isEqualTo(Verdict.Status.VALID);
+  }
+
+  /** Returns each action with how it ended. */
+  private static List<String> actions(SimulatedTrial run) {
+    return run.history().events().stream()
+        .filter(
+            event -> event.type() == EventType.INFO && event.operation().f().equals("start-action"))
+        .map(event -> (Map<?, ?>) event.operation().value())
+        .map(value -> value.get("what") + " " + ((Map<?, ?>) value.get("evidence")).get("status"))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    3.9.7  | 3.8.4  | upgrade  | must be a later release
+    3.9.7  | newest | upgrade  | must be a later release
+    3.4.12 | 3.9.7  | upgrade  | upgrade to 3.5 first
+    3.6.3  | 3.9.7  | upgrade  | upgrade to 3.8 first
+    3.8.4  | 3.9.7  | rollback | no way back
+    3.9.7  | none   | upgrade  | set upgrade-to
+    3.9.7  | none   | members  | set reconfig=true
+    3.4.12 | none   | members  | no way to change them
+    3.9.7  | none   | compact  | lacks the action 'compact'
+    """)
+  void zookeeper_refuses_what_it_does_not_support(
+      String from, String to, String action, String why) {
+    Target target =
+        Registry.load().target("zookeeper").with(Map.of("version", from, "upgrade-to", to));
+    TrialPlan plan =
+        Trial.named("t")
+            .target(target)
+            .on(new SimEnvironment())
+            .nemesis("walk,action:" + action)
+            .plan();
+
+    assertThat(Trial.refusal(plan).orElseThrow()).contains(why);
+  }
+
+  /** Without n2, the first members have a majority and the next ones have none. */
+  @Test
+  @Tag("slow")
+  void a_removal_with_an_unknown_outcome_empties_no_disk_and_owes_no_answer() throws Exception {
+    SimulatedTrial run =
+        run("microraft timeout=2", "kill n2, write n1 n3, replace n3, write n1 n3");
+
+    assertValid(run);
+    assertThat(actions(run).stream().distinct())
+        .containsExactly(
+            "remove: n3 unobserved",
+            "remove: n3 installed",
+            "erase: n3 installed",
+            "add: n3 installed");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void a_step_that_is_no_legal_use_does_nothing_and_leaves_no_verdict() throws Exception {
+    SimulatedTrial run = run("microraft timeout=2", "remove n1, back n1, replace n2, write n2");
+
+    assertThat(run.verdict().reason()).contains("n2 was not removed");
+    assertThat(actions(run)).noneMatch(action -> action.contains("n2"));
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @Tag("nightly")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    zookeeper version="3.9.4" upgrade-to="3.9.7" reconfig=true | upgrade n1, write n1, upgrade n2, write n2, rollback n2
+    etcd         | maintain compact n1, maintain defragment n2, maintain transfer-leadership n1
+    microraft    | maintain snapshot n1, maintain transfer-leadership n2
+    ratis        | maintain snapshot n1, maintain transfer-leadership n2
+    sofa-jraft version="1.4.0" upgrade-to="1.4.1" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
+    jgroups-raft | maintain snapshot n1
+    """)
+  void the_data_outlives_all_first_members(String target, String steps) throws Exception {
+    SimulatedTrial run = run(target, steps + ", write n2, replace n1 n2 n3, kill n1, write n2 n3");
+
+    assertValid(run);
+    assertThat(actions(run))
+        .contains("erase: n1 installed", "erase: n2 installed", "erase: n3 installed");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void etcd_fails_if_a_member_loses_its_disk_without_having_been_removed(@TempDir Path folder)
+      throws Exception {
+    Path file = Files.writeString(folder.resolve("t.yml"), NO_CHANGE);
+
+    assertThat(Failure.of(run(file.toString(), "replace n1 n2")).orElseThrow().words())
+        .contains("raft log corrupted, truncated, or lost");
+  }
+}

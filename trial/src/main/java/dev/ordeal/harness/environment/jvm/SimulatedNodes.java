@@ -1,0 +1,65 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.ClusterActions;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeLaunch;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.simulator.Simulation;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Simulated programs as actions need them. */
+record SimulatedNodes(
+    Simulation simulation,
+    ProgramWorld world,
+    WorkDirectory directory,
+    Map<String, JvmMachine> machines,
+    ClientHost clients)
+    implements ClusterActions.Nodes {
+  @Override
+  public List<String> names() {
+    return List.copyOf(machines.keySet());
+  }
+
+  @Override
+  public boolean runs(String node) {
+    return machines.get(node).runs();
+  }
+
+  @Override
+  public CompletionStage<Boolean> ask(String node, ClusterActions.Request request) {
+    return clients.send(node, request);
+  }
+
+  @Override
+  public CompletionStage<Evidence> install(String node, ClusterActions.Setup setup, boolean anew) {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    machines.forEach(
+        (name, machine) -> addresses.put(name, machine.host().address().getHostAddress()));
+    Target target = setup.target();
+    SimulatedView view =
+        new SimulatedView(
+            node, addresses, target.ports(), directory.nodeDirectory(node), setup.joinsAt());
+    try {
+      machines
+          .get(node)
+          .install(
+              simulation.outside(
+                  () -> NodeCommand.of(target, view, NodeLaunch.of(target, view), world)),
+              anew);
+    } catch (EnvironmentException | IOException e) {
+      throw new IllegalStateException("cannot set " + node + " up again: " + e.getMessage(), e);
+    }
+    return CompletableFuture.completedFuture(
+        Evidence.same(
+            List.of(node),
+            Evidence.Status.INSTALLED,
+            anew ? "its disk is empty" : "it has the other version"));
+  }
+}

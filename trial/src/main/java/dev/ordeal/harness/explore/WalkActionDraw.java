@@ -1,0 +1,71 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.walk.OfferedActions;
+import dev.ordeal.nemesis.ActionFault;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * The actions of one walk of a search. Every walk has the upgrade and the actions that the user has
+ * named; some have the others.
+ *
+ * @param target with the settings that they need
+ * @param faults each as on the command line
+ */
+record WalkActionDraw(Target target, List<String> faults) {
+  /** Separates this draw from the others of the walk's seed. */
+  private static final long SALT = 0x6163_7469_6f6eL;
+
+  private static final int MEMBERS_ONE_IN = 5;
+  private static final int MAINTENANCE_ONE_IN = 4;
+
+  static WalkActionDraw of(ExplorationSpace space, Target target, int nodes, long seed) {
+    if (!space.hasActions() || !space.isOfJavaPrograms()) {
+      return new WalkActionDraw(target, List.of());
+    }
+    SplittableRandom random = new SplittableRandom(seed ^ SALT);
+    boolean changesMembers = space.isGeneral() && random.nextInt(MEMBERS_ONE_IN) == 0;
+    boolean maintains = space.isGeneral() && random.nextInt(MAINTENANCE_ONE_IN) == 0;
+    boolean rollsBack = random.nextBoolean();
+    OfferedActions offered = offered(target, nodes);
+    Stream<String> drawn =
+        offered.all().stream()
+            .filter(
+                kind ->
+                    switch (kind) {
+                      case ActionFault.UPGRADE -> true;
+                      case ActionFault.ROLLBACK -> rollsBack;
+                      case ActionFault.MEMBERS -> changesMembers;
+                      default -> maintains;
+                    });
+    List<String> kinds =
+        Stream.concat(drawn, offered.named(space.namedActions()).stream()).distinct().toList();
+    return new WalkActionDraw(
+        kinds.contains(ActionFault.MEMBERS) ? offered.target() : target,
+        kinds.stream().map(ActionFault::word).toList());
+  }
+
+  private static OfferedActions offered(Target target, int nodes) {
+    return new OfferedActions(
+        OfferedActions.allowingMemberChanges(target).orElse(target), target.nodeNames(nodes));
+  }
+
+  /** Returns why a search cannot take the actions that it was asked for. */
+  static Optional<String> refusal(ExplorationSpace space) {
+    boolean isAsked =
+        !space.namedActions().isEmpty()
+            || (space.target() instanceof UpgradableTarget own && own.upgradeTo().isPresent());
+    if (isAsked && !space.hasActions()) {
+      return Optional.of(
+          "actions=false turns off the upgrade or action that is asked for: leave one of them out");
+    }
+    if (isAsked && space.walkFaults().isEmpty()) {
+      return Optional.of("upgrades and other actions are steps of a walk: add 'walk' to --nemesis");
+    }
+    return offered(space.target(), space.size(3)).refusal(space.namedActions());
+  }
+}

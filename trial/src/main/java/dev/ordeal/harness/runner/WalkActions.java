@@ -1,0 +1,212 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.walk.OfferedActions;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.Action;
+import dev.ordeal.nemesis.Action.Verb;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.report.secret.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Takes the steps of an operator. A fault ends such a step, but not the request or the restart that
+ * is under way.
+ */
+final class WalkActions {
+  /** The step that the walk is at. */
+  interface Turn {
+    /** Returns false once a fault has moved the walk on. */
+    boolean lasts();
+
+    /** Writes at one of these nodes, and tells whether it has served. */
+    void write(List<String> nodes, Consumer<Boolean> served);
+
+    default Runnable ifItLasts(Runnable rest) {
+      return () -> {
+        if (lasts()) {
+          rest.run();
+        }
+      };
+    }
+  }
+
+  /** Work that is under way, and what waits for its end. */
+  static final class Pending {
+    private final List<Runnable> waiting = new ArrayList<>();
+    private boolean isBusy;
+
+    /** Begins the work, and returns what ends it. */
+    Runnable begin(Runnable then) {
+      isBusy = true;
+      waiting.add(then);
+      return () -> {
+        isBusy = false;
+        while (!isBusy && !waiting.isEmpty()) {
+          waiting.remove(0).run();
+        }
+      };
+    }
+
+    boolean isBusy() {
+      return isBusy;
+    }
+
+    void await(Runnable then) {
+      if (isBusy) {
+        waiting.add(then);
+      } else {
+        then.run();
+      }
+    }
+  }
+
+  /** A drawn task may meet a busy node; one that fails so often, and never works, is broken. */
+  private static final int FAILURES_OF_DRAWN = 3;
+
+  private final WalkFaults faults;
+  private final boolean isDrawn;
+  private final WalkMembers members;
+
+  /** No step begins while a node is set up. */
+  private final Pending setup = new Pending();
+
+  /** No action begins while the cluster is asked for another one. */
+  private final Pending request = new Pending();
+
+  private final Set<String> upgraded = new TreeSet<>();
+  private final Set<String> succeeded = new TreeSet<>();
+  private final Map<String, List<String>> failures = new TreeMap<>();
+
+  WalkActions(Walker.Parts trial, boolean isDrawn) {
+    this.faults = trial.faults();
+    this.isDrawn = isDrawn;
+    this.members = new WalkMembers(trial, setup, request);
+  }
+
+  /** Returns why a plan cannot take its actions. */
+  static Optional<String> refusal(TrialPlan plan, TrialScript script) {
+    if (plan.target() instanceof SelfDriven) {
+      return Optional.empty();
+    }
+    List<Fault> faults = plan.nemesis().faults();
+    boolean isSteered =
+        script.director().isPresent() || script.walk().filter(Walk::drivesClients).isPresent();
+    if (!isSteered && faults.stream().anyMatch(ActionFault.class::isInstance)) {
+      return Optional.of(
+          "actions are steps of a walk without timed operations: use --nemesis walk,action");
+    }
+    OfferedActions offered = new OfferedActions(plan.target(), plan.nodeNames());
+    List<String> kinds = offered.named(faults);
+    return offered
+        .refusal(faults)
+        .or(
+            () ->
+                Optional.of("the action 'rollback' needs the action 'upgrade' before it")
+                    .filter(
+                        any ->
+                            kinds.contains(ActionFault.ROLLBACK)
+                                && !kinds.contains(ActionFault.UPGRADE)));
+  }
+
+  /** Returns a note if a next version is set, and nothing leads to it. */
+  static Optional<String> remark(TrialPlan plan) {
+    return plan.target() instanceof UpgradableTarget own
+            && own.upgradeTo().isPresent()
+            && !plan.nemesis().needs().contains(Capability.UPGRADE)
+            && !new OfferedActions(own, plan.nodeNames())
+                .named(plan.nemesis().faults())
+                .contains(ActionFault.UPGRADE)
+        ? Optional.of("no node was upgraded: that needs --nemesis walk,action:upgrade")
+        : Optional.empty();
+  }
+
+  WalkMembers members() {
+    return members;
+  }
+
+  Pending setup() {
+    return setup;
+  }
+
+  List<String> upgraded() {
+    return List.copyOf(upgraded);
+  }
+
+  void take(WalkStep.OfOperator step, String node, Turn turn, Runnable then) {
+    request.await(turn.ifItLasts(() -> begin(step, node, turn, turn.ifItLasts(then))));
+  }
+
+  private void begin(WalkStep.OfOperator step, String node, Turn turn, Runnable then) {
+    if (!(step instanceof WalkStep.Operate operate)) {
+      act(new Action(Verb.MAINTAIN, step.kind(), node), turn, request.begin(then));
+      return;
+    }
+    switch (operate.procedure()) {
+      case UPGRADE -> {
+        upgraded.add(node);
+        install(new Action(Verb.UPGRADE, step.kind(), node), turn, then);
+      }
+      case ROLLBACK -> {
+        upgraded.remove(node);
+        install(new Action(Verb.ROLLBACK, step.kind(), node), turn, then);
+      }
+      case RESTART -> faults.whileStopped(node, Runnable::run, setup.begin(then));
+      case REMOVE -> members.remove(node, then);
+      case ADD -> members.add(node, turn, then);
+      case REPLACE -> members.remove(node, turn.ifItLasts(() -> members.add(node, turn, then)));
+    }
+  }
+
+  private void install(Action action, Turn turn, Runnable then) {
+    faults.whileStopped(action.node(), start -> act(action, turn, start), setup.begin(then));
+  }
+
+  private void act(Action action, Turn turn, Runnable then) {
+    faults.act(
+        action,
+        seen -> {
+          if (seen.status() == Evidence.Status.INSTALLED) {
+            succeeded.add(action.kind());
+          } else if (turn.lasts()) {
+            failures.computeIfAbsent(action.kind(), any -> new ArrayList<>()).add(seen.seen());
+          }
+          then.run();
+        });
+  }
+
+  /** Lets the last request end, and makes every node a member again. */
+  void finish(Turn turn, Runnable then) {
+    if (!request.isBusy() && members.isWhole()) {
+      then.run();
+    } else {
+      request.await(turn.ifItLasts(() -> members.finish(turn, then)));
+    }
+  }
+
+  /** Returns a sentence for each action that the walk was to test, and did not. */
+  List<String> doubts() {
+    List<String> doubts = new ArrayList<>(members.doubts());
+    failures.forEach(
+        (kind, reasons) -> {
+          if (!succeeded.contains(kind) && reasons.size() >= (isDrawn ? FAILURES_OF_DRAWN : 1)) {
+            doubts.add(
+                "The action '%s' never succeeded: %s."
+                    .formatted(kind, Secrets.masked(reasons.get(0))));
+          }
+        });
+    return doubts;
+  }
+}

@@ -1,0 +1,100 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Probe;
+import dev.ordeal.harness.target.request.SingleRequest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/** What a target file sends to a node for an action: an HTTP request, or a command. */
+sealed interface AdminCall {
+  /** Returns when the node has done it, and throws otherwise. */
+  void run(HostPort node, Map<String, Object> values) throws IOException, InterruptedException;
+
+  /** Runs it at the node of a view, with more values for placeholders. */
+  default void run(ClientView view, String port, Map<String, Object> more)
+      throws IOException, InterruptedException {
+    HostPort node = view.address(port);
+    Map<String, Object> values = new HashMap<>(more);
+    values.putAll(Map.of("host", node.host(), "port", node.port(), "node", view.node()));
+    run(node, values);
+  }
+
+  static AdminCall read(Value section, Path folder, List<String> more) {
+    List<String> names = Stream.concat(Stream.of("host", "port", "node"), more.stream()).toList();
+    Fields fields =
+        section.fields(
+            Stream.concat(HttpRequestTemplate.KEYS.stream(), Stream.of("command")).toList());
+    if (fields.optional("command").isEmpty()) {
+      return new Http(new HttpRequestTemplate(fields, Optional.empty(), names));
+    }
+    List<Value> words = section.fields(List.of("command")).required("command").list();
+    return new Command(
+        new ClientProgram(
+            new CommandFiles(words, folder),
+            words.stream().map(word -> Template.read(word, names)).toList(),
+            Set.of()));
+  }
+
+  record Http(HttpRequestTemplate request) implements AdminCall {
+    @Override
+    public void run(HostPort node, Map<String, Object> values) throws IOException {
+      SingleRequest.Answer answer = HttpStoreClient.send(node, request.fill(values));
+      if (!answer.isDone()) {
+        throw new IOException(HttpStoreClient.error(answer));
+      }
+    }
+  }
+
+  record Command(ClientProgram program) implements AdminCall {
+    /** Less than an action waits, so that no command outlives its action. */
+    private static final long LIMIT_SECONDS = 9;
+
+    @Override
+    public void run(HostPort node, Map<String, Object> values)
+        throws IOException, InterruptedException {
+      Process process =
+          new ProcessBuilder(
+                  program.words().stream().map(word -> word.fill(values, List.of())).toList())
+              .directory(program.beside().folder().toFile())
+              .redirectErrorStream(true)
+              .start();
+      try {
+        process.getOutputStream().close();
+        String printed =
+            Probe.ask(
+                    () -> {
+                      String all =
+                          new String(
+                              process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                      process.waitFor();
+                      return all;
+                    })
+                .toCompletableFuture()
+                .get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        if (process.exitValue() != 0) {
+          throw new IOException(
+              Exchange.shortened("exit code " + process.exitValue() + ": " + printed));
+        }
+      } catch (ExecutionException | TimeoutException e) {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        throw new IOException("the command did not end within " + LIMIT_SECONDS + " s", e);
+      } finally {
+        process.destroyForcibly();
+      }
+    }
+  }
+}

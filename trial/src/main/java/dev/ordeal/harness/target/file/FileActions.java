@@ -1,0 +1,93 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.MaintainedTarget;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The sections {@code upgrade}, {@code maintenance} and {@code members} of a target file.
+ *
+ * @param upgrade how the next version starts
+ */
+record FileActions(
+    Optional<NodeStart> upgrade,
+    boolean rollsBack,
+    Map<String, AdminCall> tasks,
+    Optional<Members> members) {
+  /**
+   * How members change.
+   *
+   * @param join more words for the command of a node that joins
+   */
+  record Members(AdminCall change, List<Template> join, boolean startsFirst) {}
+
+  static FileActions read(Fields file, Path folder) {
+    for (String key : List.of("upgrade", "maintenance", "members")) {
+      if (file.optional(key).isPresent() && file.optional("node").isEmpty()) {
+        throw file.required(key)
+            .wrong("this needs nodes that Ordeal starts: add the section 'node'");
+      }
+    }
+    Optional<Fields> upgrade =
+        file.optional("upgrade").map(section -> section.fields(List.of("command", "rollback")));
+    Map<String, AdminCall> tasks = new LinkedHashMap<>();
+    file.optional("maintenance")
+        .map(Value::entries)
+        .orElse(Map.of())
+        .forEach(
+            (name, call) ->
+                tasks.put(taskName(name, call), AdminCall.read(call, folder, List.of())));
+    return new FileActions(
+        upgrade.map(
+            fields ->
+                NodeStart.read(file.required("node"), folder)
+                    .withCommand(fields.required("command").list())),
+        upgrade.flatMap(fields -> fields.optional("rollback")).map(Value::flag).orElse(false),
+        tasks,
+        file.optional("members").map(section -> members(section, folder)));
+  }
+
+  private static String taskName(String name, Value place) {
+    try {
+      return new MaintainedTarget.Task(name, view -> {}).name();
+    } catch (IllegalArgumentException e) {
+      throw place.wrong(e.getMessage(), e);
+    }
+  }
+
+  private static Members members(Value section, Path folder) {
+    Fields fields = section.fields(List.of("change", "join", "start-first"));
+    return new Members(
+        AdminCall.read(fields.required("change"), folder, List.of("members", "change")),
+        NodeStart.words(fields.optional("join").map(Value::list).orElse(List.of())),
+        fields.optional("start-first").map(Value::flag).orElse(true));
+  }
+
+  FileActions afterUpgrade() {
+    return new FileActions(Optional.empty(), false, tasks, members);
+  }
+
+  /** Returns the commands that run beside the clients. */
+  List<ClientProgram> programs() {
+    return Stream.concat(tasks.values().stream(), members.map(Members::change).stream())
+        .flatMap(
+            call ->
+                call instanceof AdminCall.Command command
+                    ? Stream.of(command.program())
+                    : Stream.empty())
+        .toList();
+  }
+
+  /** Returns which program is not there, with the position in the file. */
+  Optional<String> missing() {
+    return upgrade
+        .flatMap(next -> next.beside().missing())
+        .or(() -> programs().stream().flatMap(each -> each.refusal().stream()).findFirst());
+  }
+}

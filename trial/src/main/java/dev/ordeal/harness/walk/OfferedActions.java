@@ -1,0 +1,113 @@
+package dev.ordeal.harness.walk;
+
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.nemesis.Fault;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The kinds of {@link ActionFault} that a target offers in a cluster of these nodes. */
+public record OfferedActions(Target target, List<String> nodes) {
+  private static final int FEWEST_MEMBERS = 3;
+
+  /** Returns the kinds that these faults name, and for a general name those that are offered. */
+  public List<String> named(List<Fault> faults) {
+    return faults.stream()
+        .flatMap(
+            fault -> fault instanceof ActionFault action ? kinds(action).stream() : Stream.empty())
+        .distinct()
+        .toList();
+  }
+
+  private List<String> kinds(ActionFault fault) {
+    return fault
+        .kind()
+        .map(kind -> kind.equals(ActionFault.MAINTENANCE) ? tasks() : List.of(kind))
+        .orElseGet(this::all);
+  }
+
+  /** Returns all that is offered. */
+  public List<String> all() {
+    return Stream.concat(
+            Stream.of(ActionFault.UPGRADE, ActionFault.ROLLBACK, ActionFault.MEMBERS)
+                .filter(kind -> refusal(kind).isEmpty()),
+            tasks().stream())
+        .toList();
+  }
+
+  private List<String> tasks() {
+    return target instanceof MaintainedTarget own
+        ? own.maintenance().stream().map(MaintainedTarget.Task::name).toList()
+        : List.of();
+  }
+
+  /** Returns why the target's upgrade, or an action among these faults, is impossible. */
+  public Optional<String> refusal(List<Fault> faults) {
+    Optional<String> refusal =
+        target instanceof UpgradableTarget own ? own.upgradeRefusal() : Optional.empty();
+    for (Fault fault : faults) {
+      if (refusal.isEmpty() && fault instanceof ActionFault action) {
+        refusal =
+            action.kind().isPresent()
+                ? refusal(action.kind().get())
+                : unless(!all().isEmpty(), "offers no action with these settings");
+      }
+    }
+    return refusal;
+  }
+
+  private Optional<String> refusal(String kind) {
+    String lacks = "lacks the action '" + kind + "': ";
+    return switch (kind) {
+      case ActionFault.RESTART -> Optional.empty();
+      case ActionFault.UPGRADE ->
+          unless(
+              target.upgraded().isPresent(),
+              lacks
+                  + (target.settings().find(UpgradableTarget.UPGRADE_TO.name()).isPresent()
+                      ? "set upgrade-to"
+                      : "it names no next version"));
+      case ActionFault.ROLLBACK ->
+          refusal(ActionFault.UPGRADE)
+              .or(
+                  () ->
+                      unless(
+                          target instanceof UpgradableTarget own && own.rollsBack(),
+                          lacks + "this upgrade has no way back"));
+      case ActionFault.MEMBERS -> whyMembersStay().flatMap(why -> unless(false, lacks + why));
+      default ->
+          tasks().isEmpty()
+              ? unless(false, lacks + "it names no maintenance")
+              : unless(
+                  kind.equals(ActionFault.MAINTENANCE) || tasks().contains(kind),
+                  lacks + "it has " + String.join(", ", all()));
+    };
+  }
+
+  private Optional<String> whyMembersStay() {
+    Optional<Target> allowing = allowingMemberChanges(target);
+    if (allowing.isEmpty()) {
+      return Optional.of("as it is set up, it has no way to change them");
+    }
+    if (nodes.size() < FEWEST_MEMBERS || !target.groups(nodes).equals(List.of(nodes))) {
+      return Optional.of("that needs one group of at least " + FEWEST_MEMBERS + " nodes");
+    }
+    return allowing.get().settings().toJson().entrySet().stream()
+        .filter(each -> !target.settings().toJson().entrySet().contains(each))
+        .findFirst()
+        .map(each -> "set " + each);
+  }
+
+  /** Returns the target with the settings that a change of members needs, if it has that action. */
+  public static Optional<Target> allowingMemberChanges(Target target) {
+    return target instanceof MembershipTarget own ? own.allowingMemberChanges() : Optional.empty();
+  }
+
+  private Optional<String> unless(boolean isOffered, String why) {
+    return isOffered ? Optional.empty() : Optional.of("target " + target.name() + " " + why);
+  }
+}
