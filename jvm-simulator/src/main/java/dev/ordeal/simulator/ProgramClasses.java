@@ -2,6 +2,8 @@ package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
+import dev.ordeal.simulator.race.Switcher;
+import dev.ordeal.simulator.race.WatchedClasses;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -25,15 +27,22 @@ public final class ProgramClasses extends URLClassLoader {
   private final Predicate<String> shared;
 
   private final Object packages = new Object();
+  private final WatchedClasses watched;
   private ClassFiles files;
   private int hash;
+
+  private record Rewritten(Source source, WatchedClasses watched) {}
 
   /** Where classes come from; {@code outside} is null if none are shared. */
   private record Source(List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
     ProgramClasses loader(String name) {
       Supplier<ClassLoader> fresh = () -> new ProgramClasses(name, classPath, outside, shared);
       ClassFiles files = ClassFiles.of(classPath);
-      return (ProgramClasses) Keeping.loader(name, this, fresh, type -> ownFile(files, type));
+      WatchedClasses watched = watched(name, files);
+      // Trials that watch no library keep classes of their own, which are faster.
+      String slot = watched.libraries() ? name + " with places" : name;
+      return (ProgramClasses)
+          Keeping.loader(slot, new Rewritten(this, watched), fresh, type -> ownFile(files, type));
     }
 
     private Optional<byte[]> ownFile(ClassFiles files, String nameInFiles) {
@@ -64,6 +73,7 @@ public final class ProgramClasses extends URLClassLoader {
       String name, List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
     super(name, new URL[0], ClassLoader.getPlatformClassLoader());
     this.files = ClassFiles.of(classPath);
+    this.watched = watched(name, files);
     this.outside = outside;
     this.shared = shared;
     this.hash = 31 * name.hashCode();
@@ -97,6 +107,15 @@ public final class ProgramClasses extends URLClassLoader {
     if (kept != null) {
       kept.reset();
     }
+  }
+
+  private static WatchedClasses watched(String host, ClassFiles files) {
+    return Switcher.scope().of(host, type -> files.find(type) != null);
+  }
+
+  /** Returns those of its classes in which threads can switch. */
+  public WatchedClasses watched() {
+    return watched;
   }
 
   /** Adds a jar at the end of the class path. */

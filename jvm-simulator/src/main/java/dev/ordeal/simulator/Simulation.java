@@ -6,6 +6,7 @@ import dev.ordeal.simulator.kept.LateHashes;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.net.Internet;
 import dev.ordeal.simulator.process.HostDisk;
+import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.Interleaving;
 import dev.ordeal.simulator.thread.StepTrace;
@@ -251,6 +252,7 @@ public final class Simulation implements AutoCloseable {
     hosts.forEach(Host::kill);
     loop.close();
     CurrentLoop.set(null);
+    Switcher.end();
     LateHashes.forget();
     hosts.forEach(Host::closeLog);
   }

@@ -18,6 +18,12 @@ final class StepWatchdog implements AutoCloseable {
   private static final String PROPERTY = "ordeal.longest-step";
 
   private static final long MOST_SECONDS = 60;
+
+  /**
+   * A switch may have stopped the owner of the monitor, and a search should lose little by that.
+   */
+  private static final long SECONDS_AFTER_SWITCH = 3;
+
   private static final long LOOK_MILLIS = 1_000;
   private static final int EXIT_FAILED = 255;
 
@@ -54,7 +60,7 @@ final class StepWatchdog implements AutoCloseable {
         blocked = loop.runner().getState() == Thread.State.RUNNABLE ? 0 : blocked + 1;
         if (worked - begun > mostNanos) {
           end(current, "works without end");
-        } else if (blocked > mostSeconds) {
+        } else if (blocked > (loop.hasSuspended() ? SECONDS_AFTER_SWITCH : mostSeconds)) {
           end(current, "waits for another thread in a class initialiser or a native method");
         }
       }

@@ -10,6 +10,8 @@ import dev.ordeal.simulator.kept.KeptClasses;
 import dev.ordeal.simulator.process.Agents;
 import dev.ordeal.simulator.process.JdkInitialisers;
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.race.JdkObjects;
+import dev.ordeal.simulator.race.WatchedClasses;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** Prepares a JVM for simulations; the JVM calls it before {@code main}. */
@@ -60,6 +63,7 @@ public final class Agent {
       // Its initialiser starts the thread that our scheduler replaces, which ends at once by now.
       Class.forName("java.lang.VirtualThread");
       ClassHooks.prepare();
+      JdkObjects.prepare(new JdkStepRewriter(instrumentation));
       JdkServices.install();
       Simulation.setPrepared();
       endWithParent();
@@ -127,6 +131,7 @@ public final class Agent {
     private final JdkRewriter jdk;
     private final ProgramRewriter programs = new ProgramRewriter();
     private final RewrittenClasses known = new RewrittenClasses();
+    private final Map<WatchedClasses, RewrittenClasses> knownWatched = new ConcurrentHashMap<>();
     private final Map<ClassShapes, RewrittenClasses> knownToKeep =
         Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -154,7 +159,7 @@ public final class Agent {
         if (program == null) {
           return null;
         }
-        byte[] rewritten = name == null ? null : known.get(name, original, programs::rewrite);
+        byte[] rewritten = name == null ? null : ofProgram(program, name, original);
         KeptClasses kept = Keeping.of(program);
         if (kept == null
             || (name != null && name.startsWith("$Proxy", name.lastIndexOf('/') + 1))) {
@@ -197,6 +202,19 @@ public final class Agent {
               ? null
               : ForJvm.initialiser(edited == null ? original : edited);
       return forJvm == null ? edited : forJvm;
+    }
+
+    private byte[] ofProgram(ClassLoader program, String name, byte[] original) {
+      if (program instanceof ProgramClasses classes
+          && classes.watched().includes(name.replace('/', '.'))) {
+        return knownWatched
+            .computeIfAbsent(classes.watched(), any -> new RewrittenClasses())
+            .get(
+                name,
+                original,
+                file -> programs.rewrite(PlaceRewriter.rewrite(classes.watched(), file)));
+      }
+      return known.get(name, original, programs::rewrite);
     }
 
     private byte[] toKeep(KeptClasses kept, String name, byte[] file) {

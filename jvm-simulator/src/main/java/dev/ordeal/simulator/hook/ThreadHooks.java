@@ -3,6 +3,8 @@ package dev.ordeal.simulator.hook;
 import static dev.ordeal.simulator.hook.Replaces.Where.JDK;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.race.Switch;
+import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.SimulatedThread;
@@ -135,6 +137,7 @@ public final class ThreadHooks {
     ThreadLoop loop = Running.loop();
     if (loop != null) {
       loop.adopt(virtual);
+      Switcher.started(loop.find(virtual));
     }
   }
 
@@ -154,6 +157,11 @@ public final class ThreadHooks {
       return;
     }
     String name = Thread.currentThread().getName();
+    if (loop != null && loop.hasSuspended()) {
+      // The search has caused this, so only its trial ends.
+      loop.budget().exhaust(Switch.STUCK);
+      throw new IllegalStateException(Switch.STUCK);
+    }
     throw Refusals.refused(
         "thread " + name + " waits for another thread in a class initialiser or a native method");
   }
@@ -214,6 +222,7 @@ public final class ThreadHooks {
   /** A thread of a pool is between two tasks. */
   public static void nextTask() {
     if (Running.loop() != null) {
+      Switcher.nextTask();
       Preemption.task();
     }
   }

@@ -77,7 +77,8 @@ public final class SimulatedThread implements Runnable {
     return forJvm > 0;
   }
 
-  void nestForJvm(int levels) {
+  /** Begins work for the whole JVM with 1, and ends it with -1. */
+  public void nestForJvm(int levels) {
     forJvm += levels;
   }
 
@@ -99,7 +100,8 @@ public final class SimulatedThread implements Runnable {
     return polling;
   }
 
-  int number() {
+  /** Returns how many threads the simulation had started before it. */
+  public int number() {
     return number;
   }
 

@@ -80,6 +80,12 @@ public final class ThreadLoop {
    */
   private final List<SimulatedThread> byId = new ArrayList<>();
 
+  /** Threads that stand still until {@link #proceed}. */
+  private final List<SimulatedThread> suspended = new ArrayList<>();
+
+  /** Set while the running thread tries to leave the carrier for that. */
+  private Runnable whenSuspended;
+
   private final Queue<Runnable> arrived = new ConcurrentLinkedQueue<>();
   private final Consumer<String> problems;
   private final Budget budget = new Budget(this::report);
@@ -98,6 +104,7 @@ public final class ThreadLoop {
   private long beforeVisit;
   private boolean shortcuts;
   private boolean countsExceptions;
+  private boolean hasSuspended;
 
   /** Whether the running thread was ready again when its step ended. */
   private boolean yielded;
@@ -331,7 +338,14 @@ public final class ThreadLoop {
   }
 
   private void submitted(SimulatedThread thread) {
-    if (isDumping && isInside()) {
+    if (isInside() && (isDumping || suspended.contains(thread))) {
+      return;
+    }
+    if (whenSuspended != null && thread == current && isInside()) {
+      suspended.add(thread);
+      hasSuspended = true;
+      whenSuspended.run();
+      whenSuspended = null;
       return;
     }
     if (isInside()) {
@@ -359,6 +373,30 @@ public final class ThreadLoop {
     } else if (!thread.owner().isEnded()) {
       held.add(thread);
     }
+  }
+
+  /**
+   * Stops the running thread until {@link #proceed}. A pinned thread just goes on.
+   *
+   * @param then runs if the thread has stopped
+   */
+  @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
+  public void suspend(Runnable then) {
+    whenSuspended = then;
+    Thread.yield();
+    whenSuspended = null;
+  }
+
+  /** Ends what {@link #suspend} began. */
+  public void proceed(SimulatedThread thread) {
+    suspended.remove(thread);
+    thread.load().woke(now);
+    makeReady(thread);
+  }
+
+  /** Returns whether a thread was ever suspended, perhaps with a lock that a pinned one needs. */
+  public boolean hasSuspended() {
+    return hasSuspended;
   }
 
   // ---- events
@@ -594,6 +632,7 @@ public final class ThreadLoop {
     byId.clear();
     ready.clear();
     held.clear();
+    suspended.clear();
     waiting.clear();
     timers.clear();
     carrier.shutdownNow();

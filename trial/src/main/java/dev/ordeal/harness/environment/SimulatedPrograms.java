@@ -1,6 +1,8 @@
 package dev.ordeal.harness.environment;
 
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.race.RaceReport;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -45,4 +47,14 @@ public interface SimulatedPrograms {
 
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
+
+  /** Returns the switches that stopped a thread, and the conflicts that were seen. */
+  default RaceReport races() {
+    return RaceReport.NONE;
+  }
+
+  /** Returns a sentence for each switch of a scenario that stopped no thread. */
+  default List<String> missedSwitches() {
+    return List.of();
+  }
 }

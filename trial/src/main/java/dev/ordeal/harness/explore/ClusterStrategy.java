@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -8,8 +9,12 @@ final class ClusterStrategy implements Strategy {
   /** Among this many first walks, those of three nodes run first: they cost half as much. */
   private static final long SORTED_WALKS = 24;
 
+  /** After those, one trial in so many switches threads. The first one loads all classes again. */
+  private static final long SWITCHES_EVERY = 8;
+
   private final ExplorationSpace space;
   private final Corpus corpus;
+  private final AtomicLong turns = new AtomicLong();
   private final AtomicLong chosen = new AtomicLong();
 
   ClusterStrategy(ExplorationSpace space, Corpus corpus, long trials) {
@@ -20,6 +25,14 @@ final class ClusterStrategy implements Strategy {
 
   @Override
   public SeedPath next() {
+    long turn = turns.incrementAndGet();
+    if (turn > SORTED_WALKS
+        && turn % SWITCHES_EVERY == 0
+        && space.isOfJavaPrograms()
+        && !space.walkFaults().isEmpty()
+        && !isFixed(Races.LOOKING)) {
+      return corpus.nextWithSwitches();
+    }
     return space.walksAt(chosen.incrementAndGet()) ? corpus.nextWalk() : corpus.next();
   }
 

@@ -52,6 +52,7 @@ public final class Corpus {
 
   private final Pool timed;
   private final Pool walks;
+  private final Pool races;
   private final long step;
   private final Deque<SeedPath> earlier;
   private final Set<SeedPath> fruitful = new LinkedHashSet<>();
@@ -73,6 +74,7 @@ public final class Corpus {
   public Corpus(long firstSeed, long step, Collection<SeedPath> earlier) {
     this.timed = new Pool(SeedPath.Kind.TIMED, firstSeed);
     this.walks = new Pool(SeedPath.Kind.WALK, firstSeed);
+    this.races = new Pool(SeedPath.Kind.RACES, firstSeed);
     this.step = step;
     this.earlier = new ArrayDeque<>(earlier);
   }
@@ -102,6 +104,11 @@ public final class Corpus {
     return firstWalks.isEmpty() ? walks.next(4) : firstWalks.remove(0);
   }
 
+  /** Returns the next walk that switches threads. */
+  synchronized SeedPath nextWithSwitches() {
+    return races.next(4);
+  }
+
   /**
    * Sorts the first {@code count} walks. A search that goes on with this corpus keeps that order.
    */
@@ -124,7 +131,7 @@ public final class Corpus {
 
   /** Adds the states that a trial reached; if some are new, queues mutations of the trial. */
   public synchronized void add(SeedPath path, BitSet coverage) {
-    Pool pool = path.walks() ? walks : timed;
+    Pool pool = path.kind() == SeedPath.Kind.RACES ? races : path.walks() ? walks : timed;
     BitSet fresh = (BitSet) coverage.clone();
     fresh.andNot(pool.seen);
     if (fresh.isEmpty()) {
@@ -155,6 +162,7 @@ public final class Corpus {
   public synchronized int states() {
     BitSet all = (BitSet) timed.seen.clone();
     all.or(walks.seen);
+    all.or(races.seen);
     return all.cardinality();
   }
 }

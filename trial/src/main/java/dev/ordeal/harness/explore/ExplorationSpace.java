@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
@@ -263,6 +264,7 @@ public record ExplorationSpace(
   public List<String> drawnSettings(TrialPlan plan) {
     Map<String, Object> drawn = new LinkedHashMap<>(plan.environment().settings());
     drawn.keySet().removeIf(name -> world.containsKey(name) || !WorldSettings.isDrawn(name));
+    drawn.computeIfPresent(Races.SWITCHES, (name, lines) -> ((List<?>) lines).size());
     Map<String, Object> ofTarget = plan.target().settings().changes();
     variations(target).stream()
         .map(Variation::setting)

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.walk.WalkText;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -16,19 +17,20 @@ import java.util.stream.Stream;
 /**
  * Identifies a trial of an exploration by the seed that its parameters are drawn from and the
  * mutations applied to them since. Written {@code 4711} or {@code 4711.3.1}. The same sources
- * always derive the same trial from it. A walk is written {@code w4711}, and the probe of a search
- * {@code p4711}.
+ * always derive the same trial from it. A walk is written {@code w4711}, one that also switches
+ * threads {@code r4711}, and the probe of a search {@code p4711}.
  *
  * @param seed the seed of the original parameters
  * @param changes the number of each mutation, in order
  */
 public record SeedPath(long seed, List<Integer> changes, Kind kind) {
   private static final Pattern FORM =
-      Pattern.compile("(?:w|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
+      Pattern.compile("(?:w|r|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
 
   /** How the trial chooses its faults. */
   public enum Kind {
     WALK("w"),
+    RACES("r"),
     PROBE("p"),
     TIMED("");
     private final String prefix;
@@ -121,6 +123,13 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
                   WalkParameters.draw(new SplittableRandom(seed), space),
                   (walk, random) -> walk.changed(random, space))
               .plan(space);
+      case RACES -> {
+        TrialPlan walk = new SeedPath(~seed, changes, Kind.WALK).plan(space);
+        yield walk.with(
+            walk.environment()
+                .with(new Races(Races.Looking.ON, List.of()).settings())
+                .with(space.world()));
+      }
       case PROBE -> SystemProbe.plan(space, seed);
     };
   }

@@ -10,6 +10,7 @@ import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.ValueType;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -102,7 +103,12 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
         setting(test, "seeds", "" + given.seeds(), ValueType.whole(1, Integer.MAX_VALUE)::parse),
         setting(test, "budget", given.budget(), Durations::parse),
         setting(test, "timeLimit", given.timeLimit(), Durations::parse),
-        run::command);
+        run::command,
+        setting(
+            test,
+            "hold",
+            given.hold(),
+            text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)));
   }
 
   static <T> T setting(

@@ -2,6 +2,7 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.simulator.race.RaceReport;
 import java.util.List;
 
 /**
@@ -23,7 +24,8 @@ public record Course(
     List<String> eventKinds,
     List<String> struckKinds,
     List<String> lateRecoveries,
-    Liveness.Serving serving) {
+    Liveness.Serving serving,
+    RaceReport races) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -31,7 +33,15 @@ public record Course(
       List<Taken> steps,
       List<String> eventKinds,
       List<String> struckKinds) {
-    this(violations, doubts, steps, eventKinds, struckKinds, List.of(), Liveness.Serving.ALL);
+    this(
+        violations,
+        doubts,
+        steps,
+        eventKinds,
+        struckKinds,
+        List.of(),
+        Liveness.Serving.ALL,
+        RaceReport.NONE);
   }
 
   /** A line of a scenario, and when its step began. */

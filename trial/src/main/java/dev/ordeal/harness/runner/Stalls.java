@@ -83,6 +83,7 @@ final class Stalls {
         course.eventKinds(),
         course.struckKinds(),
         course.lateRecoveries(),
-        course.serving());
+        course.serving(),
+        course.races());
   }
 }

@@ -394,6 +394,7 @@ public final class TrialLifecycle {
       List<String> remarks = new ArrayList<>(cluster.deployment().endings());
       remarks.addAll(cluster.deployment().notes());
       remarks.addAll(driven.remarks());
+      remarks.addAll(driven.course().races().inWords());
       SingleNode.remark(plan).ifPresent(remarks::add);
       WalkActions.remark(plan).ifPresent(remarks::add);
       remarks.forEach(events::remark);

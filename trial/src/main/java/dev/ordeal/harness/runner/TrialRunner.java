@@ -24,6 +24,7 @@ import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.race.RaceReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -394,16 +395,26 @@ final class TrialRunner {
   /** Returns what was seen besides the history; call it when the trial is over. */
   Course course() {
     Course walked = walker.map(Walker::course).orElseGet(driven);
+    Optional<SimulatedPrograms> programs =
+        Optional.of(deployment)
+            .filter(SimulatedPrograms.class::isInstance)
+            .map(SimulatedPrograms.class::cast);
     return new Course(
         Stream.concat(deployment.violations().stream(), standstills.stream().limit(1))
             .map(each -> each.since(begunAtNanos()))
             .toList(),
-        Stream.concat(doubts.stream(), walked.doubts().stream()).toList(),
+        Stream.of(
+                doubts,
+                walked.doubts(),
+                programs.map(SimulatedPrograms::missedSwitches).orElse(List.of()))
+            .flatMap(List::stream)
+            .toList(),
         walked.steps(),
         walked.eventKinds(),
         walked.struckKinds(),
         stalls.lateRecoveries(),
-        serving());
+        serving(),
+        programs.map(SimulatedPrograms::races).orElse(RaceReport.NONE));
   }
 
   private long timeoutNanos(String function) {

@@ -76,7 +76,9 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   /** Returns what the trial did, line by line. */
   public Scenario scenario() {
     Scenario lines =
-        run.map(done -> Scenario.of(repeating(done), done))
+        run.map(
+                done ->
+                    Scenario.of(repeating(done), done).withSwitches(done.course().races().lines()))
             .orElseGet(() -> new Scenario(plan, List.of(), List.of(), Optional.empty()));
     return failure.map(lines::expecting).orElse(lines);
   }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
@@ -18,6 +19,7 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.simulator.race.Switch;
 import dev.ordeal.workload.TimedOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -81,6 +83,19 @@ public record Scenario(
     List<WalkStep> steps = course.steps().stream().map(each -> reader.read(each.line())).toList();
     return new Scenario(plan, List.of(), List.of(), expected)
         .withSteps(steps.isEmpty() ? List.of(new WalkStep.Wait(0)) : steps);
+  }
+
+  /** Returns its switches of threads, which its plan has as a setting of the world. */
+  public List<Switch> switches() {
+    return Races.of(plan.environment().settings()).switches();
+  }
+
+  /** Returns the same with just these switches. */
+  public Scenario withSwitches(List<Switch> switches) {
+    Races wanted = Races.replaying(switches);
+    return wanted.equals(Races.of(plan.environment().settings()))
+        ? this
+        : with(plan.with(plan.environment().with(wanted.settings())));
   }
 
   /** Returns the failure that it expects. */
@@ -260,7 +275,9 @@ public record Scenario(
 
   /** Returns the number of its lines, on which a fault and its end stand together. */
   public int lines() {
-    return length() - (int) injections.stream().filter(TimedSchedule.End.class::isInstance).count();
+    return length()
+        + switches().size()
+        - (int) injections.stream().filter(TimedSchedule.End.class::isInstance).count();
   }
 
   /** Returns how many operations and faults begin after the time limit. */

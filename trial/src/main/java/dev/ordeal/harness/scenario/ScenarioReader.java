@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
@@ -22,6 +23,7 @@ import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.nemesis.NemesisPlan;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.simulator.race.Switch;
 import dev.ordeal.workload.TimedOperation;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Nearest;
@@ -53,6 +55,7 @@ public final class ScenarioReader {
   private final Map<String, Option> options = new LinkedHashMap<>();
   private final List<EventLine> events = new ArrayList<>();
   private final List<Option> steps = new ArrayList<>();
+  private final List<String> switches = new ArrayList<>();
   private final Registry registry;
   private final Function<String, Target> targets;
 
@@ -221,6 +224,10 @@ public final class ScenarioReader {
       return;
     }
     String[] words = line.split(" +", 2);
+    if (words[0].equals(Switch.WORD)) {
+      switches.add(Switch.parse(line).toString());
+      return;
+    }
     boolean isFault =
         !ScenarioOptions.words().contains(words[0])
             && new StepReader(Optional.empty(), registry.faults()).isInjection(line);
@@ -276,7 +283,11 @@ public final class ScenarioReader {
         trial.workload(
             workload.with(
                 workload.settings().with(settings(clients.length < 2 ? "" : clients[1]))));
-    trial = trial.on(environment.with(settings(optional("world", ""))));
+    Map<String, Object> world = settings(optional("world", ""));
+    if (!switches.isEmpty()) {
+      world.put(Races.SWITCHES, switches);
+    }
+    trial = trial.on(environment.with(world));
     for (TrialOption<?> option : ScenarioOptions.all()) {
       String word = ScenarioOptions.word(option);
       String value = optional(word, standard(word));

@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.walk.InjectionText;
@@ -14,6 +15,7 @@ import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.TimedOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -67,8 +69,10 @@ public final class ScenarioText {
           "workload",
           plan.workload().name() + settings(plan.workload().settings().changes()));
     }
-    if (!plan.environment().settings().isEmpty()) {
-      line(text, "world", settings(plan.environment().settings()).strip());
+    Map<String, Object> world = new LinkedHashMap<>(plan.environment().settings());
+    world.remove(Races.SWITCHES);
+    if (!world.isEmpty()) {
+      line(text, "world", settings(world).strip());
     }
     for (TrialOption<?> option : ScenarioOptions.all()) {
       String value = ScenarioOptions.text(option, plan);
@@ -78,6 +82,7 @@ public final class ScenarioText {
       }
     }
     scenario.expectedFailure().ifPresent(failure -> line(text, "expect", failure.expectation()));
+    scenario.switches().forEach(each -> text.append(each).append('\n'));
     scenario.steps().forEach(step -> text.append(StepText.of(step)).append('\n'));
     if (stepsOnly) {
       text.append("# Then all nodes come back, and each reads what was written.\n");

@@ -119,6 +119,9 @@ public final class Shrinker {
     try (CandidateRunner runner =
         new CandidateRunner(limits, each -> RunOutcome.Runner.of(each, simulator))) {
       Shrinker shrinker = new Shrinker(first, runner, listener);
+      SwitchPasses switches = new SwitchPasses(shrinker);
+      switches.drop();
+      switches.widen();
       if (first.outcome().run().isEmpty()) {
         shrinker.simplifySettings(candidate -> shrinker.keepIfFailing(1, any -> candidate));
       } else if (first.scenario().plan().target() instanceof SelfDriven) {
@@ -128,6 +131,8 @@ public final class Shrinker {
       } else {
         new StepPasses(shrinker, runner).run();
       }
+      switches.drop();
+      switches.narrow();
       if (!shrinker.savings().isEmpty()) {
         shrinker.isLastPass = true;
         shrinker.simplifyWorld(candidate -> shrinker.keepIfFailing(1, any -> candidate));

@@ -27,6 +27,8 @@ import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.linux.Kernel;
+import dev.ordeal.simulator.race.RaceReport;
+import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,6 +55,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final WorkDirectory directory;
   private final Simulation simulation;
   private final SimulationLoop loop;
+  private final Switcher switcher;
   private final ClientHost clients;
   private final Map<String, JvmMachine> machines = new LinkedHashMap<>();
   private final Map<String, Host> hosts = new LinkedHashMap<>();
@@ -80,6 +83,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     }
     try {
       this.loop = new SimulationLoop(simulation);
+      this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = target instanceof StartsItsNodes;
       if (isTest) {
         simulation.countExceptions();
@@ -342,6 +346,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public Optional<String> failure() {
     return simulation.problems().stream().findFirst();
+  }
+
+  @Override
+  public RaceReport races() {
+    return switcher.report();
+  }
+
+  @Override
+  public List<String> missedSwitches() {
+    return world.races().missed(races());
   }
 
   @Override

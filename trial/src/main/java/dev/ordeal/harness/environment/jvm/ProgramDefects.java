@@ -16,7 +16,10 @@ final class ProgramDefects {
   static List<ObservedViolation> of(Simulation simulation, Set<String> nodes) {
     Set<ProgramDefect.Kind> seen = EnumSet.noneOf(ProgramDefect.Kind.class);
     return simulation.defects().stream()
-        .filter(defect -> nodes.contains(defect.host()) && seen.add(defect.kind()))
+        .filter(
+            defect ->
+                (nodes.contains(defect.host()) || isDeadlockOfTest(defect))
+                    && seen.add(defect.kind()))
         .map(
             defect ->
                 new ObservedViolation(
@@ -38,5 +41,9 @@ final class ProgramDefects {
       case CRASH -> new Violation("crash", "No process panics or gets a fatal signal.", observed);
       case ASSERT -> new Violation("assert", "No assert of the program fails.", observed);
     };
+  }
+
+  private static boolean isDeadlockOfTest(ProgramDefect defect) {
+    return defect.kind() == ProgramDefect.Kind.DEADLOCK && defect.host().equals(TestBed.HOST);
   }
 }

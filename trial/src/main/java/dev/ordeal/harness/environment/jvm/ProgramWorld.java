@@ -35,7 +35,8 @@ public record ProgramWorld(
     long steps,
     LocalDate date,
     boolean backOff,
-    boolean shortcuts) {
+    boolean shortcuts,
+    Races races) {
 
   /** The world of a trial that says nothing else. */
   public static final ProgramWorld DEFAULT =
@@ -69,7 +70,7 @@ public record ProgramWorld(
       boolean asserts,
       long steps,
       LocalDate date) {
-    this(interleaving, window, shortReads, ext4, asserts, steps, date, false, false);
+    this(interleaving, window, shortReads, ext4, asserts, steps, date, false, false, Races.NONE);
   }
 
   /** Returns a world for one trial of a search. */
@@ -85,7 +86,8 @@ public record ProgramWorld(
         STEPS_OF_SEARCH,
         DEFAULT.date,
         random.nextInt(4) == 0,
-        true);
+        true,
+        Races.NONE);
   }
 
   private Map<String, Object> all() {
@@ -99,6 +101,7 @@ public record ProgramWorld(
     all.put("date", date.toString());
     all.put("backOff", backOff);
     all.put("shortcuts", shortcuts);
+    all.putAll(races.settings());
     return all;
   }
 
@@ -131,13 +134,14 @@ public record ProgramWorld(
         number(all, "steps", 1, Long.MAX_VALUE),
         date(all.get("date")),
         flag(all, "backOff"),
-        flag(all, "shortcuts"));
+        flag(all, "shortcuts"),
+        Races.of(all));
   }
 
   /** Returns a copy with another interleaving. */
   public ProgramWorld with(InterleavingKind other) {
     return new ProgramWorld(
-        other, window, shortReads, ext4, asserts, steps, date, backOff, shortcuts);
+        other, window, shortReads, ext4, asserts, steps, date, backOff, shortcuts, races);
   }
 
   private static long number(Map<String, Object> all, String name, long least, long most) {

@@ -15,4 +15,14 @@ public interface StartsItsNodes extends Target {
   default List<Path> classes() {
     return Server.projectClassPath().entries();
   }
+
+  /** Returns the class of the test. A node that has it runs the project with its libraries. */
+  default String testClass() {
+    return getClass().getName();
+  }
+
+  /** Returns the package that has the project's own code. */
+  default String organisation() {
+    return getClass().getPackageName();
+  }
 }

@@ -34,7 +34,7 @@ final class Tally {
   private int varied;
 
   void add(SeedPath path, SimulatedTrial run) {
-    mutations += path.changes().isEmpty() ? 0 : 1;
+    mutations += path.changes().isEmpty() || path.kind() == SeedPath.Kind.RACES ? 0 : 1;
     varied += TestOutcome.texts(run.history(), TestOutcome.SET).isEmpty() ? 0 : 1;
     for (Event event : TestOutcome.completed(run.history(), TestOutcome.ALLOW)) {
       List<TestFault> harms =

@@ -8,6 +8,7 @@ import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.simulator.race.Switch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param varied as in {@link TestTarget}
  */
-record TestRecipe(long seed, List<String> varied, List<String> faults) {
+record TestRecipe(long seed, List<String> varied, List<String> faults, List<Switch> switches) {
   private static final String NONE = "none";
   private static final String SET = "set ";
 
@@ -29,7 +30,8 @@ record TestRecipe(long seed, List<String> varied, List<String> faults) {
     return new TestRecipe(
         seed,
         TestOutcome.texts(run.history(), TestOutcome.SET),
-        run.course().steps().stream().map(Course.Taken::line).toList());
+        run.course().steps().stream().map(Course.Taken::line).toList(),
+        run.course().races().lines());
   }
 
   static TestRecipe of(Scenario scenario) {
@@ -39,7 +41,8 @@ record TestRecipe(long seed, List<String> varied, List<String> faults) {
         scenario.steps().stream()
             .filter(WalkStep.Scheduled.class::isInstance)
             .map(StepText::of)
-            .toList());
+            .toList(),
+        scenario.switches());
   }
 
   /**
@@ -50,20 +53,32 @@ record TestRecipe(long seed, List<String> varied, List<String> faults) {
   static TestRecipe read(long seed, String text) {
     List<String> varied = new ArrayList<>();
     List<String> faults = new ArrayList<>();
+    List<Switch> switches = new ArrayList<>();
     for (String part : text.split(";", -1)) {
       String line = part.strip();
       if (line.matches(SET + RoleSettings.FORM)) {
         varied.add(line.substring(SET.length()));
+      } else if (line.startsWith(Switch.WORD + " ")) {
+        switches.add(Switch.parse(line));
       } else if (!line.equals(NONE)) {
         faults.add(StepText.of(TestFault.read(line)));
       }
     }
-    return new TestRecipe(seed, varied, faults);
+    return new TestRecipe(seed, varied, faults, switches);
+  }
+
+  TestRecipe plus(List<Switch> more) {
+    return new TestRecipe(
+        seed, varied, faults, Stream.concat(switches.stream(), more.stream()).distinct().toList());
   }
 
   String command(TestSearch.Request request) {
     String lines =
-        Stream.concat(varied.stream().map(SET::concat), faults.stream())
+        Stream.of(
+                varied.stream().map(SET::concat),
+                faults.stream(),
+                switches.stream().map(Switch::toString))
+            .flatMap(each -> each)
             .collect(Collectors.joining("; "));
     return "%s%s -D%s=%s%s"
         .formatted(
@@ -89,6 +104,7 @@ record TestRecipe(long seed, List<String> varied, List<String> faults) {
     TestTarget target =
         new TestTarget(test.test(), test.classPath(), List.copyOf(nodes), varied, TestDraw.NONE);
     return new Scenario(target.plan(request, seed), List.of(), List.of(), Optional.empty())
-        .withSteps(steps);
+        .withSteps(steps)
+        .withSwitches(switches);
   }
 }

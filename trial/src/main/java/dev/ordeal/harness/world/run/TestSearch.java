@@ -21,6 +21,7 @@ import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.history.Event;
 import dev.ordeal.report.RunDirectory;
+import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +52,7 @@ public final class TestSearch {
    *     a budget of the same size
    * @param timeLimit the simulated time that one run may take
    * @param command runs the test with a first seed
+   * @param hold for how long switches may stop the threads of a run
    */
   public record Request(
       TestMethod test,
@@ -59,7 +61,20 @@ public final class TestSearch {
       int seeds,
       Duration budget,
       Duration timeLimit,
-      LongFunction<String> command) {}
+      LongFunction<String> command,
+      Duration hold) {
+    /** Creates a request that switches no threads. */
+    public Request(
+        TestMethod test,
+        Trial named,
+        long firstSeed,
+        int seeds,
+        Duration budget,
+        Duration timeLimit,
+        LongFunction<String> command) {
+      this(test, named, firstSeed, seeds, budget, timeLimit, command, Duration.ZERO);
+    }
+  }
 
   /** How it ended, in words for the test's output. */
   public record Outcome(boolean passed, String words) {}
@@ -254,7 +269,7 @@ public final class TestSearch {
     }
     TestRecipe all = TestRecipe.of(whole.outcome().scenario());
     if (finding.failure().cause().equals(TestStrategy.NO_VERDICT)
-        || (all.faults().isEmpty() && all.varied().isEmpty())) {
+        || (all.faults().isEmpty() && all.switches().isEmpty() && all.varied().isEmpty())) {
       return failure(whole, " (" + which + ")", List.of());
     }
     long begun = System.nanoTime();
@@ -318,12 +333,16 @@ public final class TestSearch {
       lines.add("  " + fault.operation().key());
       ((List<?>) fault.operation().value()).forEach(place -> lines.add("    " + place));
     }
+    RaceReport races = run.course().races();
+    lines.addAll(RaceRuns.inWords(races));
     TestOutcome.texts(run.history(), TestOutcome.SET)
         .forEach(each -> lines.add("With the drawn setting " + each));
     TestOutcome.texts(run.history(), TestOutcome.THREADS)
         .forEach(each -> lines.add("At the end, " + each));
     lines.addAll(more);
-    result.remarks().forEach(remark -> lines.add("Note: " + remark));
+    result.remarks().stream()
+        .filter(remark -> !races.inWords().contains(remark))
+        .forEach(remark -> lines.add("Note: " + remark));
     lines.add("To run it again: " + result.plan().command());
     lines.add("Without JUnit: " + folder.replayCommand(result.run()));
     lines.add("Report: " + result.run().report());

@@ -4,6 +4,7 @@ import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Strategy;
@@ -15,6 +16,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,7 +25,8 @@ import java.util.stream.Collectors;
 /**
  * Chooses the runs of a test. A saved failure comes first, and then a run without faults, which
  * collects the moments for later faults; these two must run alone. After them every second run
- * tries one of the {@link Suspects}, and the {@link Corpus} chooses the others.
+ * tries one of the {@link Suspects}, and the {@link Corpus} chooses the others. The {@link
+ * RaceRuns} come in between.
  */
 final class TestStrategy implements Strategy {
   /** The cause of the failure of a run that was given up. */
@@ -44,6 +47,8 @@ final class TestStrategy implements Strategy {
   private final TestTarget test;
   private final TestFolder folder;
   private final Corpus corpus;
+  private final RaceRuns races;
+  private final Map<SeedPath, Races> switching = new HashMap<>();
   private final Tally tally = new Tally();
   private final Map<SeedPath, TestTarget> chosen = new HashMap<>();
   private final Map<SeedPath, Parent> parents = new HashMap<>();
@@ -57,6 +62,7 @@ final class TestStrategy implements Strategy {
   private long firstRunMillis;
   private long lastSeed;
   private int runs;
+  private int raceRuns;
 
   TestStrategy(
       TestSearch.Request request, TestTarget test, TestFolder folder, Optional<TestRecipe> saved) {
@@ -64,17 +70,24 @@ final class TestStrategy implements Strategy {
     this.test = test;
     this.folder = folder;
     this.saved = saved;
+    this.races = new RaceRuns(request);
     this.corpus = new Corpus(request.firstSeed() + 2, 2, List.of());
   }
 
   @Override
   public synchronized SeedPath next() {
     if (saved.isPresent()) {
-      return choose(
-          SeedPath.of(saved.get().seed()),
-          test.varying(saved.get().varied()).drawing(TestDraw.inheriting(saved.get().faults())));
+      return repeat(SeedPath.of(saved.get().seed()), saved.get(), Races.Looking.PROJECT);
     }
-    int run = runs++;
+    int run = runs++ - raceRuns;
+    Optional<RaceRuns.Run> race = races.next(!tally.calm().isEmpty());
+    if (race.isPresent()) {
+      TestRecipe recipe = race.get().recipe();
+      return repeat(
+          new SeedPath(recipe.seed(), List.of(++raceRuns), SeedPath.Kind.RACES),
+          recipe,
+          race.get().looking());
+    }
     if (run == 0) {
       begunMillis = System.currentTimeMillis();
       return choose(SeedPath.of(request.firstSeed()), test);
@@ -84,6 +97,12 @@ final class TestStrategy implements Strategy {
       path = corpus.next();
     }
     return choose(path, path.changes().isEmpty() ? fresh(path.seed(), run) : mutation(path));
+  }
+
+  private SeedPath repeat(SeedPath path, TestRecipe recipe, Races.Looking looking) {
+    switching.put(path, new Races(looking, recipe.switches()));
+    return choose(
+        path, test.varying(recipe.varied()).drawing(TestDraw.inheriting(recipe.faults())));
   }
 
   private SeedPath choose(SeedPath path, TestTarget target) {
@@ -125,7 +144,11 @@ final class TestStrategy implements Strategy {
   @Override
   public synchronized Choice trial(SeedPath path) {
     TestTarget target = chosen.remove(path);
-    TrialPlan whole = target.plan(request, path.seed());
+    TrialPlan plain = target.plan(request, path.seed());
+    Races wanted =
+        Objects.requireNonNullElse(
+            switching.remove(path), new Races(races.usualLooking(), List.of()));
+    TrialPlan whole = plain.with(plain.environment().with(wanted.settings()));
     if (runs <= 1) {
       boolean keepsLogs = runs == 1;
       return new Choice(
@@ -140,7 +163,9 @@ final class TestStrategy implements Strategy {
     AtomicReference<TestTarget> next =
         new AtomicReference<>(target.drawing(target.draw().until(until)));
     return new Choice(
-        path, whole, simulator -> plan -> judged(simulator.run(plan.with(next.getAndSet(target)))));
+        path,
+        whole,
+        simulator -> plan -> judged(races.run(plan.with(next.getAndSet(target)), simulator::run)));
   }
 
   /** A run that the simulator has given up fails the test. */
@@ -165,11 +190,14 @@ final class TestStrategy implements Strategy {
     TestRecipe done = TestRecipe.of(path.seed(), run);
     if (saved.isPresent()) {
       if (run.verdict().status() == Verdict.Status.VALID
-          && done.faults().containsAll(saved.get().faults())) {
+          && done.faults().containsAll(saved.get().faults())
+          && done.switches().containsAll(saved.get().switches())) {
         tally.note("The saved failure ran first, and passed: " + folder.failure());
       } else {
         tally.warn(
-            "The saved failure was not checked, since a fault did not land or an assumption ended it: "
+            "The saved failure was not checked, since a "
+                + (done.switches().containsAll(saved.get().switches()) ? "fault" : "switch")
+                + " did not land or an assumption ended it: "
                 + folder.failure());
       }
       saved = Optional.empty();
@@ -181,6 +209,9 @@ final class TestStrategy implements Strategy {
     }
     if (run.verdict().status() == Verdict.Status.VALID) {
       tally.add(path, run);
+      races.learn(done, run);
+    }
+    if (run.verdict().status() == Verdict.Status.VALID && path.kind() != SeedPath.Kind.RACES) {
       parents.put(path, new Parent(done, run.course().eventKinds()));
       BitSet reached = (BitSet) run.footprint().clone();
       run.course()
@@ -246,6 +277,7 @@ final class TestStrategy implements Strategy {
               + (skipped.isEmpty() ? " seeds" : " seeds whose assumptions held")
               + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().");
     }
+    races.sumUp(tally);
     newClassesSince.ifPresent(
         seed ->
             tally.note(

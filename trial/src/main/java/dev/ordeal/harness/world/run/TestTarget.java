@@ -191,6 +191,16 @@ record TestTarget(
   }
 
   @Override
+  public String testClass() {
+    return test.type();
+  }
+
+  @Override
+  public String organisation() {
+    return test.organisation();
+  }
+
+  @Override
   public String name() {
     return "simulation-test";
   }

@@ -1,0 +1,188 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.simulator.race.Conflict;
+import dev.ordeal.simulator.race.Place;
+import dev.ordeal.simulator.race.RaceReport;
+import dev.ordeal.simulator.race.Switch;
+import dev.ordeal.simulator.race.WatchedClasses;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the runs of a test that switch threads. The project's own code comes first. Libraries
+ * wait for a while, since watching them means loading all classes again.
+ */
+final class RaceRuns {
+  /** A test with faults gives one run in so many to switches; one without keeps one in so many. */
+  private static final int SHARE = 5;
+
+  private static final int TURNS_BEFORE_LIBRARIES = 12;
+  private static final long NOTICEABLE_NANOS = 10_000_000;
+
+  /** A run to repeat, with more switches. */
+  record Run(TestRecipe recipe, Races.Looking looking) {}
+
+  private final boolean isOn;
+  private final long longestNanos;
+  private final WatchedClasses project;
+  private final SplittableRandom random;
+  private final Conflicts own;
+  private final Conflicts ofLibraries;
+  private final List<TestRecipe> passed = new ArrayList<>();
+  private final Set<Place> stopped = new HashSet<>();
+  private int asked;
+  private int turns;
+  private int lastLook;
+  private int switched;
+  private int dropped;
+
+  RaceRuns(TestSearch.Request request) {
+    this.isOn = !request.hold().isZero();
+    this.longestNanos = request.hold().toNanos();
+    this.project = Races.ofProject(request.test().organisation());
+    this.random = new SplittableRandom(request.firstSeed());
+    this.own = new Conflicts(random, longestNanos);
+    this.ofLibraries = new Conflicts(random, longestNanos);
+  }
+
+  /** Returns how all other runs look for conflicts. */
+  Races.Looking usualLooking() {
+    return isOn ? Races.Looking.PROJECT : Races.Looking.OFF;
+  }
+
+  /** Returns the next run, unless that is one for faults or for a new seed. */
+  synchronized Optional<Run> next(boolean hasFaults) {
+    if (!isOn || passed.isEmpty() || (++asked % SHARE == 0) != hasFaults) {
+      return Optional.empty();
+    }
+    turns++;
+    boolean hasNew = own.untried() > 0 && (turns < 2 * TURNS_BEFORE_LIBRARIES || turns % 2 == 0);
+    if (!hasNew && turns - lastLook >= TURNS_BEFORE_LIBRARIES) {
+      lastLook = turns;
+      return Optional.of(
+          new Run(passed.get(random.nextInt(passed.size())), Races.Looking.LIBRARIES));
+    }
+    int weight = Math.min(ofLibraries.places(), 2 * TURNS_BEFORE_LIBRARIES);
+    if (!hasNew && weight > 0 && random.nextInt(weight + 3 * own.places()) < weight) {
+      return Optional.of(
+          new Run(draw(ofLibraries, random.nextInt(3) == 0), Races.Looking.LIBRARIES));
+    }
+    return own.places() == 0
+        ? Optional.empty()
+        : Optional.of(new Run(draw(own, !hasNew && random.nextBoolean()), Races.Looking.PROJECT));
+  }
+
+  private TestRecipe draw(Conflicts from, boolean scatters) {
+    if (!scatters) {
+      return from.reversingOne();
+    }
+    return (from.untried() == 0 && random.nextBoolean()
+            ? from.reversingOne()
+            : passed.get(random.nextInt(passed.size())))
+        .plus(from.scattered());
+  }
+
+  /**
+   * Runs a plan with switches. If a switch makes it fail without a race, the run without that
+   * switch takes its place.
+   */
+  SimulatedTrial run(TrialPlan plan, RunOutcome.Runner runner) throws TrialException {
+    Races races = Races.of(plan.environment().settings());
+    SimulatedTrial run = runner.run(plan);
+    List<Switch> rest = new ArrayList<>(races.switches());
+    if (!rest.isEmpty() && isStuck(run)) {
+      drop(rest.get(rest.size() - 1).at());
+      rest.clear();
+    } else if (run.verdict().status() == Verdict.Status.INVALID) {
+      // A thread that nobody overtook was only slow, and the failure is a time-out.
+      rest.removeAll(missed(run).filter(line -> line.nanos() > Switch.BRIEF_NANOS).toList());
+    }
+    return rest.equals(races.switches())
+        ? run
+        : run(
+            plan.with(plan.environment().with(new Races(races.looking(), rest).settings())),
+            runner);
+  }
+
+  /** A run that is lost with its worker has no events. */
+  private static boolean isStuck(SimulatedTrial run) {
+    return run.trace().events() == 0
+        || run.course().doubts().stream().anyMatch(each -> each.contains(Switch.STUCK));
+  }
+
+  private synchronized void drop(Place place) {
+    dropped++;
+    own.ban(place);
+    ofLibraries.ban(place);
+  }
+
+  private static Stream<Switch> missed(SimulatedTrial run) {
+    return run.course().races().switches().stream()
+        .filter(each -> !each.overtaken())
+        .map(each -> Switch.parse(each.line()))
+        .filter(line -> line.until().isPresent());
+  }
+
+  /** Hears of a run that passed. */
+  synchronized void learn(TestRecipe done, SimulatedTrial run) {
+    if (done.switches().isEmpty()) {
+      passed.add(done);
+    } else {
+      switched++;
+      done.switches().forEach(line -> stopped.add(line.at()));
+    }
+    List<Switch> missed = missed(run).toList();
+    missed.forEach(line -> (isOwn(line.at()) ? own : ofLibraries).missed(line.at()));
+    // Stops add up, and together they must keep to the limit too.
+    long left = longestNanos - done.switches().stream().mapToLong(Switch::nanos).sum();
+    for (Conflict each : run.course().races().conflicts()) {
+      if (missed.isEmpty() && each.gapNanos() < left) {
+        (isOwn(each.earlier()) && isOwn(each.later()) ? own : ofLibraries).add(done, each);
+      }
+    }
+  }
+
+  private boolean isOwn(Place place) {
+    return project.isOwn(place.className());
+  }
+
+  synchronized void sumUp(Tally tally) {
+    long left = own.untried() + ofLibraries.untried();
+    if (switched > 0) {
+      tally.note(
+          "%s switched threads, at %s.%s"
+              .formatted(
+                  Phrases.count(switched, "run"),
+                  Phrases.count(stopped.size(), "place"),
+                  left == 0 ? "" : " More seeds would try " + left + " more."));
+    }
+    if (dropped > 0) {
+      tally.warn(
+          "%s could not be simulated with switches, and ran without: a class initialiser waited for a stopped thread, or a thread looped within the JDK."
+              .formatted(Phrases.count(dropped, "run")));
+    }
+  }
+
+  /** Returns the lines of a failure that tell of its switches. */
+  static List<String> inWords(RaceReport races) {
+    List<String> lines = new ArrayList<>();
+    races.switches().forEach(each -> lines.add("Switch: " + each.words() + "."));
+    if (races.lines().stream().anyMatch(line -> line.nanos() >= NOTICEABLE_NANOS)) {
+      lines.add(
+          "Note: A busy machine can stop a thread for so long. If only a time-out or a sleep was too short for that, lengthen it or lower -Dordeal.hold.");
+    }
+    return lines;
+  }
+}
