@@ -46,6 +46,14 @@ static void suffers(void) {
   abort();
 }
 
+// It runs twice, and the disk is full at the second start.
+static void reserves(void) {
+  static char pages[8192];
+  int log = open("log", O_CREAT | O_WRONLY | O_APPEND, 0600);
+  fallocate(log, FALLOC_FL_KEEP_SIZE, 0, 2 * sizeof pages);
+  TRY(write(log, pages, sizeof pages));
+}
+
 // The folder holds a file named "mine".
 static void strays(const char *folder) {
   symlink(folder, "link");
@@ -76,6 +84,7 @@ int main(int count, char **words) {
   if (!strcmp(words[1], "writes")) writes();
   if (!strcmp(words[1], "replaces")) replaces();
   if (!strcmp(words[1], "suffers")) suffers();
+  if (!strcmp(words[1], "reserves")) reserves();
   if (!strcmp(words[1], "strays")) strays(words[2]);
   if (!strcmp(words[1], "refused") && syscall(SYS_sysfs, 3) < 0) abort();
   if (!strcmp(words[1], "aborts")) status_of(CHILD(abort()));

@@ -54,7 +54,10 @@ class LinuxDiskTests {
                 "exec refused" + stores + "refused",
                 "exec aborts" + stores + "aborts",
                 "exec lists " + script,
+                "exec reserves" + stores + "reserves",
                 "wait 500",
+                "full reserves",
+                "exec reserves" + stores + "reserves",
                 "full errors",
                 "unable errors",
                 "power-off power",
@@ -194,5 +197,10 @@ class LinuxDiskTests {
             "data/full/kept:old",
             "data/untouched:old");
     assertThat(prepared.resolve("changed")).hasContent("old");
+  }
+
+  @Test
+  void space_beyond_the_end_of_a_file_stays_reserved_after_a_restart() {
+    assertThat(printedBy("reserves")).containsExactly("done", "done");
   }
 }

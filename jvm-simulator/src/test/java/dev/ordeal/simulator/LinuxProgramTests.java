@@ -92,6 +92,28 @@ class LinuxProgramTests {
   }
 
   @Test
+  void its_vdso_its_group_and_its_locks_are_as_on_linux() throws Exception {
+    assertThat(
+            Script.run(
+                exec("n1", "vdso"),
+                exec("n2", "killpg"),
+                "serve n3",
+                "child n3 flock lock sleep 1",
+                "wait 500",
+                "child n3 flock lock true",
+                "wait 2000"))
+        .contains("n1 ended with 139", "n2 ended with 143", "[flock, lock, true] ended with 0");
+  }
+
+  @Test
+  void other_goroutines_run_while_one_waits_or_spins() throws Exception {
+    assertThat(
+            Script.run(
+                "slow n1", "exec n1 " + LinuxSources.compile("waits.go", programs), "wait 10000"))
+        .contains("n1: fsync true", "n1: sleep true", "n1: spin true");
+  }
+
+  @Test
   void faults_of_its_host_reach_it() throws Exception {
     List<String> lines =
         Script.run(

@@ -92,6 +92,7 @@ final class Script {
       case "asserts" -> host.setAssertions(words.subList(2, words.size()));
       case "options" -> setOptions(host, words.subList(2, words.size()));
       case "exception" -> System.out.println("exception: " + host.lastException().orElse("none"));
+      case "child" -> startChild(host, words.subList(2, words.size()));
       case "prepare" -> host.prepareFiles("data", Path.of(words.get(2)));
       case "ext4" -> host.disk().actAsExt4();
       case "window" -> host.network().setWindow(Integer.parseInt(words.get(2)));
@@ -199,5 +200,19 @@ final class Script {
     simulation.defects().forEach(each -> System.out.println(each.kind() + ": " + each.sentence()));
     simulation.problems().forEach(problem -> System.out.println("problem: " + problem));
     simulation.close();
+  }
+
+  private static void startChild(Host host, List<String> command) {
+    host.allowChildren(Map.of());
+    host.run(
+        "parent",
+        () -> {
+          try {
+            System.out.println(
+                command + " ended with " + new ProcessBuilder(command).start().waitFor());
+          } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
   }
 }

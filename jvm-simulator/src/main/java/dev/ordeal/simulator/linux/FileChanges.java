@@ -200,6 +200,7 @@ final class FileChanges {
 
   /** Forces a range of a file, or the names in a folder. That takes time, and may fail with EIO. */
   void force(Inode file, long from, long to, boolean withMetadata) throws IOException {
+    kernel.goMonitors().forces();
     if (file.name.isOnDisk()
         && !disk.tryForce(
             new ForceRequest(files.path(file.name), file.key, from, to, withMetadata))) {

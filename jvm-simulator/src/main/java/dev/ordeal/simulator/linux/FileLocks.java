@@ -31,6 +31,23 @@ final class FileLocks {
 
   private final List<Lock> held = new ArrayList<>();
 
+  /** They may belong to different programs of the host. */
+  private final List<Task> waiters = new ArrayList<>();
+
+  /** Waits until no lock stands in the way. */
+  void await(Task task, Lock wanted) {
+    waiters.add(task);
+    try {
+      task.await(() -> obstacle(wanted).isEmpty());
+    } finally {
+      waiters.remove(task);
+    }
+  }
+
+  private void wake() {
+    waiters.stream().filter(task -> !task.kernel().isEnded()).forEach(Task::wakeIfReady);
+  }
+
   /** Returns a lock of another owner that stands in the way. */
   Optional<Lock> obstacle(Lock wanted) {
     return held.stream()
@@ -54,10 +71,12 @@ final class FileLocks {
     }
     held.add(wanted);
     held.removeIf(lock -> lock.type == Type.NONE || lock.from >= lock.to);
+    wake();
   }
 
-  /** Returns whether the owner had any. */
-  boolean releaseAll(Object owner) {
-    return held.removeIf(lock -> lock.owner.equals(owner));
+  void releaseAll(Object owner) {
+    if (held.removeIf(lock -> lock.owner.equals(owner))) {
+      wake();
+    }
   }
 }

@@ -167,7 +167,10 @@ public final class HostFiles {
     Inode file = new Inode(key, number, name);
     file.mode = before.map(old -> old.mode).orElse(firstMode(name, mode));
     file.size = file.isFolder() ? Inode.BLOCK_BYTES : (long) real.get("size");
-    file.reserved = before.map(old -> Math.min(old.reserved, file.size)).orElse(0L);
+    file.reserved =
+        before
+            .map(old -> file.size < old.size ? Math.min(old.reserved, file.size) : old.reserved)
+            .orElse(0L);
     file.changedNanos = before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
     if (name.isWritable() && !file.isFolder()) {
       // The disk has a name of its own for each file that it follows.

@@ -38,6 +38,7 @@ public final class Kernel {
   private final CallTable table = new CallTable();
   private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
   private final FileSystem files;
+  private final GoMonitors goMonitors = new GoMonitors(this);
 
   /** Those that run, and those that their parents have not waited for yet. */
   private final List<LinuxProcess> processes = new ArrayList<>();
@@ -168,6 +169,10 @@ public final class Kernel {
 
   FileSystem files() {
     return files;
+  }
+
+  GoMonitors goMonitors() {
+    return goMonitors;
   }
 
   int processors() {

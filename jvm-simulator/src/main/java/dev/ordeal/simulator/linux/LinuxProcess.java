@@ -14,6 +14,9 @@ final class LinuxProcess {
   /** The parent of the first process, and of orphans. */
   static final int INIT = 1;
 
+  /** Not 1, since a signal to the group 1 would be one to all other processes. */
+  private static final int FIRST_GROUP = 2;
+
   private final Kernel kernel;
   private final int id;
   private final int realId;
@@ -24,9 +27,11 @@ final class LinuxProcess {
   private final List<Runnable> atExit = new ArrayList<>();
   private LinuxProcess parent;
   private String name = "";
-  private int group = INIT;
-  private int session = INIT;
+  private int group = FIRST_GROUP;
+  private int session = FIRST_GROUP;
   private boolean hasExecuted;
+  private boolean isGo;
+  private Optional<Task> monitor = Optional.empty();
   private ExitStatus status;
   private int childExits;
   private Optional<Signal> parentDeathSignal = Optional.empty();
@@ -138,6 +143,19 @@ final class LinuxProcess {
     session = id;
   }
 
+  boolean isGo() {
+    return isGo;
+  }
+
+  /** Takes a thread for the monitor of Go's runtime, unless it has one. */
+  void adoptMonitor(Task task) {
+    monitor = monitor.or(() -> Optional.of(task));
+  }
+
+  boolean isMonitor(Task task) {
+    return monitor.isPresent() && monitor.get() == task;
+  }
+
   boolean hasExecuted() {
     return hasExecuted;
   }
@@ -167,6 +185,8 @@ final class LinuxProcess {
     call.task().becomeFirst();
     name = Command.nameOf(path);
     hasExecuted = true;
+    isGo = Unsimulated.get(() -> GoClock.isGo(realId));
+    monitor = Optional.empty();
     descriptors.closeForExec();
     files.executed(program.file());
     signals.forgetHandlers();

@@ -89,10 +89,10 @@ final class LockCalls {
       if (!waits) {
         throw Errno.EAGAIN.error();
       }
-      call.task().await(() -> locks.obstacle(wanted).isEmpty());
+      locks.await(call.task(), wanted);
     }
     locks.set(wanted);
-    call.kernel().wakeReady();
+
     return 0;
   }
 

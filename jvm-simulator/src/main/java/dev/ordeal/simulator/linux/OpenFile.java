@@ -71,9 +71,7 @@ abstract class OpenFile extends Description {
 
   /** Ends the locks of a process or of this description. */
   final void unlock(Object owner) {
-    if (inode.locks.releaseAll(owner)) {
-      kernel.wakeReady();
-    }
+    inode.locks.releaseAll(owner);
   }
 
   @Override

@@ -108,6 +108,7 @@ final class Task {
       if (kernel().clocks().until(deadline) == 0) {
         return false;
       }
+      kernel().goMonitors().waits(this);
       waiting = Thread.currentThread();
       awaited = ready;
       kernel().clocks().park(deadline);

@@ -108,6 +108,7 @@ final class TaskRunner {
     endRun();
     kernel.loop().pass(CALL_NANOS);
     Preemption.call();
+    kernel.goMonitors().called();
     if (kernel.random().nextInt(YIELD_ONE_IN) == 0) {
       Preemption.preempt();
     }

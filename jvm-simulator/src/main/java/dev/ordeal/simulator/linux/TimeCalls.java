@@ -103,6 +103,7 @@ final class TimeCalls {
   private long sleep(Call call, long nanos, long remainingAddress) {
     Deadline asked = clocks.after(nanos);
     Task task = call.task();
+    kernel.goMonitors().beforeSleep(task, nanos);
     if (!task.awaitUninterruptibly(
             task.signals()::interrupt, clocks.after(nanos + SLEEP_SLACK_NANOS))
         || clocks.until(asked) == 0) {

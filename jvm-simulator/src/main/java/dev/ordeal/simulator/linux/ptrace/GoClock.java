@@ -30,11 +30,18 @@ public final class GoClock {
 
   private GoClock() {}
 
+  /** Returns whether the program of a process was written in Go. */
+  public static boolean isGo(int pid) throws IOException {
+    try (InputStream program = Files.newInputStream(Path.of("/proc/" + pid + "/exe"))) {
+      return find(NOTE, program.readNBytes(PAGE_BYTES), 0) >= 0;
+    }
+  }
+
   /** Stops the clock in a process that has just begun a program, if this was written in Go. */
   public static void stop(Ptrace ptrace, int pid) {
     Path process = Path.of("/proc/" + pid);
-    try (InputStream program = Files.newInputStream(process.resolve("exe"))) {
-      if (find(NOTE, program.readNBytes(PAGE_BYTES), 0) < 0) {
+    try {
+      if (!isGo(pid)) {
         return;
       }
       String path = process.resolve("exe").toRealPath().toString();

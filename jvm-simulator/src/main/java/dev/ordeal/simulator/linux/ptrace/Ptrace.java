@@ -38,6 +38,9 @@ public final class Ptrace implements AutoCloseable {
   private static final int GETSIGMASK = 0x420a;
   private static final int SETSIGMASK = 0x420b;
   private static final int WNOHANG = 1;
+  private static final int WEXITED = 4;
+  private static final int WNOWAIT = 0x100_0000;
+  private static final int P_PID = 1;
   private static final int WNOTHREAD = 0x2000_0000;
   private static final int WALL = 0x4000_0000;
   private static final int EPERM = 1;
@@ -172,7 +175,12 @@ public final class Ptrace implements AutoCloseable {
 
   /** Waits for a thread, or for a process group if negative; empty if there is none. */
   Optional<Stop> await(int thread) {
-    return await(thread, WALL);
+    return await(thread, thread < 0 ? WALL | WNOTHREAD : WALL);
+  }
+
+  /** Returns whether a process is a child of this one that has not been reaped. */
+  boolean isChild(int pid) {
+    return linux.call(Sys.WAITID, P_PID, pid, address, WEXITED | WNOHANG | WNOWAIT | WALL) == 0;
   }
 
   private Optional<Stop> await(int thread, int options) {

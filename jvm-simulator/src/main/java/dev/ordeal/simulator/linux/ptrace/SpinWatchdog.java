@@ -70,7 +70,7 @@ public final class SpinWatchdog {
       if (run != seen) {
         seen = run;
         begun = now;
-      } else if (now - begun > FIRST_PATIENCE_NANOS + run.usedNanos * 3 / 2) {
+      } else if (run == current && now - begun > FIRST_PATIENCE_NANOS + run.usedNanos * 3 / 2) {
         run.usedNanos = now - begun;
         linux.call(Sys.TGKILL, run.process, run.thread, Tracee.SIGSTOP, 0);
       }

@@ -15,6 +15,7 @@ public final class Tracee {
   private static final byte[] SYSCALL = {0x0f, 0x05};
   private static final int O_RDWR = 2;
   private static final int READ_WRITE_EXECUTE = 7;
+  private static final int READ_AND_EXECUTE = 5;
   private static final int MAP_FIXED_NOREPLACE = 0x10_0000;
   private static final int CLONE_THREAD = 0x1_0000;
   private static final int PATH_ON_STACK = 256;
@@ -262,6 +263,9 @@ public final class Tracee {
             place, Sys.MMAP, SharedPages.BASE, SharedPages.BYTES, READ_WRITE_EXECUTE, flags, file),
         Sys.MMAP);
     runAt(place, Sys.CLOSE, file);
+    Ptrace.require(
+        runAt(place, Sys.MPROTECT, SharedPages.BASE, Vdso.PAGE_BYTES, READ_AND_EXECUTE),
+        Sys.MPROTECT);
     ptrace.patch(id, path, new byte[name.length]);
     ptrace.patch(id, place, code);
   }
@@ -282,6 +286,10 @@ public final class Tracee {
 
   /** Kills its process, which has these threads, and waits until it is gone. */
   public void killProcess(List<Tracee> threads) {
+    // If it was killed from outside and is reaped, another process may have its id.
+    if (!ptrace.isChild(process)) {
+      return;
+    }
     ptrace.signal(process, Ptrace.SIGKILL);
     threads.stream().filter(thread -> thread.id != process).forEach(thread -> reap(thread.id));
     reap(process);

@@ -16,7 +16,7 @@ final class Vdso {
           "b827000000", // mov eax, getpid
           "0f05"); // syscall
 
-  private static final int PAGE_BYTES = 0x1000;
+  static final int PAGE_BYTES = 0x1000;
   private static final int DYNAMIC = 0x100;
   private static final int HASH = 0x200;
   private static final int VERSION = 0x220;
