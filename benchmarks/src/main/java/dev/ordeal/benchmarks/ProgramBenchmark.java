@@ -8,8 +8,12 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -25,8 +29,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures simulated trials of a Java server, in a JVM that is used again as in an exploration.
- * Needs JDK 25. The counters are sums over all measured trials.
+ * Measures simulated trials of a server, in a JVM that is used again as in an exploration. Needs
+ * JDK 25. The counters are sums over all measured trials.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -36,8 +40,11 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(1)
 public class ProgramBenchmark {
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final int FIELDS_BEFORE_TIMES = 11;
+  private static final int TIMES = 4;
+  private static final int TICK_MILLIS = 10;
 
-  /** The name of a target whose nodes are Java programs. */
+  /** The name of a target whose nodes are Java or Linux programs. */
   @Param("zookeeper")
   public String system;
 
@@ -52,7 +59,7 @@ public class ProgramBenchmark {
     /** How often a simulated thread ran. */
     public long steps;
 
-    /** The processor time of the simulating JVM, its compiler included. */
+    /** The processor time of the simulating JVM, with its compiler and its Linux programs. */
     public long processorMillis;
   }
 
@@ -79,6 +86,16 @@ public class ProgramBenchmark {
   @Measurement(iterations = 5)
   public void load(Simulated simulated) throws TrialException {
     run(reused, trial(3, "none").rate(500).timeLimit(MINUTE), simulated);
+  }
+
+  /** Twelve rounds on three nodes, with kept classes as in a search. */
+  @Benchmark
+  @Warmup(iterations = 4)
+  public void walk(Simulated simulated) throws TrialException {
+    run(
+        reused.keepingClasses(),
+        trial(3, "walk:12,kill,pause").timeLimit(Duration.ofHours(1)),
+        simulated);
   }
 
   /** Three nodes that start, elect a leader and answer a few requests. */
@@ -121,9 +138,21 @@ public class ProgramBenchmark {
   }
 
   private static long processorMillisOfChildren() {
-    return ProcessHandle.current()
-        .children()
-        .mapToLong(child -> child.info().totalCpuDuration().orElse(Duration.ZERO).toMillis())
-        .sum();
+    return ProcessHandle.current().children().mapToLong(ProgramBenchmark::processorMillis).sum();
+  }
+
+  /** Includes the children that it has waited for; see proc(5). */
+  private static long processorMillis(ProcessHandle process) {
+    try {
+      String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+      return TICK_MILLIS
+          * Stream.of(stat.substring(stat.lastIndexOf(')') + 2).split(" "))
+              .skip(FIELDS_BEFORE_TIMES)
+              .limit(TIMES)
+              .mapToLong(Long::parseLong)
+              .sum();
+    } catch (IOException ended) {
+      return 0;
+    }
   }
 }

@@ -143,6 +143,11 @@ public record NatsTarget(Settings settings)
   }
 
   @Override
+  public boolean servesWithMajority() {
+    return settings.get(REPLICAS) == Replicas.ALL;
+  }
+
+  @Override
   public Optional<String> unpromised(Fault fault) {
     return fault.family().equals("power")
         ? Optional.of("servers confirm messages that are not on disk")

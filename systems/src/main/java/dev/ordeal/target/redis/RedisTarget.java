@@ -120,6 +120,12 @@ public record RedisTarget(Settings settings)
     return List.of();
   }
 
+  /** Sentinel promotes no replica that has not been in touch with the master since its start. */
+  @Override
+  public boolean servesWithMajority() {
+    return false;
+  }
+
   @Override
   public Optional<String> unpromised(Fault fault) {
     return fault.family().equals("power")
