@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,5 +105,18 @@ class NodeEventsTests implements NodeEvents.Listener {
             "before SEND a-sender-with-a",
             "after SEND a-sender-with-a",
             "after LOG done");
+  }
+
+  @Test
+  void a_node_of_another_user_has_events_too() throws Exception {
+    Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    try (NodeEvents events =
+        NodeEvents.open(List.of("n1"), EnumSet.of(ProgramEvent.Kind.LOG), this)) {
+      ProcessBuilder node =
+          new ProcessBuilder("setpriv", "--reuid=65534", "perl", "-e", "syswrite STDOUT, 'done'");
+      events.addTo(node.environment(), "n1");
+      assertThat(node.start().waitFor()).isZero();
+    }
+    assertThat(seen).containsExactly("after LOG done");
   }
 }

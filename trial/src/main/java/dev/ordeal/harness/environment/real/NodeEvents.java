@@ -16,6 +16,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,8 @@ public final class NodeEvents implements AutoCloseable {
     }
     try {
       events.compile();
+      share(events.directory(), "rwx--x--x");
+      share(events.directory().resolve(LIBRARY), "rwxr-xr-x");
       for (String node : nodes) {
         events.listen(node);
       }
@@ -105,6 +108,11 @@ public final class NodeEvents implements AutoCloseable {
     }
   }
 
+  /** A node may run as another user, as PostgreSQL does. */
+  private static void share(Path file, String permissions) throws IOException {
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+  }
+
   private Path socket(String node) {
     return directory.path().resolve(node + ".socket");
   }
@@ -113,6 +121,7 @@ public final class NodeEvents implements AutoCloseable {
     ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     sockets.add(server);
     server.bind(UnixDomainSocketAddress.of(socket(node)));
+    share(socket(node), "rw--w--w-");
     threads.execute(
         () -> {
           try {
