@@ -2,8 +2,8 @@ package dev.ordeal.harness.target.maven;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.installed.UserCache;
 import dev.ordeal.harness.log.Log;
-import dev.ordeal.harness.target.installed.UserCache;
 import dev.ordeal.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.target.installed;
+package dev.ordeal.harness.installed;
 
 import java.nio.file.Path;
 
