@@ -119,6 +119,11 @@ public final class TrialSimulator implements AutoCloseable {
   public SimulatedTrial run(Scripted trial, Class<? extends Reader> reader, Supplier<String> text)
       throws TrialException {
     TrialPlan plan = trial.plan();
+    // Shrinking may have taken away a setting or a step that an action needs.
+    Optional<String> refusal = WalkActions.refusal(plan, trial.script());
+    if (refusal.isPresent()) {
+      throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
+    }
     if (!SimEnvironment.needsOtherJvm(plan.environment(), plan.target())) {
       return SimulatedTrial.of(plan, trial.script().with(inspection));
     }

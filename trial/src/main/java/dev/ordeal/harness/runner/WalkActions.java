@@ -78,6 +78,7 @@ final class WalkActions {
 
   private final WalkFaults faults;
   private final boolean isDrawn;
+  private final int size;
   private final WalkMembers members;
 
   /** No step begins while a node is set up. */
@@ -93,7 +94,8 @@ final class WalkActions {
   WalkActions(Walker.Parts trial, boolean isDrawn) {
     this.faults = trial.faults();
     this.isDrawn = isDrawn;
-    this.members = new WalkMembers(trial, setup, request);
+    this.size = trial.deployment().cluster().nodes().size();
+    this.members = new WalkMembers(trial, setup, request, this::upgradeIfLast);
   }
 
   /** Returns why a plan cannot take its actions. */
@@ -167,6 +169,16 @@ final class WalkActions {
       case REMOVE -> members.remove(node, then);
       case ADD -> members.add(node, turn, then);
       case REPLACE -> members.remove(node, turn.ifItLasts(() -> members.add(node, turn, then)));
+    }
+  }
+
+  /** A cluster that is fully upgraded need not take a new member of the old version. */
+  private void upgradeIfLast(String node, Runnable then) {
+    if (upgraded.size() == size - 1 && upgraded.add(node)) {
+      Action upgrade = new Action(Verb.UPGRADE, ActionFault.UPGRADE, node);
+      faults.whileStopped(node, start -> faults.act(upgrade, seen -> start.run()), then);
+    } else {
+      then.run();
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Removes one node at a time and adds it again, and knows which majorities are possible meanwhile.
@@ -42,11 +43,17 @@ final class WalkMembers {
   private final List<String> nodes;
   private final Pending setup;
   private final Pending request;
+  private final BiConsumer<String, Runnable> beforeStart;
   private final List<String> doubts = new ArrayList<>();
   private Optional<Change> change = Optional.empty();
   private String lastAnswer = "";
 
-  WalkMembers(Walker.Parts trial, Pending setup, Pending request) {
+  WalkMembers(
+      Walker.Parts trial,
+      Pending setup,
+      Pending request,
+      BiConsumer<String, Runnable> beforeStart) {
+    this.beforeStart = beforeStart;
     this.trial = trial;
     this.faults = trial.faults();
     this.nodes = trial.deployment().cluster().nodes();
@@ -154,7 +161,8 @@ final class WalkMembers {
     if (faults.runs(node) && trial.deployment().exited().contains(node)) {
       faults.restart(Set.of(node));
     }
-    faults.reinstate(node, setup.begin(then));
+    Runnable end = setup.begin(then);
+    beforeStart.accept(node, () -> faults.reinstate(node, end));
   }
 
   /** The earlier members count until every node has served since the change. */
