@@ -1,6 +1,7 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -97,6 +98,26 @@ class ActionsTests {
     assertThat(Trial.refusal(plan).orElseThrow()).contains(why);
   }
 
+  @Test
+  @Tag("slow")
+  void a_scenario_without_the_setting_that_its_steps_need_does_not_run() {
+    assertThatThrownBy(() -> run("zookeeper", "replace n1"))
+        .hasMessageContaining("set reconfig=true");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void a_node_joins_an_upgraded_cluster_in_the_new_version() throws Exception {
+    SimulatedTrial run =
+        run(
+            "zookeeper version=\"3.9.4\" upgrade-to=\"3.9.7\" reconfig=true",
+            "remove n1, upgrade n2 n3, write n2, add n1");
+
+    assertValid(run);
+    assertThat(actions(run)).containsSubsequence("upgrade: n1 installed", "add: n1 installed");
+  }
+
   /** Without n2, the first members have a majority and the next ones have none. */
   @Test
   @Tag("slow")
@@ -154,5 +175,24 @@ class ActionsTests {
 
     assertThat(Failure.of(run(file.toString(), "replace n1 n2")).orElseThrow().words())
         .contains("raft log corrupted, truncated, or lost");
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @Tag("nightly")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    redis    | workload set, maintain snapshot n1, maintain rewrite-log n1
+    postgres | maintain checkpoint n2, maintain vacuum n1
+    nats     | maintain step-down n1
+    kafka    | workload set, maintain elect-preferred n1
+    """)
+  void the_tasks_of_other_systems_succeed(String target, String steps) throws Exception {
+    SimulatedTrial run = run(target, steps + ", write n1");
+
+    assertValid(run);
+    assertThat(actions(run)).isNotEmpty().allMatch(action -> action.endsWith(" installed"));
   }
 }

@@ -235,7 +235,7 @@ public record EtcdTarget(Settings settings)
     return List.of(
         new Task("compact", EtcdMaintenance::compact),
         new Task("defragment", EtcdMaintenance::defragment),
-        new Task("transfer-leadership", EtcdMaintenance::transferLeadership));
+        new Task("transfer-leadership", 2, EtcdMaintenance::transferLeadership));
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
@@ -41,7 +42,7 @@ import java.util.concurrent.CompletionStage;
  *     kept
  */
 public record KafkaTarget(Settings settings)
-    implements SearchableTarget, JoiningTarget, PreparingTarget {
+    implements SearchableTarget, MaintainedTarget, JoiningTarget, PreparingTarget {
   static final String CLIENT = "client";
   static final String BROKER = "broker";
   static final String CONTROLLER = "controller";
@@ -248,6 +249,11 @@ public record KafkaTarget(Settings settings)
   @Override
   public CompletionStage<Map<String, String>> leaders(ClientView view) {
     return Probe.ask(() -> Map.of(Topic.NAME, Topic.leader(view)));
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(new Task("elect-preferred", 2, view -> Topic.electPreferred(view)));
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
 
@@ -84,6 +85,16 @@ final class Topic {
       if (!(e.getCause() instanceof TopicExistsException)) {
         throw e;
       }
+    }
+  }
+
+  /** Gives each partition back to its first replica, if that keeps up. */
+  static void electPreferred(ClientView view) throws Exception {
+    try (Admin admin = Admin.create(connection(view.address(KafkaTarget.CLIENT)))) {
+      admin
+          .electLeaders(ElectionType.PREFERRED, null)
+          .partitions()
+          .get(MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 }

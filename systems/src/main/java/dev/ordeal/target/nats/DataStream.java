@@ -190,6 +190,16 @@ final class DataStream implements AutoCloseable {
     }
   }
 
+  /** Asks the stream's leader to let another server lead. */
+  void stepDown() throws IOException, InterruptedException {
+    Message answer =
+        connection.request("$JS.API.STREAM.LEADER.STEPDOWN." + name, new byte[0], LIMIT);
+    String text = answer == null ? "no answer" : new String(answer.getData(), UTF_8);
+    if (!text.contains("\"success\":true")) {
+      throw new IOException(text);
+    }
+  }
+
   private String subject(String key) {
     return name + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
   }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
@@ -36,7 +37,12 @@ import java.util.stream.Collectors;
  * @param settings how clients read, and how many servers keep the data
  */
 public record NatsTarget(Settings settings)
-    implements InstalledTarget, LargeValueTarget, SearchableTarget, JoiningTarget, PreparingTarget {
+    implements InstalledTarget,
+        LargeValueTarget,
+        SearchableTarget,
+        MaintainedTarget,
+        JoiningTarget,
+        PreparingTarget {
   static final String CLIENT = "client";
   private static final String ROUTE = "route";
   private static final String SET = "set";
@@ -258,6 +264,21 @@ public record NatsTarget(Settings settings)
             return Map.of("stream", stream.leader());
           }
         });
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return settings.get(REPLICAS) == Replicas.ONE
+        ? List.of()
+        : List.of(
+            new Task(
+                "step-down",
+                2,
+                view -> {
+                  try (DataStream stream = new DataStream(new StreamAccess(view.address(CLIENT)))) {
+                    stream.stepDown();
+                  }
+                }));
   }
 
   @Override

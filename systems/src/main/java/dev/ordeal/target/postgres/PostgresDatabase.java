@@ -46,6 +46,14 @@ record PostgresDatabase(ClientView view, boolean readsOwnNode, Optional<String> 
     return readsOwnNode ? connect(view.node()) : connectForChanges();
   }
 
+  /** Runs a command at the server from which it reads. */
+  void maintain(String command) throws SQLException {
+    try (Connection connection = connectForReads();
+        Statement statement = connection.createStatement()) {
+      statement.execute(command);
+    }
+  }
+
   private Stream<String> others() {
     return view.nodes().stream().filter(node -> !node.equals(view.node()));
   }

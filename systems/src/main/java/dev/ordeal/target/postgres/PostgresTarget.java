@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
@@ -39,7 +40,12 @@ import java.util.stream.Stream;
  * @param settings where clients read, how their transactions are isolated, and when they commit
  */
 public record PostgresTarget(Settings settings)
-    implements InstalledTarget, LargeValueTarget, SearchableTarget, JoiningTarget, PreparingTarget {
+    implements InstalledTarget,
+        LargeValueTarget,
+        SearchableTarget,
+        MaintainedTarget,
+        JoiningTarget,
+        PreparingTarget {
   static final String SQL = "sql";
 
   /**
@@ -267,6 +273,19 @@ public record PostgresTarget(Settings settings)
   @Override
   public CompletionStage<String> version(ClientView view) {
     return Probe.ask(() -> new PostgresDatabase(view, false, Optional.empty()).version());
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(
+        new Task(
+            "checkpoint",
+            view -> new PostgresDatabase(view, true, Optional.empty()).maintain("CHECKPOINT")),
+        new Task(
+            "vacuum",
+            view ->
+                new PostgresDatabase(view, false, Optional.empty())
+                    .maintain("VACUUM FULL registers, accounts")));
   }
 
   @Override

@@ -18,6 +18,7 @@ public interface AdministeredRaft extends MaintainedTarget, MembershipTarget {
         SNAPSHOT,
         new Task(
             "transfer-leadership",
+            2,
             view -> ask(view, ask(view, view.node(), "leader"), "admin transfer " + view.node())));
   }
 

@@ -129,6 +129,19 @@ final class RedisNode implements AutoCloseable {
         && Integer.parseInt(known.get("num-other-sentinels")) >= others;
   }
 
+  static void save(ClientView view) {
+    try (Jedis server = connect(view.address(RedisTarget.REDIS))) {
+      server.save();
+    }
+  }
+
+  /** Begins to rewrite the append-only file, which goes on beside later writes. */
+  static void rewriteLog(ClientView view) {
+    try (Jedis server = connect(view.address(RedisTarget.REDIS))) {
+      server.bgrewriteaof();
+    }
+  }
+
   String version() {
     return server(view.node())
         .info("server")

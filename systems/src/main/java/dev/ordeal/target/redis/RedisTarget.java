@@ -7,6 +7,7 @@ import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Probe;
@@ -32,7 +33,7 @@ import java.util.concurrent.CompletionStage;
  * @param settings when a write counts as acknowledged, and how long clients may hold a lock
  */
 public record RedisTarget(Settings settings)
-    implements InstalledTarget, SearchableTarget, JoiningTarget {
+    implements InstalledTarget, SearchableTarget, MaintainedTarget, JoiningTarget {
   static final String REDIS = "redis";
   static final String SENTINEL = "sentinel";
 
@@ -249,6 +250,13 @@ public record RedisTarget(Settings settings)
             return Map.of(MASTER, node.master());
           }
         });
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(
+        new Task("snapshot", view -> RedisNode.save(view)),
+        new Task("rewrite-log", view -> RedisNode.rewriteLog(view)));
   }
 
   @Override

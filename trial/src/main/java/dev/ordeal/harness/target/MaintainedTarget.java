@@ -19,8 +19,13 @@ public interface MaintainedTarget extends Target {
     void run(ClientView view) throws Exception;
   }
 
-  /** A task with its name in scenarios. */
-  record Task(String name, Work work) {
+  /** A task with its name in scenarios, for clusters of at least {@code fewestNodes}. */
+  record Task(String name, int fewestNodes, Work work) {
+    /** Creates a task for any cluster. */
+    public Task(String name, Work work) {
+      this(name, 1, work);
+    }
+
     /** Rejects a name that a scenario cannot have. */
     public Task {
       if (!name.matches("[a-z][a-z0-9-]*") || ActionFault.KINDS.contains(name)) {

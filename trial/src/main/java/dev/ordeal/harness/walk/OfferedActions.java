@@ -41,7 +41,10 @@ public record OfferedActions(Target target, List<String> nodes) {
 
   private List<String> tasks() {
     return target instanceof MaintainedTarget own
-        ? own.maintenance().stream().map(MaintainedTarget.Task::name).toList()
+        ? own.maintenance().stream()
+            .filter(task -> nodes.size() >= task.fewestNodes())
+            .map(MaintainedTarget.Task::name)
+            .toList()
         : List.of();
   }
 
@@ -81,7 +84,7 @@ public record OfferedActions(Target target, List<String> nodes) {
       case ActionFault.MEMBERS -> whyMembersStay().flatMap(why -> unless(false, lacks + why));
       default ->
           tasks().isEmpty()
-              ? unless(false, lacks + "it names no maintenance")
+              ? unless(false, lacks + "it names no maintenance for this cluster")
               : unless(
                   kind.equals(ActionFault.MAINTENANCE) || tasks().contains(kind),
                   lacks + "it has " + String.join(", ", all()));
