@@ -16,6 +16,7 @@ import dev.ordeal.harness.environment.docker.WatchedContainers;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.local.WatchedProcesses;
 import dev.ordeal.harness.environment.real.NodeEvents;
+import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.Inspection;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialLifecycle;
@@ -106,7 +107,7 @@ public final class Confirming {
     }
     if (obstacles.isEmpty()) {
       TrialPlan plan = plan(environment);
-      TrialLifecycle.refusal(plan, script(Optional.empty())).ifPresent(obstacles::add);
+      TrialLifecycle.refusal(plan, script(stage -> true)).ifPresent(obstacles::add);
       try {
         environment.check(plan.target());
       } catch (EnvironmentException e) {
@@ -167,7 +168,7 @@ public final class Confirming {
         .plan();
   }
 
-  private TrialScript script(Optional<Performance> performance) {
+  private TrialScript script(Director director) {
     TrialScript simulated = scenario.script();
     return new TrialScript(
         simulated.workload(),
@@ -175,7 +176,7 @@ public final class Confirming {
         simulated.heal(),
         Optional.empty(),
         Inspection.NONE,
-        performance.map(director -> director));
+        Optional.of(director));
   }
 
   /**
@@ -220,7 +221,7 @@ public final class Confirming {
             threads,
             hurries);
     TrialListener keeper = ScenarioTrial.keeper(Optional.of(ScenarioText.of(scenario, List.of())));
-    TrialResult result = Trial.run(plan, script(Optional.of(performance)), keeper.and(listener));
+    TrialResult result = Trial.run(plan, script(performance), keeper.and(listener));
     Optional<String> seen = seen(result, performance);
     hurries ^= seen.isEmpty();
     String words =
