@@ -14,6 +14,7 @@ import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.Call;
 import dev.ordeal.testing.Needs;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,5 +83,30 @@ class DataOfTargetsTests {
         .filteredOn(call -> call.operation().f().equals("read"))
         .map(call -> call.operation().key() + "=" + call.result())
         .contains("gone=null", "never=null", "empty=", "long=1:100000B");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"zookeeper", "etcd"})
+  void watches_go_on_after_their_node_was_away(String target) throws Exception {
+    String away = "read n1\n%s n1\nwrite n2\nwrite n2\nwrite n2\nback n1\nwrite n1\n";
+    List<Call> calls =
+        valid(
+            "target %s\nworkload watch\nnodes 3\n".formatted(target)
+                + away.formatted("kill")
+                + away.formatted("cut"));
+
+    long last =
+        calls.stream()
+            .map(Call::result)
+            .filter(Long.class::isInstance)
+            .mapToLong(Long.class::cast)
+            .max()
+            .orElseThrow();
+    assertThat(calls)
+        .anyMatch(
+            call ->
+                call.node().equals("n1")
+                    && call.result() instanceof Map<?, ?> watched
+                    && watched.get("up-to").equals(last));
   }
 }

@@ -24,7 +24,7 @@ sealed interface Move {
     }
 
     boolean isRead() {
-      return List.of("read", "get").contains(operation.f());
+      return List.of("read", "get", "watch").contains(operation.f());
     }
   }
 

@@ -44,6 +44,7 @@ public final class FittingChecker {
       case "broadcast" -> Optional.of("set-full");
       case "final-read" -> Optional.of("final-sum");
       case "eventual-write", "eventual-read" -> Optional.of("last-write-wins");
+      case "watch" -> Optional.of("watch");
       case "committed" -> Optional.of("log");
       default -> bySteps(calls.values().value(calls.argument(call)));
     };

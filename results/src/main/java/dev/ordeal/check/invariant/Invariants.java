@@ -22,7 +22,8 @@ public final class Invariants {
           new SetFull(),
           new Stats(),
           new TotalQueue(),
-          new UniqueIds());
+          new UniqueIds(),
+          new Watches());
 
   private Invariants() {}
 

@@ -24,6 +24,7 @@ import dev.ordeal.nemesis.NodeSelector;
 import dev.ordeal.nemesis.ProcessFault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.TransactionWorkloads;
+import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -137,7 +138,7 @@ public record EtcdTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "txn", "acquire", "release");
+    return Set.of("read", "write", "cas", "delete", "txn", "acquire", "release", "change", "watch");
   }
 
   @Override
@@ -343,6 +344,9 @@ public record EtcdTarget(Settings settings)
   @Override
   public Client client(int process, ClientView view) {
     boolean serializable = settings.get(READS).equals("serializable");
+    if (view.workload().equals(WatchWorkload.NAME)) {
+      return new WatchClient(view.address(CLIENT));
+    }
     if (view.workload().equals("lock")) {
       return new LockClient(view.address(CLIENT), settings.get(LEASE));
     }

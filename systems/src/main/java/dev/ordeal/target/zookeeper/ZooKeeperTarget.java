@@ -24,6 +24,7 @@ import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.target.VersionStep;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
+import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -339,12 +340,15 @@ public record ZooKeeperTarget(Settings settings)
 
   @Override
   public Client client(int process, ClientView view) {
+    if (view.workload().equals(WatchWorkload.NAME)) {
+      return new WatchClient(view.address(CLIENT));
+    }
     return new ZooKeeperClient(view.address(CLIENT), settings.get(READS), settings.get(WRITES));
   }
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete");
+    return Set.of("read", "write", "cas", "delete", "change", "watch");
   }
 
   @Override

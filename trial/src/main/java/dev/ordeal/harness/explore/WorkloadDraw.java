@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.RegisterWorkload;
+import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -40,8 +41,19 @@ final class WorkloadDraw {
       return Optional.empty();
     }
     int lot = random.nextInt(LOTS);
+    if (lot == LOTS - 1) {
+      return offered(new WatchWorkload(), target);
+    }
     // A single node has no replication to get wrong, only its storage.
     return lot < (nodes == 1 ? 8 : 2) ? data(space, target, random) : Optional.empty();
+  }
+
+  private static Optional<WorkloadPlan> offered(WorkloadPlan workload, Target target) {
+    return Optional.of(workload)
+        .filter(
+            any ->
+                target.functions().containsAll(workload.draw(0).functions())
+                    && target.refusal(workload.name()).isEmpty());
   }
 
   private static Optional<WorkloadPlan> data(

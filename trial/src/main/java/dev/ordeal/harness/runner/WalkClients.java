@@ -6,6 +6,7 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Step;
+import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -74,6 +76,7 @@ final class WalkClients {
   /** Whether the workload deletes registers, so that an empty read can be right. */
   private final boolean deletes;
 
+  private final boolean watches;
   private final PossibleValues values = new PossibleValues();
   private boolean hasBegun;
   private boolean isEnding;
@@ -83,6 +86,7 @@ final class WalkClients {
     this.deletes =
         workload.name().equals(RegisterWorkload.NAME) && workload.functions().contains("delete");
     this.clients = clients;
+    this.watches = workload.name().equals(WatchWorkload.NAME);
     this.isQueue = workload.functions().containsAll(List.of("enqueue", DEQUEUE));
     this.reading = Stream.of("read", "get").filter(workload.functions()::contains).findFirst();
     this.missIsWrong = workload.checker() instanceof Linearizability;
@@ -108,7 +112,7 @@ final class WalkClients {
 
   /** Returns whether the workload has requests that a working system never refuses. */
   boolean isNeverRefused() {
-    return canRead() || isQueue;
+    return canRead() || isQueue || watches;
   }
 
   /** Begins a step, in the middle of which a fault may or may not land. */
@@ -136,6 +140,10 @@ final class WalkClients {
 
   /** Returns the request for the workload's next change; each try draws another. */
   Request change() {
+    return drawn(this::isSkipped);
+  }
+
+  private Request drawn(BiPredicate<Step.Emit, String> isSkipped) {
     return (node, outcome) -> {
       if (clients.freeThread(node).isEmpty()) {
         return false;
@@ -146,7 +154,9 @@ final class WalkClients {
         return change(new Operation("write", "other", ++otherWrites)).send(node, outcome);
       }
       Optional<Step.Emit> drawn = clients.draw(node);
-      for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isSkipped(drawn.get(), node); i++) {
+      for (int i = 0;
+          i < DRAWS_MAX && drawn.isPresent() && isSkipped.test(drawn.get(), node);
+          i++) {
         drawn = clients.draw(node);
       }
       // If the workload has nothing to do there, the node owes no answer.
@@ -173,6 +183,7 @@ final class WalkClients {
   private boolean isSkipped(Step.Emit emit, String node) {
     String function = emit.operation().f();
     return reading.equals(Optional.of(function))
+        || (watches && function.equals(WatchWorkload.NAME))
         || (isQueue && function.equals(DEQUEUE) && (isFaultPending || !hasJustServed(node)));
   }
 
@@ -236,6 +247,10 @@ final class WalkClients {
   }
 
   private List<Request> reads(int ofCertain, int ofUncertain) {
+    if (watches) {
+      Request watch = drawn((emit, node) -> !emit.operation().f().equals(WatchWorkload.NAME));
+      return List.of(watch, watch);
+    }
     if (reading.isEmpty()) {
       // Such operations show what is stored while they change it.
       return List.of(change(), change());

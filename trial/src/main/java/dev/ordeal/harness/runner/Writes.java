@@ -17,7 +17,7 @@ final class Writes {
   /** Any other function counts as a write, also in a user's workload. */
   private static final Pattern READS =
       Pattern.compile(
-          "(?i)r|echo|committed|(final.?)?(read|get|poll|peek|dequeue|scan|list|query|select|lookup|fetch).*"
+          "(?i)r|echo|committed|watch|(final.?)?(read|get|poll|peek|dequeue|scan|list|query|select|lookup|fetch).*"
               + "|.*[-_](read|get|scan|query)|(?-i:.*(Read|Get|Scan|Query))");
 
   /** These only begin like reads, as {@code getAndSet} and {@code list-append} do. */

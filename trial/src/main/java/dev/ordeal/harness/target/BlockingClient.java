@@ -55,10 +55,10 @@ public abstract class BlockingClient<C extends AutoCloseable> implements Client 
 
   /**
    * Returns whether the operation changes nothing unless {@link #execute} returns. By default, only
-   * {@code read} is so.
+   * {@code read} and {@code watch} are so.
    */
   protected boolean isHarmless(Operation operation) {
-    return operation.f().equals("read");
+    return operation.f().equals("read") || operation.f().equals("watch");
   }
 
   @Override
