@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -108,5 +110,24 @@ class DataOfTargetsTests {
                 call.node().equals("n1")
                     && call.result() instanceof Map<?, ?> watched
                     && watched.get("up-to").equals(last));
+  }
+
+  private static String kafka(String isolation) {
+    return "target kafka isolation=\"%s\"\nworkload kafka transactions=true\nnodes 1\nclients 2\n"
+            .formatted(isolation)
+        + "write n1\n".repeat(50);
+  }
+
+  @Test
+  void kafka_keeps_logs_offsets_and_transactions_through_a_restart() throws Exception {
+    assertThat(valid(kafka("read-committed") + "kill n1"))
+        .map(call -> call.operation().f())
+        .contains("send", "poll", "commit", "committed", "transact", "abort");
+  }
+
+  @Test
+  void kafka_returns_aborted_messages_to_a_consumer_that_asks_for_them() throws Exception {
+    assertThat(Failure.of(run(kafka("read-uncommitted"))).map(Failure::name))
+        .contains("aborted message polled");
   }
 }

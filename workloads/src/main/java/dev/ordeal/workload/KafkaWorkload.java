@@ -21,9 +21,17 @@ public record KafkaWorkload(Settings settings) implements WorkloadPlan {
   private static final Setting<Integer> LOGS =
       new Setting<>("logs", ValueType.whole(1, 100), 4, "Number of logs");
 
+  /** Whether messages are also sent in transactions. */
+  public static final Setting<Boolean> TRANSACTIONS =
+      new Setting<>(
+          "transactions",
+          ValueType.flag(),
+          false,
+          "Whether messages are also sent in transactions, some of which abort");
+
   /** Four logs, and any number of operations may fail. */
   public KafkaWorkload() {
-    this(Settings.of(LOGS, Availabilities.LEAST));
+    this(Settings.of(LOGS, Availabilities.LEAST, TRANSACTIONS));
   }
 
   @Override
@@ -45,10 +53,14 @@ public record KafkaWorkload(Settings settings) implements WorkloadPlan {
   public Workload draw(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     int logs = settings.get(LOGS);
+    boolean transacts = settings.get(TRANSACTIONS);
     return new Workload(
             name(),
-            Set.of("send", "poll", "commit", "committed"),
-            Generators.eachThread(LogClient.of(logs, random.nextLong()), random.nextLong()),
+            transacts
+                ? Set.of("send", "poll", "commit", "committed", "transact", "abort")
+                : Set.of("send", "poll", "commit", "committed"),
+            Generators.eachThread(
+                LogClient.of(logs, transacts, random.nextLong()), random.nextLong()),
             Generators.timeLimit(
                 READING_MAX, Generators.eachThread(LogReader.of(logs), random.nextLong())),
             Availabilities.checker(settings, Invariants.named("log")))

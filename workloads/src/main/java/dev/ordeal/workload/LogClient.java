@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * One client of replicated logs: sends messages, polls from where it was, and commits what it has
@@ -19,7 +20,12 @@ import java.util.stream.IntStream;
  * @param committed the last commit that was invoked, by log
  */
 record LogClient(
-    int logs, long sent, Map<String, Long> positions, Map<String, Long> committed, long seed)
+    int logs,
+    boolean transacts,
+    long sent,
+    Map<String, Long> positions,
+    Map<String, Long> committed,
+    long seed)
     implements Generator {
 
   /** A factor that keeps the messages of all clients distinct. */
@@ -27,8 +33,8 @@ record LogClient(
 
   private static final int REPLAYS = 32;
 
-  static LogClient of(int logs, long seed) {
-    return new LogClient(logs, 0, Map.of(), Map.of(), seed);
+  static LogClient of(int logs, boolean transacts, long seed) {
+    return new LogClient(logs, transacts, 0, Map.of(), Map.of(), seed);
   }
 
   @Override
@@ -40,6 +46,20 @@ record LogClient(
     // All clients begin with the same seed.
     SplittableRandom random = new SplittableRandom(seed + thread);
     int drawn = random.nextInt(20);
+    if (transacts && drawn < 6) {
+      List<List<Object>> messages =
+          LongStream.range(sent, sent + 1 + random.nextInt(3))
+              .mapToObj(
+                  number ->
+                      List.<Object>of(
+                          Integer.toString(random.nextInt(logs)), number * CLIENTS_MAX + thread))
+              .toList();
+      return emit(
+          thread,
+          drawn < 2 ? "abort" : "transact",
+          messages,
+          with(sent + messages.size(), committed, random.nextLong()));
+    }
     if (drawn < 10) {
       String log = Integer.toString(random.nextInt(logs));
       long message = sent * CLIENTS_MAX + thread;
@@ -79,13 +99,14 @@ record LogClient(
   }
 
   private LogClient with(long nowSent, Map<String, Long> nowCommitted, long nextSeed) {
-    return new LogClient(logs, nowSent, positions, nowCommitted, nextSeed);
+    return new LogClient(logs, transacts, nowSent, positions, nowCommitted, nextSeed);
   }
 
   @Override
   public Generator update(Context context, Event event) {
     return event.type() == EventType.OK && event.operation().f().equals("poll")
-        ? new LogClient(logs, sent, after(positions, event.operation().value()), committed, seed)
+        ? new LogClient(
+            logs, transacts, sent, after(positions, event.operation().value()), committed, seed)
         : this;
   }
 

@@ -40,7 +40,7 @@ final class Logs implements Invariant<Logs.Found> {
 
   @Override
   public List<Call> judged(Calls calls) {
-    return JepsenKafka.retold(calls);
+    return JepsenKafka.retold(calls).stream().flatMap(LogTransactions::sends).toList();
   }
 
   @Override
@@ -140,11 +140,16 @@ final class Logs implements Invariant<Logs.Found> {
           (message, send) -> {
             Entry seen = byMessage.get(message);
             if (seen != null && !maybeAppended.contains(message)) {
+              boolean isAborted = LogTransactions.ABORTED.equals(send.error());
               wrong.add(
                   anomaly(
-                      "failed message polled",
-                      "%s returned message %s of log %s, but its send had failed"
-                          .formatted(seen.who(), message, name),
+                      isAborted ? "aborted message polled" : "failed message polled",
+                      "%s returned message %s of log %s, but %s"
+                          .formatted(
+                              seen.who(),
+                              message,
+                              name,
+                              isAborted ? send.error() : "its send had failed"),
                       send,
                       seen.call));
             }

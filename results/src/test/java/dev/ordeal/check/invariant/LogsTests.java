@@ -82,4 +82,23 @@ class LogsTests {
         "valid",
         sent(1).ok("poll", from(0), polled(0, 10)).ok("committed", List.of(LOG), Map.of(LOG, 0L)));
   }
+
+  @Test
+  void an_aborted_message_is_never_polled_and_a_committed_one_never_skipped() {
+    List<List<Object>> two = List.of(List.of(LOG, 20L), List.of(LOG, 21L));
+    Map<String, Object> all = polled(0, 10, 1, 20, 2, 21);
+    Told committed =
+        sent(1).ok("transact", two, List.of(List.of(LOG, 1L, 20L), List.of(LOG, 2L, 21L)));
+    assertJudged("valid", committed.copy().ok("poll", from(0), all));
+    assertJudged("invalid: Skipped message", committed.ok("poll", from(0), polled(0, 10, 2, 21)));
+    assertJudged("valid", sent(1).info("transact", two).ok("poll", from(0), all));
+    assertJudged("valid", sent(1).ok("abort", two, two).ok("poll", from(0), polled(0, 10)));
+    assertJudged(
+        "invalid: Aborted message polled", sent(1).ok("abort", two, two).ok("poll", from(0), all));
+    assertJudged(
+        "invalid: Aborted message polled", sent(1).info("abort", two).ok("poll", from(0), all));
+    assertJudged(
+        "invalid: Failed message polled",
+        sent(1).fail(9, "transact", two).ok("poll", from(0), all));
+  }
 }

@@ -50,12 +50,12 @@ record Broker(HostPort address) {
         ask(new MetadataRequest.Builder(List.of(topic), false).build((short) 4));
   }
 
-  /** Creates a topic with one partition. With ZooKeeper, only the controller does. */
-  void create(String name, int replicas) throws IOException {
+  /** Creates a topic. With ZooKeeper, only the controller does. */
+  void create(String name, int partitions, int replicas) throws IOException {
     CreatableTopic topic =
         new CreatableTopic()
             .setName(name)
-            .setNumPartitions(1)
+            .setNumPartitions(partitions)
             .setReplicationFactor((short) replicas);
     // The cluster's defaults might compact or expire the messages, which would look like a loss.
     Map.of(

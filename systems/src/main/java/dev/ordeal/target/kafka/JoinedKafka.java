@@ -26,10 +26,14 @@ final class JoinedKafka extends JoinedTarget implements PreparingTarget {
   @Override
   public CompletionStage<Boolean> ready(ClientView view) {
     return Probe.ask(
-        () -> isReady(new Broker(view.address(KafkaTarget.CLIENT)), view.nodes().size()));
+        () ->
+            isReady(
+                new Broker(view.address(KafkaTarget.CLIENT)),
+                Topic.partitions(view),
+                view.nodes().size()));
   }
 
-  private boolean isReady(Broker broker, int replicas) throws IOException {
+  private boolean isReady(Broker broker, int partitions, int replicas) throws IOException {
     if (broker.wantsLogin()) {
       throw new IOException(
           RefusedLogin.error(
@@ -37,7 +41,7 @@ final class JoinedKafka extends JoinedTarget implements PreparingTarget {
     }
     MetadataResponse cluster = broker.metadata(runName());
     if (partition(cluster).isEmpty()) {
-      broker.create(runName(), replicas);
+      broker.create(runName(), partitions, replicas);
     }
     int inSync = partition(cluster).map(partition -> partition.inSyncReplicaIds.size()).orElse(0);
     if (inSync < replicas) {
@@ -67,6 +71,7 @@ final class JoinedKafka extends JoinedTarget implements PreparingTarget {
   private static Optional<MetadataResponse.PartitionMetadata> partition(MetadataResponse cluster) {
     return cluster.topicMetadata().stream()
         .flatMap(topic -> topic.partitionMetadata().stream())
+        .filter(partition -> partition.partition() == 0)
         .findFirst();
   }
 
@@ -85,6 +90,6 @@ final class JoinedKafka extends JoinedTarget implements PreparingTarget {
 
   @Override
   public Client client(int process, ClientView view) {
-    return kafka.client(view, runName());
+    return kafka.client(process, view, runName());
   }
 }

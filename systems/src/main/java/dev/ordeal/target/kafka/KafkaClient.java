@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -40,11 +41,19 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
 
   @Override
   protected KafkaProducer<String, Long> connect() {
+    return producer(node, acknowledgedByAll);
+  }
+
+  /** Returns a producer that does not send a message again that may have arrived. */
+  static KafkaProducer<String, Long> producer(HostPort node, boolean acknowledgedByAll) {
+    return producer(
+        node,
+        Map.of("acks", acknowledgedByAll ? "all" : "1", "retries", 0, "enable.idempotence", false));
+  }
+
+  static KafkaProducer<String, Long> producer(HostPort node, Map<String, Object> more) {
     Map<String, Object> config = new HashMap<>(Topic.connection(node));
-    config.put("acks", acknowledgedByAll ? "all" : "1");
-    // A message that may have arrived is not sent again.
-    config.put("retries", 0);
-    config.put("enable.idempotence", false);
+    config.putAll(new TreeMap<>(more));
     config.put("max.block.ms", SEND_MILLIS);
     config.put("delivery.timeout.ms", SEND_MILLIS);
     return new KafkaProducer<>(config, new StringSerializer(), new LongSerializer());
@@ -57,27 +66,38 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
       return read(operation.key());
     }
     Long number = (Long) operation.value();
+    send(producer, new ProducerRecord<>(partition.topic(), 0, operation.key(), number));
+    return number;
+  }
+
+  /** Returns the message's offset. */
+  static long send(KafkaProducer<String, Long> producer, ProducerRecord<String, Long> message)
+      throws IOException, InterruptedException, RefusedException {
     try {
-      producer.send(new ProducerRecord<>(partition.topic(), 0, operation.key(), number)).get();
-      return number;
+      return producer.send(message).get().offset();
     } catch (ExecutionException e) {
       // Only this comes before the append. A leader that is deposed while it waits for its
       // followers says "not the leader" of a message that the next one may have.
-      throw e.getCause() instanceof NotEnoughReplicasException
-          ? new RefusedException(e.getCause().getMessage())
-          : new IOException(e.getCause().toString(), e);
+      if (e.getCause() instanceof NotEnoughReplicasException) {
+        throw new RefusedException(e.getCause().getMessage());
+      }
+      throw new IOException(e.getCause().toString(), e);
     }
   }
 
-  private List<Long> read(String key) throws IOException {
+  static KafkaConsumer<String, Long> consumer(HostPort node, Map<String, Object> more) {
     Map<String, Object> config = new HashMap<>(Topic.connection(node));
     config.put("enable.auto.commit", false);
     // Closing waits for the last fetch, which finds no message.
     config.put("fetch.max.wait.ms", 10);
     config.put("metric.reporters", "");
     config.put("enable.metrics.push", false);
-    try (KafkaConsumer<String, Long> consumer =
-        new KafkaConsumer<>(config, new StringDeserializer(), new LongDeserializer())) {
+    config.putAll(new TreeMap<>(more));
+    return new KafkaConsumer<>(config, new StringDeserializer(), new LongDeserializer());
+  }
+
+  private List<Long> read(String key) throws IOException {
+    try (KafkaConsumer<String, Long> consumer = consumer(node, Map.of())) {
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
       long end = consumer.endOffsets(List.of(partition)).get(partition);

@@ -67,7 +67,14 @@ public record KafkaTarget(Settings settings)
           "4.4.0",
           "Version of the brokers, from Maven Central");
 
-  private static final Setting<Acks> ACKS =
+  static final Setting<String> ISOLATION =
+      new Setting<>(
+          "isolation",
+          ValueType.oneOf("read-committed", "read-uncommitted"),
+          "read-committed",
+          "Whether polls leave out the messages of open and aborted transactions");
+
+  static final Setting<Acks> ACKS =
       new Setting<>(
           "acks",
           ValueType.oneOf(Acks.class),
@@ -94,7 +101,7 @@ public record KafkaTarget(Settings settings)
 
   /** With messages that all replicas confirm. */
   public KafkaTarget() {
-    this(Settings.of(VERSION, ACKS, ROLL, SNAPSHOT_BYTES, FSYNC, ChosenImage.SETTING));
+    this(Settings.of(VERSION, ACKS, ROLL, SNAPSHOT_BYTES, FSYNC, ISOLATION, ChosenImage.SETTING));
   }
 
   @Override
@@ -141,7 +148,7 @@ public record KafkaTarget(Settings settings)
 
   @Override
   public String description() {
-    return "Apache Kafka, downloaded from Maven Central; runs the workload set";
+    return "Apache Kafka, downloaded from Maven Central; runs the workloads set and kafka";
   }
 
   @Override
@@ -178,7 +185,7 @@ public record KafkaTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("add", "read");
+    return Set.of("add", "read", "send", "poll", "commit", "committed", "transact", "abort");
   }
 
   @Override
@@ -223,7 +230,11 @@ public record KafkaTarget(Settings settings)
       server = server.property("jdk.net.hosts.file", view.configDirectory() + "/" + HOSTS);
     }
     return Launch.of(server.command(view))
-        .file(CONFIG, ServerConfig.of(view) + ServerConfig.changes(settings))
+        .file(
+            CONFIG,
+            ServerConfig.of(view)
+                + ServerConfig.forGroups(view.nodes().size())
+                + ServerConfig.changes(settings))
         .file(HOSTS, view.hosts(BROKER))
         .file(LOGGING, ServerConfig.LOGGING)
         .dataFile("meta.properties", ServerConfig.identity(view));
@@ -258,10 +269,13 @@ public record KafkaTarget(Settings settings)
 
   @Override
   public Client client(int process, ClientView view) {
-    return client(view, Topic.NAME);
+    return client(process, view, Topic.NAME);
   }
 
-  Client client(ClientView view, String topic) {
+  Client client(int process, ClientView view, String topic) {
+    if (Topic.holdsLogs(view)) {
+      return new LogsClient(view.address(CLIENT), topic, process, settings);
+    }
     return new KafkaClient(view.address(CLIENT), topic, settings.get(ACKS) == Acks.ALL);
   }
 

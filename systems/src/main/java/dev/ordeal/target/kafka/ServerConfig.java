@@ -61,11 +61,21 @@ final class ServerConfig {
         view.dataDirectory());
   }
 
-  /** Returns the lines that let applications use topics, groups and transactions as usual. */
+  /** Returns the lines that let applications use topics as usual. */
   static String forApplications(int brokers) {
     return """
         auto.create.topics.enable=true
-        default.replication.factor=%1$d
+        default.replication.factor=%d
+        log.index.size.max.bytes=65536
+        """
+        .formatted(Math.min(3, brokers));
+  }
+
+  /**
+   * Returns the lines for groups and transactions. The topic of offsets has no minimum of its own.
+   */
+  static String forGroups(int brokers) {
+    return """
         min.insync.replicas=%2$d
         offsets.topic.replication.factor=%1$d
         offsets.topic.num.partitions=1
@@ -73,7 +83,6 @@ final class ServerConfig {
         transaction.state.log.min.isr=%2$d
         transaction.state.log.num.partitions=1
         group.initial.rebalance.delay.ms=0
-        log.index.size.max.bytes=65536
         """
         .formatted(Math.min(3, brokers), Math.min(3, brokers) / 2 + 1);
   }

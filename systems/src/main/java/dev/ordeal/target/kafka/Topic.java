@@ -15,12 +15,22 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.TopicExistsException;
 
-/** The topic that holds all sets: one partition, with a replica on every node. */
+/** The topic that holds all sets or logs, with a replica on every node. */
 final class Topic {
   static final String NAME = "sets";
   private static final int MILLIS = 1_500;
 
+  static final int LOG_PARTITIONS = 3;
+
   private Topic() {}
+
+  static boolean holdsLogs(ClientView view) {
+    return view.workload().equals("kafka");
+  }
+
+  static int partitions(ClientView view) {
+    return holdsLogs(view) ? LOG_PARTITIONS : 1;
+  }
 
   /** Returns what every client of Kafka is configured with. */
   static Map<String, Object> connection(HostPort node) {
@@ -47,7 +57,7 @@ final class Topic {
   static boolean isReady(ClientView view) throws Exception {
     short replicas = (short) view.nodes().size();
     try (Admin admin = Admin.create(connection(view.address(KafkaTarget.CLIENT)))) {
-      create(admin, replicas);
+      create(admin, partitions(view), replicas);
       int inSync = partition(admin).isr().size();
       if (inSync < replicas) {
         throw new IOException("only " + inSync + " of " + replicas + " replicas keep up");
@@ -56,7 +66,7 @@ final class Topic {
     }
   }
 
-  /** Returns the node that leads the topic's partition, as the asked node knows it. */
+  /** Returns the node that leads the topic's first partition, as the asked node knows it. */
   static String leader(ClientView view) throws Exception {
     try (Admin admin = Admin.create(connection(view.address(KafkaTarget.CLIENT)))) {
       return view.nodes().get(partition(admin).leader().id() - 1);
@@ -74,10 +84,10 @@ final class Topic {
         .get(0);
   }
 
-  private static void create(Admin admin, short replicas)
+  private static void create(Admin admin, int partitions, short replicas)
       throws ExecutionException, InterruptedException, TimeoutException {
     NewTopic topic =
-        new NewTopic(NAME, Optional.of(1), Optional.of(replicas))
+        new NewTopic(NAME, Optional.of(partitions), Optional.of(replicas))
             .configs(Map.of("min.insync.replicas", "" + (replicas / 2 + 1)));
     try {
       admin.createTopics(List.of(topic)).all().get(MILLIS, TimeUnit.MILLISECONDS);

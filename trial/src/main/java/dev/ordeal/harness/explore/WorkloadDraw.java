@@ -2,7 +2,9 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
+import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Setting;
@@ -28,9 +30,7 @@ final class WorkloadDraw {
   /** Returns the workload of a walk, unless that is the usual one. */
   static Optional<WorkloadPlan> draw(
       ExplorationSpace space, Target target, int nodes, SplittableRandom random) {
-    if (!(space.workload() instanceof RegisterWorkload usual)) {
-      return Optional.empty();
-    }
+    WorkloadPlan usual = space.workload();
     if (!settings(usual).isEmpty()) {
       return Optional.of(onFewKeys(space, random));
     }
@@ -41,6 +41,13 @@ final class WorkloadDraw {
       return Optional.empty();
     }
     int lot = random.nextInt(LOTS);
+    if (usual instanceof SetWorkload && lot < 3) {
+      KafkaWorkload logs = new KafkaWorkload();
+      return offered(logs.with(logs.settings().with(KafkaWorkload.TRANSACTIONS, lot > 0)), target);
+    }
+    if (!(usual instanceof RegisterWorkload)) {
+      return Optional.empty();
+    }
     if (lot == LOTS - 1) {
       return offered(new WatchWorkload(), target);
     }

@@ -1,8 +1,10 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.WorkloadPlan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -38,7 +40,10 @@ public final class FittingWorkloads {
     if (WorkloadClients.fits(target, register.draw(0))) {
       return register;
     }
-    List<WorkloadPlan> fitting = of(target);
+    List<WorkloadPlan> fitting = new ArrayList<>(of(target));
+    if (fitting.size() > 1) {
+      fitting.removeIf(KafkaWorkload.class::isInstance); // A search draws it beside the other.
+    }
     // Workloads with the same operations, such as set and g-set, count as one.
     long kinds = fitting.stream().map(each -> each.draw(0).functions()).distinct().count();
     return kinds == 1 ? fitting.get(0) : register;
