@@ -183,7 +183,7 @@ class TrialChoicesTests {
             "unknown workload 'writes-only' (available: register, set, append, counter, queue,"
                 + " lock, bank, unique-ids, monotonic, eventual, append-txn, register-txn,"
                 + " write-skew, bank-txn, echo, broadcast, g-set, g-counter, pn-counter, lin-kv,"
-                + " kafka): repeat the trial with the program that ran it and seed 3, or add its"
+                + " kafka, watch): repeat the trial with the program that ran it and seed 3, or add its"
                 + " jar with --classpath");
   }
 

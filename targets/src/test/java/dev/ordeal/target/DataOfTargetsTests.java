@@ -112,6 +112,17 @@ class DataOfTargetsTests {
                     && watched.get("up-to").equals(last));
   }
 
+  @Test
+  void zookeeper_misses_a_change_only_if_its_clients_do_not_restore_their_watches()
+      throws Exception {
+    String scenario =
+        "target zookeeper rewatch=%s\nworkload watch\nnodes 3\nwrite n1\nread n1\nkill n1\nwrite n2\nwrite n2\nback n1\nread n1";
+
+    valid(scenario.formatted(true));
+    assertThat(Failure.of(run(scenario.formatted(false))).map(Failure::name))
+        .contains("missed change");
+  }
+
   private static String kafka(String isolation) {
     return "target kafka isolation=\"%s\"\nworkload kafka transactions=true\nnodes 1\nclients 2\n"
             .formatted(isolation)

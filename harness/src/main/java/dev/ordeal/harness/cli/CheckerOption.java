@@ -32,7 +32,7 @@ final class CheckerOption {
       description = {
         "What to ask: linearizability (the default), sequential, staleness, or staleness=500ms for"
             + " no more than that; transactions, sessions, bank, counter, echo, final-sum,"
-            + " last-write-wins, lock, log, monotonic, set-full, stats, total-queue or unique-ids;"
+            + " last-write-wins, lock, log, monotonic, set-full, stats, total-queue, unique-ids or watch;"
             + " several with commas between. The verdict is the worst."
       })
   private List<String> names = List.of(LINEARIZABILITY);

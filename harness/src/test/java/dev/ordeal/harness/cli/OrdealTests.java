@@ -68,7 +68,7 @@ class OrdealTests {
           test --on moon              | --on: unknown environment 'moon' (available: sim, local, docker)
           test --on dcoker            | --on: unknown environment 'dcoker'; did you mean docker? (available: sim, local, docker)
           test --target etcd          | --target: unknown target 'etcd' (available: paxos, stdio)
-          test --workload stack       | --workload: unknown workload 'stack' (available: register, set, append, counter, queue, lock, bank, unique-ids, monotonic, eventual, append-txn, register-txn, write-skew, bank-txn, echo, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka)
+          test --workload stack       | --workload: unknown workload 'stack' (available: register, set, append, counter, queue, lock, bank, unique-ids, monotonic, eventual, append-txn, register-txn, write-skew, bank-txn, echo, broadcast, g-set, g-counter, pn-counter, lin-kv, kafka, watch)
           test --nemesis flood        | --nemesis: unknown fault 'flood' (available: partition, kill, pause, delay,
           test --nemesis kil          | --nemesis: unknown fault 'kil'; did you mean kill? (available: partition,
           test --set partitoins=2     | unknown setting 'partitoins'; did you mean partitions? (available: partitions,

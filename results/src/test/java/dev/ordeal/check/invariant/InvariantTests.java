@@ -369,7 +369,7 @@ class InvariantTests {
         .hasMessage(
             "unknown checker 'nonsense' (available: linearizability, bank, counter, echo,"
                 + " final-sum, last-write-wins, lock, log, monotonic, sessions, set-full, stats,"
-                + " total-queue, unique-ids, transactions)");
+                + " total-queue, unique-ids, watch, transactions)");
   }
 
   @Test

@@ -43,8 +43,10 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
   private static final String CHILD = "/value";
 
   private final HostPort server;
+  private final boolean rewatches;
 
-  WatchClient(HostPort server) {
+  WatchClient(HostPort server, boolean rewatches) {
+    this.rewatches = rewatches;
     this.server = server;
   }
 
@@ -57,9 +59,10 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
     private final ZooKeeper library;
     private Optional<Armed> armed = Optional.empty();
 
-    Connection(HostPort server) throws IOException {
+    Connection(HostPort server, boolean rewatches) throws IOException {
       ZKClientConfig config = new ZKClientConfig();
       config.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
+      config.setProperty(ZKClientConfig.DISABLE_AUTO_WATCH_RESET, Boolean.toString(!rewatches));
       library = new ZooKeeper(server.toString(), SESSION_MILLIS, this::changed, false, config);
     }
 
@@ -173,7 +176,7 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
 
   @Override
   protected Connection connect() throws IOException {
-    return new Connection(server);
+    return new Connection(server, rewatches);
   }
 
   @Override

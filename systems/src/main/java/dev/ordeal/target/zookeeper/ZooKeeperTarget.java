@@ -90,6 +90,13 @@ public record ZooKeeperTarget(Settings settings)
           "yes",
           "Whether servers force writes to disk before they confirm them");
 
+  private static final Setting<Boolean> REWATCH =
+      new Setting<>(
+          "rewatch",
+          ValueType.flag(),
+          true,
+          "Whether clients restore their watches when they reconnect (else disableAutoWatchReset)");
+
   private static final Setting<Writes> WRITES =
       new Setting<>(
           "writes",
@@ -148,6 +155,7 @@ public record ZooKeeperTarget(Settings settings)
             TICK,
             FORCE_SYNC,
             WRITES,
+            REWATCH,
             SNAPSHOT_AFTER,
             LOG_SYNC,
             PURGE,
@@ -341,7 +349,7 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public Client client(int process, ClientView view) {
     if (view.workload().equals(WatchWorkload.NAME)) {
-      return new WatchClient(view.address(CLIENT));
+      return new WatchClient(view.address(CLIENT), settings.get(REWATCH));
     }
     return new ZooKeeperClient(view.address(CLIENT), settings.get(READS), settings.get(WRITES));
   }
