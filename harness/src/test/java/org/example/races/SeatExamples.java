@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import dev.ordeal.harness.junit.SimulationTest;
 import dev.ordeal.harness.world.World;
 import java.io.File;
+import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +76,23 @@ public class SeatExamples {
     pool.execute(() -> progress = 3);
     Thread.sleep(20);
     assertThat(progress).isEqualTo(3);
+  }
+
+  @SimulationTest(seeds = 8)
+  void a_sleep_is_long_enough_for_another_thread(World world) throws Exception {
+    var pool = Executors.newFixedThreadPool(2);
+    pool.execute(() -> progress = 1);
+    Thread.sleep(100);
+    assertThat(pool.submit(() -> progress).get()).isOne();
+  }
+
+  @SimulationTest
+  void a_cache_keeps_both_entries(World world) throws Exception {
+    var cache = new LinkedHashMap<String, Integer>() {};
+    var other = CompletableFuture.runAsync(() -> cache.put("a", 1));
+    cache.put("b", 2);
+    other.get();
+    assertThat(cache).hasSize(2);
   }
 
   private static final class Holder {

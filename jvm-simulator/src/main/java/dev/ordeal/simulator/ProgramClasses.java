@@ -113,11 +113,6 @@ public final class ProgramClasses extends URLClassLoader {
     return Switcher.scope().of(host, type -> files.find(type) != null);
   }
 
-  /** Returns those of its classes in which threads can switch. */
-  public WatchedClasses watched() {
-    return watched;
-  }
-
   /** Adds a jar at the end of the class path. */
   void append(Path jar) {
     files = files.with(jar);
@@ -188,5 +183,7 @@ public final class ProgramClasses extends URLClassLoader {
 
   static {
     registerAsParallelCapable();
+    WatchedClasses.findWith(
+        loader -> loader instanceof ProgramClasses classes ? classes.watched : WatchedClasses.NONE);
   }
 }

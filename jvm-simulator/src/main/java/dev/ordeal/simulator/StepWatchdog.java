@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.race.Switch;
 import dev.ordeal.simulator.thread.SimulatedThread;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.lang.management.ManagementFactory;
@@ -60,7 +61,9 @@ final class StepWatchdog implements AutoCloseable {
         blocked = loop.runner().getState() == Thread.State.RUNNABLE ? 0 : blocked + 1;
         if (worked - begun > mostNanos) {
           end(current, "works without end");
-        } else if (blocked > (loop.hasSuspended() ? SECONDS_AFTER_SWITCH : mostSeconds)) {
+        } else if (loop.hasSuspended() && blocked > SECONDS_AFTER_SWITCH) {
+          Runtime.getRuntime().halt(Switch.EXIT_STUCK);
+        } else if (blocked > mostSeconds) {
           end(current, "waits for another thread in a class initialiser or a native method");
         }
       }

@@ -39,6 +39,8 @@ class RaceSearchTests {
         .containsPattern("for \\d\\d+ ms, and meanwhile .*\nNote: .*-Dordeal.hold")
         .contains(
             "stopped at ByteArrayBuilder.append:",
+            "stopped within LinkedHashMap.",
+            "a_sleep_is_long_enough_for_another_thread(World) SUCCESSFUL",
             "work_ends_within_its_time_out(World) SUCCESSFUL",
             "an_initialiser_takes_a_lock(World) SUCCESSFUL",
             "a class initialiser waited for a stopped thread")
@@ -59,7 +61,7 @@ class RaceSearchTests {
   @Tag("nightly")
   void their_corrections_pass() throws Exception {
     assertThat(project().test(PROGRAMS, "-Dfixed=true", "-Dordeal.seeds=40"))
-        .contains("runs switched threads", "aba(World) SUCCESSFUL")
+        .contains("and switched threads", "aba(World) SUCCESSFUL")
         .doesNotContain("FAILED", "Warning");
   }
 
@@ -110,7 +112,21 @@ class RaceSearchTests {
   @Tag("nightly")
   @ValueSource(strings = {"0s", "50ms"})
   void no_thread_is_held_for_longer_than_allowed(String hold) throws Exception {
-    assertThat(project().test(SEATS + "#a_late_customer_gets_none", "-Dordeal.hold=" + hold))
-        .contains("Passed 100 seeds");
+    assertThat(project().test(SEATS + "#a_late_customer_gets_none")).contains("FAILED");
+    assertThat(
+            project()
+                .test(
+                    SEATS + "#a_late_customer_gets_none",
+                    "-Dordeal.hold=" + hold,
+                    "-Dordeal.seeds=20"))
+        .contains("Passed 20 seeds", "since a switch did not land");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_hang_of_the_program_fails_and_one_of_the_simulator_warns() throws Exception {
+    assertThat(project().test("org.example.races.StuckExamples", "-Dordeal.longest-step=5"))
+        .contains("an_initialiser_takes_a_monitor(World) SUCCESSFUL", "waited for a stopped thread")
+        .containsPattern("FAILED .*looped without end.*Seats.book");
   }
 }

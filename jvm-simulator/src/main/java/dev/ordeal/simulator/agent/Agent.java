@@ -205,14 +205,11 @@ public final class Agent {
     }
 
     private byte[] ofProgram(ClassLoader program, String name, byte[] original) {
-      if (program instanceof ProgramClasses classes
-          && classes.watched().includes(name.replace('/', '.'))) {
+      WatchedClasses watched = WatchedClasses.of(program);
+      if (watched.includes(name.replace('/', '.'))) {
         return knownWatched
-            .computeIfAbsent(classes.watched(), any -> new RewrittenClasses())
-            .get(
-                name,
-                original,
-                file -> programs.rewrite(PlaceRewriter.rewrite(classes.watched(), file)));
+            .computeIfAbsent(watched, any -> new RewrittenClasses())
+            .get(name, original, file -> programs.rewrite(PlaceRewriter.rewrite(watched, file)));
       }
       return known.get(name, original, programs::rewrite);
     }

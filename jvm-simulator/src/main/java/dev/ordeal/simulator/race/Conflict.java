@@ -6,7 +6,7 @@ package dev.ordeal.simulator.race;
  *
  * @param pass which pass of the earlier place it was
  * @param gapNanos the time between the two
- * @param laterThread the name of the thread that came second
+ * @param awaited whether the first thread, which runs a test, came second or slept in between
  * @param sameThread whether one thread made both in different tasks, which a pool may give to two
  * @param hasSteps whether the earlier one calls a JDK object within which a thread can stop
  */
@@ -15,6 +15,6 @@ public record Conflict(
     long pass,
     Place later,
     long gapNanos,
-    String laterThread,
+    boolean awaited,
     boolean sameThread,
     boolean hasSteps) {}

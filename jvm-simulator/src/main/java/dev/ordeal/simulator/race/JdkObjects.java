@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.race;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +39,7 @@ public final class JdkObjects {
   }
 
   static void addSteps(Object object) {
-    rewriter.accept(object.getClass());
+    rewriter.accept(jdkClass(object));
   }
 
   static boolean hasState(Object object) {
@@ -54,17 +55,26 @@ public final class JdkObjects {
     Optional<Field> backing = kind(object).backing;
     try {
       Object inner = backing.isPresent() ? backing.get().get(object) : null;
-      return inner == null ? object : behind(inner);
+      return inner == null || inner == object ? object : behind(inner);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("java.util is not open", e);
     }
   }
 
   private static Kind kind(Object object) {
-    Class<?> type = object.getClass();
-    return type.getClassLoader() != null || type.isHidden() || object instanceof Enum
+    Class<?> type = jdkClass(object);
+    return type.isHidden() || Modifier.isAbstract(type.getModifiers()) || object instanceof Enum
         ? OTHER
         : KINDS.computeIfAbsent(type, JdkObjects::examine);
+  }
+
+  /** A program may extend a collection, as for a cache. */
+  static Class<?> jdkClass(Object object) {
+    Class<?> type = object.getClass();
+    while (type.getClassLoader() != null) {
+      type = type.getSuperclass();
+    }
+    return type;
   }
 
   private static Kind examine(Class<?> type) {

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 final class PlaceState {
   private static final Pattern READS =
       Pattern.compile(
-          "(get(?!And|Or[CE])|is|has|contains|peek|find|to[A-Z]|\\w+Value$).*|size|length|exists|iterator|values|keySet|entrySet|stream|forEach|equals|next|indexOf|sum");
+          "(get(?!And|Or[CE])|(is|has)[A-Z]|contains|peek|find|to[A-Z]|(int|long|double)Value).*|size|length|exists|iterator|values|keySet|entrySet|stream|forEach|equals|indexOf|sum");
   private static final int OWN_IN_STEP = 200;
   private static final int LIBRARY_IN_STEP = 8;
 

@@ -2,6 +2,7 @@ package dev.ordeal.simulator.race;
 
 import dev.ordeal.simulator.thread.SimulatedThread;
 import dev.ordeal.simulator.thread.ThreadLoop;
+import java.nio.Buffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -126,8 +127,8 @@ final class Sharing {
     if (at.isOfFiles) {
       use(at, pass, new Kind("files", ""), process, false);
     } else if (subject == null) {
-      if (!calls) {
-        use(at, pass, new Kind(site.owner(), site.member()), process, false);
+      if (!calls) { // An instruction may name any subclass of the class that has the field.
+        use(at, pass, new Kind(at.isOwn ? "static" : site.owner(), site.member()), process, false);
       }
     } else if (!calls && !subject.getClass().isArray()) {
       use(at, pass, new Kind(typeOf(subject), site.member()), subject, false);
@@ -157,7 +158,8 @@ final class Sharing {
     ThreadState thread = running();
     List<Use> earlier = usesOf(kind, object);
     // Even a get changes some of the JDK's objects.
-    boolean always = kind.part.equals(LOCK) || object instanceof LinkedHashMap;
+    boolean always =
+        kind.part.equals(LOCK) || object instanceof LinkedHashMap || object instanceof Buffer;
     Use own = null;
     for (int i = 0; i < earlier.size(); i++) {
       Use each = earlier.get(i);
@@ -227,7 +229,7 @@ final class Sharing {
               use.pass,
               pair.later,
               gap,
-              thread.thread.visible().getName(),
+              thread.thread.number() == 0 || loop.hasFirstSleptSince(use.nanos),
               same,
               use.hasSteps);
       seen.put(pair, new Seen(use.at, before == null ? conflict : before.first, conflict));

@@ -27,6 +27,9 @@ public record Switch(
   public static final String STUCK =
       "after a switch, a thread waits for another in a class initialiser";
 
+  /** Ends the JVM if what that thread waits for is a monitor. */
+  public static final int EXIT_STUCK = 253;
+
   private static final int MILLI_DIGITS = 6;
   private static final int SECOND_DIGITS = 9;
   private static final Pattern FORM =

@@ -225,7 +225,7 @@ public final class Switcher {
             object,
             "within %s.%s at %s"
                 .formatted(
-                    object.getClass().getSimpleName(),
+                    JdkObjects.jdkClass(object).getSimpleName(),
                     frames.get(0).getMethodName(),
                     at.inWords()));
       }

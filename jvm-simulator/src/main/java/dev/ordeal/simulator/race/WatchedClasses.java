@@ -2,6 +2,7 @@ package dev.ordeal.simulator.race;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The classes of a process that tell of their places. That alone does not change a trace.
@@ -12,6 +13,18 @@ import java.util.Optional;
  */
 public record WatchedClasses(Optional<String> own, boolean libraries, List<String> skipped) {
   public static final WatchedClasses NONE = new WatchedClasses(Optional.empty(), false, List.of());
+
+  private static volatile Function<ClassLoader, WatchedClasses> finder = loader -> NONE;
+
+  /** Called by the loaders' class, which is API and so cannot have a method with this type. */
+  public static void findWith(Function<ClassLoader, WatchedClasses> ofLoader) {
+    finder = ofLoader;
+  }
+
+  /** Returns those of a program's loader. */
+  public static WatchedClasses of(ClassLoader loader) {
+    return finder.apply(loader);
+  }
 
   /** Returns whether a class is of the user's code. */
   public boolean isOwn(String name) {

@@ -52,7 +52,9 @@ public final class ThreadLoop {
       }
       ThreadOwner owner = current.owner();
       long timeOut = shortcuts ? current.polling().timeOut(nanos, now) : nanos;
-      return timers.add(later(owner.delayOf(timeOut)), owner, body);
+      long at = later(owner.delayOf(timeOut));
+      timeOutOfFirst = current.number() == 0 ? at : timeOutOfFirst;
+      return timers.add(at, owner, body);
     }
   }
 
@@ -105,6 +107,8 @@ public final class ThreadLoop {
   private boolean shortcuts;
   private boolean countsExceptions;
   private boolean hasSuspended;
+  private long timeOutOfFirst = Long.MAX_VALUE;
+  private long firstTimedOutAt;
 
   /** Whether the running thread was ready again when its step ended. */
   private boolean yielded;
@@ -351,6 +355,10 @@ public final class ThreadLoop {
     if (isInside()) {
       if (thread != current) {
         thread.load().woke(now);
+        if (thread.number() == 0) {
+          firstTimedOutAt = now >= timeOutOfFirst ? now : firstTimedOutAt;
+          timeOutOfFirst = Long.MAX_VALUE;
+        }
         if (current != null) {
           acted();
           thread.polling().reset();
@@ -392,6 +400,11 @@ public final class ThreadLoop {
     suspended.remove(thread);
     thread.load().woke(now);
     makeReady(thread);
+  }
+
+  /** Returns whether the first thread has ended a sleep, or timed out, after a time. */
+  public boolean hasFirstSleptSince(long nanos) {
+    return firstTimedOutAt > nanos;
   }
 
   /** Returns whether a thread was ever suspended, perhaps with a lock that a pinned one needs. */

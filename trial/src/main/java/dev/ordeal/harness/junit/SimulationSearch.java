@@ -107,7 +107,7 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
         setting(
             test,
             "hold",
-            given.hold(),
+            "250ms",
             text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)));
   }
 

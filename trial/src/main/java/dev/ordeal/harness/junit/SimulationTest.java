@@ -32,7 +32,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <ul>
  *   <li>{@code ordeal.seed}: the first seed (default: random)
- *   <li>{@code ordeal.seeds}, {@code ordeal.budget}, {@code ordeal.hold}: override the annotation
+ *   <li>{@code ordeal.seeds}, {@code ordeal.budget}: override the annotation
+ *   <li>{@code ordeal.hold}: for how long a thread may be stopped so that another overtakes it
  *   <li>{@code ordeal.threads}: how many seeds run at a time (default: one for each core)
  *   <li>{@code ordeal.faults}: runs only the first seed, with these faults
  *   <li>{@code ordeal.store}: where a failing run is kept (default: {@code target/ordeal})
@@ -58,7 +59,4 @@ public @interface SimulationTest {
 
   /** The simulated time after which a run that has not ended fails. */
   String timeLimit() default "15m";
-
-  /** For how long a thread may be stopped so that another overtakes it; {@code 0s} for never. */
-  String hold() default "250ms";
 }

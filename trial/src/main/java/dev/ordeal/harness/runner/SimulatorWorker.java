@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
 import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
@@ -175,7 +176,15 @@ final class SimulatorWorker implements AutoCloseable {
   }
 
   boolean hasHung() {
-    return channel != null && !process.isAlive() && process.exitValue() == HUNG;
+    return hasEndedWith(HUNG);
+  }
+
+  boolean isStuckAfterSwitch() {
+    return hasEndedWith(Switch.EXIT_STUCK);
+  }
+
+  private boolean hasEndedWith(int code) {
+    return channel != null && !process.isAlive() && process.exitValue() == code;
   }
 
   /** Returns whether it runs, and has memory for more trials. */

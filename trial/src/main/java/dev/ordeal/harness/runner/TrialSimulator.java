@@ -12,6 +12,7 @@ import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -167,6 +168,9 @@ public final class TrialSimulator implements AutoCloseable {
           answer.begunAtNanos(),
           answer.endedAtNanos());
     } catch (TrialException e) {
+      if (worker.isStuckAfterSwitch()) {
+        return Recording.lost(Switch.STUCK + ".");
+      }
       if (worker.hasHung()) {
         return Recording.lost(
             "a thread never gave way, and the simulator could not interrupt it. Its stack is on standard error.");

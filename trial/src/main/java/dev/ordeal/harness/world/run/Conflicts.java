@@ -1,6 +1,5 @@
 package dev.ordeal.harness.world.run;
 
-import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.simulator.race.Conflict;
 import dev.ordeal.simulator.race.Place;
 import dev.ordeal.simulator.race.Switch;
@@ -24,11 +23,13 @@ final class Conflicts {
   private static final int SIGHTINGS = 8;
 
   /** The steps within a JDK object that are tried in turn; later ones are drawn. */
-  private static final int FIRST_STEPS = 6;
+  private static final int FIRST_STEPS = 10;
 
   private static final int DRAWN_STEPS = 40;
   private static final int SCATTERED = 12;
   private static final int SCATTERED_PASSES = 4;
+  private static final Comparator<Sighting> BY_SWITCHES =
+      Comparator.comparingInt(each -> each.run.switches().size());
 
   private record Sighting(TestRecipe run, Conflict conflict) {}
 
@@ -60,7 +61,7 @@ final class Conflicts {
 
   void add(TestRecipe run, Conflict conflict) {
     // A test that sleeps and then looks expects the work to be done.
-    long reach = conflict.laterThread().equals(TestBed.HOST) ? Switch.BRIEF_NANOS : longestNanos;
+    long reach = conflict.awaited() ? Switch.BRIEF_NANOS : longestNanos;
     if (conflict.gapNanos() >= reach || banned.contains(conflict.earlier())) {
       return;
     }
@@ -70,10 +71,7 @@ final class Conflicts {
     List<Sighting> known = aim.later.computeIfAbsent(conflict.later(), any -> new ArrayList<>());
     known.add(new Sighting(run, conflict));
     if (known.size() > SIGHTINGS) {
-      known.remove(
-          Collections.max(
-              List.of(any(known), any(known)),
-              Comparator.comparingInt(each -> each.run.switches().size())));
+      known.remove(Collections.max(List.of(any(known), any(known)), BY_SWITCHES));
     }
   }
 
@@ -101,7 +99,8 @@ final class Conflicts {
     List<Sighting> known =
         List.copyOf(aim.later.values())
             .get(turn < aim.later.size() ? turn : random.nextInt(aim.later.size()));
-    Sighting seen = turn == 0 ? known.get(0) : any(known);
+    Sighting seen =
+        turn <= (aim.hasSteps ? FIRST_STEPS : 0) ? Collections.min(known, BY_SWITCHES) : any(known);
     Conflict conflict = seen.conflict;
     OptionalInt step =
         !conflict.hasSteps() || turn == 0 || (turn > FIRST_STEPS && random.nextInt(3) == 0)

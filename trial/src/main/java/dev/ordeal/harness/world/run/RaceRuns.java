@@ -47,6 +47,7 @@ final class RaceRuns {
   private int lastLook;
   private int switched;
   private int dropped;
+  private volatile Optional<List<Switch>> hung = Optional.empty();
 
   RaceRuns(TestSearch.Request request) {
     this.isOn = !request.hold().isZero();
@@ -68,7 +69,7 @@ final class RaceRuns {
       return Optional.empty();
     }
     turns++;
-    boolean hasNew = own.untried() > 0 && (turns < 2 * TURNS_BEFORE_LIBRARIES || turns % 2 == 0);
+    boolean hasNew = own.untried() > 0 && (turns < TURNS_BEFORE_LIBRARIES || turns % 2 == 0);
     if (!hasNew && turns - lastLook >= TURNS_BEFORE_LIBRARIES) {
       lastLook = turns;
       return Optional.of(
@@ -105,6 +106,10 @@ final class RaceRuns {
     if (!rest.isEmpty() && isStuck(run)) {
       drop(rest.get(rest.size() - 1).at());
       rest.clear();
+    } else if (!rest.isEmpty() && run.trace().events() == 0) {
+      // The run is lost with its worker, and each repetition would take another minute.
+      hung = Optional.of(List.copyOf(rest));
+      rest.clear();
     } else if (run.verdict().status() == Verdict.Status.INVALID) {
       // A thread that nobody overtook was only slow, and the failure is a time-out.
       rest.removeAll(missed(run).filter(line -> line.nanos() > Switch.BRIEF_NANOS).toList());
@@ -116,10 +121,8 @@ final class RaceRuns {
             runner);
   }
 
-  /** A run that is lost with its worker has no events. */
   private static boolean isStuck(SimulatedTrial run) {
-    return run.trace().events() == 0
-        || run.course().doubts().stream().anyMatch(each -> each.contains(Switch.STUCK));
+    return run.course().doubts().stream().anyMatch(each -> each.contains(Switch.STUCK));
   }
 
   private synchronized void drop(Place place) {
@@ -133,6 +136,20 @@ final class RaceRuns {
         .filter(each -> !each.overtaken())
         .map(each -> Switch.parse(each.line()))
         .filter(line -> line.until().isPresent());
+  }
+
+  /** Returns the switches after which a thread never gave way, as in a corrupted map. */
+  Optional<List<Switch>> hung() {
+    return hung;
+  }
+
+  /** Returns a saved failure without the switches that are no longer allowed. */
+  TestRecipe allowed(TestRecipe saved) {
+    return new TestRecipe(
+        saved.seed(),
+        saved.varied(),
+        saved.faults(),
+        saved.switches().stream().filter(line -> line.nanos() <= longestNanos).toList());
   }
 
   /** Hears of a run that passed. */
@@ -160,17 +177,18 @@ final class RaceRuns {
 
   synchronized void sumUp(Tally tally) {
     long left = own.untried() + ofLibraries.untried();
-    if (switched > 0) {
+    if (switched + left > 0) {
       tally.note(
-          "%s switched threads, at %s.%s"
+          "%s repeated a seed and switched threads, at %s%s.%s"
               .formatted(
                   Phrases.count(switched, "run"),
                   Phrases.count(stopped.size(), "place"),
+                  lastLook == 0 ? " and in no library" : "",
                   left == 0 ? "" : " More seeds would try " + left + " more."));
     }
     if (dropped > 0) {
       tally.warn(
-          "%s could not be simulated with switches, and ran without: a class initialiser waited for a stopped thread, or a thread looped within the JDK."
+          "%s could not be simulated with switches, and ran without: a class initialiser waited for a stopped thread."
               .formatted(Phrases.count(dropped, "run")));
     }
   }

@@ -77,7 +77,8 @@ final class TestStrategy implements Strategy {
   @Override
   public synchronized SeedPath next() {
     if (saved.isPresent()) {
-      return repeat(SeedPath.of(saved.get().seed()), saved.get(), Races.Looking.PROJECT);
+      return repeat(
+          SeedPath.of(saved.get().seed()), races.allowed(saved.get()), races.usualLooking());
     }
     int run = runs++ - raceRuns;
     Optional<RaceRuns.Run> race = races.next(!tally.calm().isEmpty());
@@ -155,7 +156,10 @@ final class TestStrategy implements Strategy {
           path,
           whole,
           simulator ->
-              plan -> judged((keepsLogs ? folder.keepingLogs(simulator) : simulator).run(plan)));
+              plan ->
+                  judged(
+                      races.run(
+                          plan, (keepsLogs ? folder.keepingLogs(simulator) : simulator)::run)));
     }
     long least = Math.max(SLOWER_THAN_FIRST * firstRunMillis, LEAST_RUN_MILLIS);
     long until = System.currentTimeMillis() + Math.max(least, request.budget().toMillis());
@@ -246,6 +250,9 @@ final class TestStrategy implements Strategy {
 
   /** Returns whether the first run was skipped, or the budget is used and a fault has landed. */
   synchronized boolean isEnough() {
+    if (races.hung().isPresent()) {
+      return true;
+    }
     return tally.seeds() == 0
         ? !skipped.isEmpty()
         : (!tally.lacksFaults() || !abandoned.isEmpty())
@@ -254,6 +261,12 @@ final class TestStrategy implements Strategy {
 
   /** Sums up a search without a failure. A pass needs a fault, if the test has allowed any. */
   synchronized TestSearch.Outcome outcome(Optional<SeedPath> newClassesSince) throws IOException {
+    if (races.hung().isPresent()) {
+      return new TestSearch.Outcome(
+          false,
+          "A thread looped without end within the JDK, and its stack is on standard error. The run had these switches: "
+              + races.hung().get());
+    }
     if (tally.seeds() == 0) {
       throw skipped.get(0);
     }
