@@ -2,6 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.history.Event;
 import dev.ordeal.history.Operation;
+import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.FaultInjection;
 import java.util.List;
 import java.util.Optional;
@@ -42,4 +43,14 @@ sealed interface Move {
 
   /** Returns its place in the history. */
   long index();
+
+  /**
+   * Returns the action that it begins. That takes time in the simulation too, so faults may land
+   * before its end.
+   */
+  default Optional<Action> action() {
+    return this instanceof Begin begin && begin.fault() instanceof Action action
+        ? Optional.of(action)
+        : Optional.empty();
+  }
 }

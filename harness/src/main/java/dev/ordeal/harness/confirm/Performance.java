@@ -44,6 +44,7 @@ final class Performance implements Director {
   /** The time allowed for an operation to reach its node if its answer is not awaited. */
   private static final long ARRIVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long POLL_MILLIS = 2;
   private static final long ASK_MILLIS = 200;
 
@@ -140,6 +141,10 @@ final class Performance implements Director {
         run(race.get());
         n = race.get().to();
       } else {
+        Optional<Action> add = moves.get(n).action().filter(each -> each.verb() == Action.Verb.ADD);
+        if (add.isPresent()) {
+          awaitJoiner(add.get());
+        }
         make(n);
       }
     }
@@ -254,10 +259,15 @@ final class Performance implements Director {
   }
 
   /**
-   * Returns whether a move takes time in the simulation too, so that faults land before its end.
+   * A simulated node that joins has met the cluster before that is asked to add it. Not every
+   * system lets it serve by then.
    */
-  private static boolean isSlow(Move move) {
-    return move instanceof Move.Begin begin && begin.fault() instanceof Action;
+  private void awaitJoiner(Action add) throws InterruptedException {
+    if (inForce.values().stream()
+        .noneMatch(fault -> Victims.of(fault).contains(cast.player(add.node())))) {
+      long until = System.nanoTime() + START_NANOS;
+      await(() -> System.nanoTime() > until || serve(Stream.of(add.node())), ASK_MILLIS);
+    }
   }
 
   /** Notes an action that the real nodes did not confirm. */
@@ -279,7 +289,7 @@ final class Performance implements Director {
         return;
       }
       simulated = call.success().orElseThrow().time();
-    } else if (isSlow(made.move())) {
+    } else if (made.move().action().isPresent()) {
       if (!(next instanceof Move.End end && end.number() == ((Move.Begin) made.move()).number())) {
         return;
       }

@@ -57,7 +57,8 @@ record Race(int from, int to, List<String> restarted, List<String> others) {
     int to = from;
     for (int n = 0; n < moves.size(); n++) {
       Move move = moves.get(n);
-      if (n >= from && (move instanceof Move.Call || move.atNanos() >= until)) {
+      if (n >= from
+          && (move instanceof Move.Call || move.action().isPresent() || move.atNanos() >= until)) {
         break;
       }
       to = n;
