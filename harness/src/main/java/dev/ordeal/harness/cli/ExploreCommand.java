@@ -248,7 +248,7 @@ final class ExploreCommand implements Callable<Integer> {
       out.print(JsonLine.of(all));
     } else if (search.outcome() != SearchRecord.Outcome.FAILED) {
       out.println(
-          search.failures().isEmpty()
+          search.failures().isEmpty() && search.errors().isEmpty()
               ? nothingFound(progress)
               : search.title() + ": " + search.summary());
     }

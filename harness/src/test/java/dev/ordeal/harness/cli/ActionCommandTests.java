@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.example.versioned.VersionedFile;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,5 +63,20 @@ class ActionCommandTests {
     assertThat(scenario).content().contains(step);
     Result real = ordeal("replay --on=local " + scenario);
     assertThat(real.exitCode()).as(real.out() + real.err()).isEqualTo(1);
+  }
+
+  @Tag("slow")
+  @Tag("nightly")
+  @Test
+  void a_search_whose_task_never_succeeds_is_not_green() throws IOException {
+    Needs.tool(SimulatorJvm::find);
+    Path file = VersionedFile.write(folder, "plain", "plain");
+    Result result =
+        ordeal(
+            "explore --nemesis=walk,kill,action:misspelt --seed=1 --seeds=4 --threads=1 --target="
+                + file);
+
+    assertThat(result.out()).contains("The action 'misspelt' failed in all");
+    assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
   }
 }

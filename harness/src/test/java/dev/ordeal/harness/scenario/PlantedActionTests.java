@@ -82,4 +82,12 @@ class PlantedActionTests {
     assertThat(verdict.status()).isEqualTo(Verdict.Status.UNKNOWN);
     assertThat(verdict.reason()).contains("'misspelt' never succeeded", "HTTP 404");
   }
+
+  @Test
+  void a_paused_node_is_stopped_in_order_too() throws Exception {
+    assertThat(run("plain", "migrates", "pause n1", "upgrade n1").history().events())
+        .extracting(event -> event.operation().f())
+        .contains("start-shutdown")
+        .doesNotContain("start-kill");
+  }
 }

@@ -6,6 +6,8 @@ import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
@@ -13,7 +15,7 @@ import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
-import dev.ordeal.target.raft.AdministeredRaft;
+import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.RaftClient;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -23,6 +25,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A cluster of small servers that replicate a map with jgroups-raft, as published on Maven Central.
@@ -30,7 +33,7 @@ import java.util.Optional;
  * @param settings the version on trial, how clients read, and how its protocols are configured
  */
 public record JGroupsRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft {
+    implements RaftTarget, TextMapTarget, SearchableTarget, MaintainedTarget, MembershipTarget {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 
@@ -133,12 +136,18 @@ public record JGroupsRaftTarget(Settings settings)
 
   @Override
   public List<Task> maintenance() {
-    return List.of(SNAPSHOT);
+    return List.of(AdminClient.SNAPSHOT);
   }
 
   @Override
   public boolean startsBeforeJoining() {
     return false;
+  }
+
+  @Override
+  public CompletionStage<Boolean> changeMembers(
+      ClientView view, long number, List<String> members) {
+    return AdminClient.changeMembers(view, number, members);
   }
 
   @Override

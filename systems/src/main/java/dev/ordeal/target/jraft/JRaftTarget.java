@@ -1,16 +1,19 @@
 package dev.ordeal.target.jraft;
 
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
-import dev.ordeal.target.raft.AdministeredRaft;
+import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -19,6 +22,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A cluster of small servers that replicate a map with SOFAJRaft, as published on Maven Central.
@@ -26,7 +30,12 @@ import java.util.Optional;
  * @param settings the version on trial, how clients read, time-outs, and where the log is
  */
 public record JRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft, UpgradableTarget {
+    implements RaftTarget,
+        TextMapTarget,
+        SearchableTarget,
+        MaintainedTarget,
+        MembershipTarget,
+        UpgradableTarget {
   private static final int HEAP_MEGABYTES = 128;
 
   private static final Setting<String> VERSION =
@@ -129,6 +138,17 @@ public record JRaftTarget(Settings settings)
     return fault.family().equals("clock") && settings.get(READS).equals("lease")
         ? Optional.of("a lease relies on the clocks")
         : Optional.empty();
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(AdminClient.SNAPSHOT, AdminClient.TRANSFER_LEADERSHIP);
+  }
+
+  @Override
+  public CompletionStage<Boolean> changeMembers(
+      ClientView view, long number, List<String> members) {
+    return AdminClient.changeMembers(view, number, members);
   }
 
   @Override

@@ -1,16 +1,19 @@
 package dev.ordeal.target.microraft;
 
 import dev.ordeal.harness.target.ClassPath;
+import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
 import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.MaintainedTarget;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
-import dev.ordeal.target.raft.AdministeredRaft;
+import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
 import dev.ordeal.workload.settings.Setting;
@@ -18,6 +21,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
@@ -26,7 +30,7 @@ import java.util.stream.Collectors;
  * @param settings the version on trial, how clients read, time-outs and snapshots
  */
 public record MicroRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget, AdministeredRaft {
+    implements RaftTarget, TextMapTarget, SearchableTarget, MaintainedTarget, MembershipTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
 
@@ -98,6 +102,17 @@ public record MicroRaftTarget(Settings settings)
     return fault.family().equals("clock") && settings.get(READS).equals("lease")
         ? Optional.of("a lease relies on the clocks")
         : Optional.empty();
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return List.of(AdminClient.SNAPSHOT, AdminClient.TRANSFER_LEADERSHIP);
+  }
+
+  @Override
+  public CompletionStage<Boolean> changeMembers(
+      ClientView view, long number, List<String> members) {
+    return AdminClient.changeMembers(view, number, members);
   }
 
   @Override

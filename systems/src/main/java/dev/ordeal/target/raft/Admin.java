@@ -26,7 +26,7 @@ public interface Admin {
   void changeMembers(long number, List<String> nodes) throws Exception;
 
   /**
-   * Returns what answers the requests of an {@link AdministeredRaft} at the node of this name, and
+   * Returns what answers the requests of an {@link AdminClient} at the node of this name, and
    * passes all others on.
    */
   static Function<String, CompletionStage<String>> before(

@@ -222,6 +222,7 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public Optional<Target> allowingMemberChanges() {
     return Version.isBefore(version(), "3.5.5")
+            || (settings.isGiven(RECONFIG) && !settings.get(RECONFIG))
         ? Optional.empty()
         : Optional.of(with(settings.with(RECONFIG, true)));
   }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.SearchableTarget;
@@ -430,6 +431,12 @@ public record ExplorationSpace(
         .map(Variation::setting)
         .filter(target.settings()::isGiven)
         .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
+    if (target instanceof MembershipTarget own && own.allowingMemberChanges().isEmpty()) {
+      // Such a default may be what keeps the members fixed.
+      target.settings().declared().stream()
+          .filter(target.settings()::isGiven)
+          .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
+    }
     settings.remove(PLANT);
     settings.putAll(workload.settings().changes());
     settings.putAll(WorkloadDraw.given(workload));

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
@@ -73,11 +73,8 @@ final class WalkActions {
     }
   }
 
-  /** A drawn task may meet a busy node; one that fails so often, and never works, is broken. */
-  private static final int FAILURES_OF_DRAWN = 3;
-
   private final WalkFaults faults;
-  private final boolean isDrawn;
+
   private final int size;
   private final WalkMembers members;
 
@@ -89,11 +86,11 @@ final class WalkActions {
 
   private final Set<String> upgraded = new TreeSet<>();
   private final Set<String> succeeded = new TreeSet<>();
-  private final Map<String, List<String>> failures = new TreeMap<>();
+  private final Map<String, String> failures = new TreeMap<>();
 
-  WalkActions(Walker.Parts trial, boolean isDrawn) {
+  WalkActions(Walker.Parts trial) {
     this.faults = trial.faults();
-    this.isDrawn = isDrawn;
+
     this.size = trial.deployment().cluster().nodes().size();
     this.members = new WalkMembers(trial, setup, request, this::upgradeIfLast);
   }
@@ -125,10 +122,11 @@ final class WalkActions {
 
   /** Returns a note if a next version is set, and nothing leads to it. */
   static Optional<String> remark(TrialPlan plan) {
-    return plan.target() instanceof UpgradableTarget own
-            && own.upgradeTo().isPresent()
+    Target target = plan.target();
+    return target.upgraded().isPresent()
+            && target.simulated().isEmpty()
             && !plan.nemesis().needs().contains(Capability.UPGRADE)
-            && !new OfferedActions(own, plan.nodeNames())
+            && !new OfferedActions(target, plan.nodeNames())
                 .named(plan.nemesis().faults())
                 .contains(ActionFault.UPGRADE)
         ? Optional.of("no node was upgraded: that needs --nemesis walk,action:upgrade")
@@ -193,7 +191,7 @@ final class WalkActions {
           if (seen.status() == Evidence.Status.INSTALLED) {
             succeeded.add(action.kind());
           } else if (turn.lasts()) {
-            failures.computeIfAbsent(action.kind(), any -> new ArrayList<>()).add(seen.seen());
+            failures.putIfAbsent(action.kind(), seen.seen());
           }
           then.run();
         });
@@ -212,11 +210,10 @@ final class WalkActions {
   List<String> doubts() {
     List<String> doubts = new ArrayList<>(members.doubts());
     failures.forEach(
-        (kind, reasons) -> {
-          if (!succeeded.contains(kind) && reasons.size() >= (isDrawn ? FAILURES_OF_DRAWN : 1)) {
+        (kind, reason) -> {
+          if (!succeeded.contains(kind)) {
             doubts.add(
-                "The action '%s' never succeeded: %s."
-                    .formatted(kind, Secrets.masked(reasons.get(0))));
+                "The action '%s' never succeeded: %s.".formatted(kind, Secrets.masked(reason)));
           }
         });
     return doubts;

@@ -134,8 +134,12 @@ public final class WalkFaults {
   /** Stops a node in order, lets it be changed, and starts it unless a fault keeps it down. */
   void whileStopped(String node, Consumer<Runnable> change, Runnable then) {
     List<String> alone = List.of(node);
+    if (!lives(node)) {
+      change.accept(then);
+      return;
+    }
     if (!runs(node)) { // A paused process cannot end in order.
-      out(new WalkStep.Out(Way.KILL, alone), () -> change.accept(then));
+      goOn(alone, () -> whileStopped(node, change, then));
       return;
     }
     FaultInjection stop = injection(SHUTDOWN, node, Map.of("nodes", alone));

@@ -105,7 +105,7 @@ final class Walker implements Walk.Position {
     this.scheduled =
         new ScheduledFaults(trial.scheduler(), trial.recorder(), trial.deployment(), faults);
     this.routing = new WalkRouting(trial);
-    this.actions = new WalkActions(trial, walk.guesses());
+    this.actions = new WalkActions(trial);
     this.patience =
         new Patience(
             trial,

@@ -167,8 +167,16 @@ public final class ClusterSearch {
                 + " looked like a listed failure, and there was no time to make sure.");
       }
     }
+    if (space.isOfJavaPrograms()
+        && space.target().upgraded().isPresent()
+        && !counts.hasUpgraded()) {
+      notes.add("The target has a next version, but no trial upgraded a node.");
+    }
     return new Result(
-        save(!end.interrupted().getAsBoolean(), List.of()), space, trials, triage.fresh());
+        save(!end.interrupted().getAsBoolean(), counts.brokenActions()),
+        space,
+        trials,
+        triage.fresh());
   }
 
   /** Of a budget, a fifth is left for failures, and half once there is a new one. */

@@ -4,6 +4,9 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioNeeds;
+import dev.ordeal.nemesis.ActionFault;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** A failure with what its scenario uses. */
 record Signature(Failure failure, ScenarioNeeds needs) {
@@ -22,7 +25,20 @@ record Signature(Failure failure, ScenarioNeeds needs) {
   }
 
   boolean is(Signature accepted) {
-    return looksLike(accepted) && (quotesProgram() || needs.equals(accepted.needs));
+    return looksLike(accepted)
+        && (needs.equals(accepted.needs)
+            || (quotesProgram() && accepted.versionChanges().containsAll(versionChanges())));
+  }
+
+  /**
+   * Another version may reject sound files with the words that a known defect has for broken ones.
+   */
+  private List<String> versionChanges() {
+    return Stream.of(ActionFault.UPGRADE, ActionFault.ROLLBACK)
+        .map(ActionFault::word)
+        .filter(
+            word -> needs.all().contains(new ScenarioNeeds.Need(ScenarioNeeds.Kind.FAULT, word)))
+        .toList();
   }
 
   /** A quoted exception identifies its defect, whatever led to it. */

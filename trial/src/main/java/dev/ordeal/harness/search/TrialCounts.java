@@ -6,9 +6,12 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,12 +23,18 @@ import java.util.stream.Collectors;
 
 /** Sums up what the trials of a search try. Thread-safe. */
 final class TrialCounts {
+  /** Faults interrupt many actions, so a few failures mean nothing. */
+  private static final int FAILURES_OF_BROKEN = 5;
+
   private final SortedMap<String, Long> faults = new TreeMap<>();
   private final List<Tried.Point> curve = new ArrayList<>();
+  private final SortedMap<String, Long> unconfirmed = new TreeMap<>();
+  private final Set<String> confirmed = new HashSet<>();
   private Tried tried = Tried.NOTHING;
 
   synchronized void add(SimulatedTrial run) {
     for (Event event : run.history().events()) {
+      addAction(event);
       if (event.isNemesis()
           && event.type() == EventType.INVOKE
           && event.operation().f().startsWith("start-")
@@ -36,6 +45,35 @@ final class TrialCounts {
             Long::sum);
       }
     }
+  }
+
+  private void addAction(Event event) {
+    if (event.isNemesis()
+        && event.operation().f().equals("start-" + ActionFault.FAMILY)
+        && event.operation().value() instanceof Map<?, ?> value
+        && value.get("evidence") instanceof Map<?, ?> evidence) {
+      String name = String.valueOf(value.get("what")).split(":", 2)[0];
+      if (Evidence.Status.INSTALLED.word().equals(evidence.get("status"))) {
+        confirmed.add(name);
+      } else {
+        unconfirmed.merge(name, 1L, Long::sum);
+      }
+    }
+  }
+
+  /** Returns a sentence for each action that was tried in vain in the whole search. */
+  synchronized List<String> brokenActions() {
+    return unconfirmed.entrySet().stream()
+        .filter(each -> !confirmed.contains(each.getKey()) && each.getValue() >= FAILURES_OF_BROKEN)
+        .map(
+            each ->
+                "The action '%s' failed in all %s tries, so it was not tested."
+                    .formatted(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  synchronized boolean hasUpgraded() {
+    return faults.keySet().stream().anyMatch(fault -> fault.endsWith(":" + ActionFault.UPGRADE));
   }
 
   synchronized void update(ExplorationProgress progress, FailureStore store) {

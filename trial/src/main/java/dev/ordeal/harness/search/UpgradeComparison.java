@@ -54,17 +54,19 @@ record UpgradeComparison(Scenario scenario, Failure failure, TrialSimulator simu
   private String tried(Scenario plain, Deadline deadline) throws TrialException {
     int tries = 0;
     int passed = 0;
+    int failedAsFound = 0;
     for (;
         tries < (deadline.hasPassed() ? TRIES_LEAST : TRIES)
             && !deadline.interrupted().getAsBoolean();
         tries++) {
-      Scenario variant = ScenarioVariants.withSameTiming(plain, tries, 1);
+
       try {
-        RunOutcome outcome =
-            RunOutcome.unconfirmed(variant.plan(), RunOutcome.Runner.of(variant, simulator));
+        RunOutcome outcome = run(plain, tries);
         if (outcome.shows(failure)) {
           return "fails too";
         }
+        // A failure that depends on timing would mostly pass with the upgrade too.
+        failedAsFound += tries == 0 || run(scenario, tries).shows(failure) ? 1 : 0;
         passed +=
             outcome.run().filter(run -> run.verdict().status() == Verdict.Status.VALID).isPresent()
                 ? 1
@@ -76,7 +78,12 @@ record UpgradeComparison(Scenario scenario, Failure failure, TrialSimulator simu
         return "cannot be tried (" + e.getMessage() + ")";
       }
     }
-    return "passes %s of %s tries".formatted(passed, tries)
-        + (passed < tries ? " (the others have another failure or no verdict)" : "");
+    return "passes %s of %s tries (the scenario itself fails in %s)"
+        .formatted(passed, tries, failedAsFound);
+  }
+
+  private RunOutcome run(Scenario lines, int number) throws TrialException {
+    Scenario variant = ScenarioVariants.withSameTiming(lines, number, 1);
+    return RunOutcome.unconfirmed(variant.plan(), RunOutcome.Runner.of(variant, simulator));
   }
 }

@@ -37,9 +37,11 @@ sealed interface AdminCall {
     List<String> names = Stream.concat(Stream.of("host", "port", "node"), more.stream()).toList();
     Fields fields =
         section.fields(
-            Stream.concat(HttpRequestTemplate.KEYS.stream(), Stream.of("command")).toList());
+            Stream.concat(HttpRequestTemplate.KEYS.stream(), Stream.of("ok", "command")).toList());
     if (fields.optional("command").isEmpty()) {
-      return new Http(new HttpRequestTemplate(fields, Optional.empty(), names));
+      return new Http(
+          new HttpRequestTemplate(fields, Optional.empty(), names),
+          HttpAnswers.read(section, Optional.empty()));
     }
     List<Value> words = section.fields(List.of("command")).required("command").list();
     return new Command(
@@ -49,11 +51,11 @@ sealed interface AdminCall {
             Set.of()));
   }
 
-  record Http(HttpRequestTemplate request) implements AdminCall {
+  record Http(HttpRequestTemplate request, HttpAnswers answers) implements AdminCall {
     @Override
     public void run(HostPort node, Map<String, Object> values) throws IOException {
       SingleRequest.Answer answer = HttpStoreClient.send(node, request.fill(values));
-      if (!answer.isDone()) {
+      if (answers.of(answer) != HttpAnswers.Meaning.OK) {
         throw new IOException(HttpStoreClient.error(answer));
       }
     }

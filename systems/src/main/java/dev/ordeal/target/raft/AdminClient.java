@@ -1,29 +1,26 @@
 package dev.ordeal.target.raft;
 
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.MaintainedTarget;
-import dev.ordeal.harness.target.MembershipTarget;
+import dev.ordeal.harness.target.MaintainedTarget.Task;
 import dev.ordeal.harness.target.Probe;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** A target whose nodes have an {@link Admin}. */
-public interface AdministeredRaft extends MaintainedTarget, MembershipTarget {
-  Task SNAPSHOT = new Task("snapshot", view -> ask(view, view.node(), "admin snapshot"));
+/** Sends requests to the {@link Admin} of a node. */
+public final class AdminClient {
+  public static final Task SNAPSHOT =
+      new Task("snapshot", view -> ask(view, view.node(), "admin snapshot"));
 
-  @Override
-  default List<Task> maintenance() {
-    return List.of(
-        SNAPSHOT,
-        new Task(
-            "transfer-leadership",
-            2,
-            view -> ask(view, ask(view, view.node(), "leader"), "admin transfer " + view.node())));
-  }
+  public static final Task TRANSFER_LEADERSHIP =
+      new Task(
+          "transfer-leadership",
+          2,
+          view -> ask(view, ask(view, view.node(), "leader"), "admin transfer " + view.node()));
 
-  @Override
-  default CompletionStage<Boolean> changeMembers(
+  private AdminClient() {}
+
+  public static CompletionStage<Boolean> changeMembers(
       ClientView view, long number, List<String> members) {
     return Probe.ask(
         () -> {
