@@ -59,9 +59,7 @@ final class RunLoop {
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
     }
     Optional<String> failure = deployment.failure();
-    if (run.isBegun()
-        && deployment instanceof SimulatedPrograms programs
-        && programs.isOverBudget()) {
+    if (deployment instanceof SimulatedPrograms programs && programs.isOverBudget()) {
       run.cutShort(failure.orElseThrow());
     } else if (failure.isPresent()) {
       throw new TrialException(TrialException.Kind.FAILED, failure.get());
