@@ -209,6 +209,11 @@ public final class Host {
     files.copyPrepared();
   }
 
+  /** Returns the real files outside its disk that its last Linux program has looked for. */
+  public List<Path> inputs() {
+    return files.inputs();
+  }
+
   /** Returns the real programs, scripts and libraries that its Linux programs have run. */
   public List<Path> binaries() {
     return files.binaries();

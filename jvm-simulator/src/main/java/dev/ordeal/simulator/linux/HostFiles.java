@@ -79,6 +79,17 @@ public final class HostFiles {
     return List.copyOf(binaries);
   }
 
+  /**
+   * Returns the regular files of the real machine that the last program has looked for, even in
+   * vain.
+   */
+  public List<Path> inputs() {
+    Stream<RealPath> found =
+        byName.keySet().stream()
+            .filter(name -> name.area() == RealPath.Area.OUTSIDE && byName.get(name).isRegular());
+    return Stream.concat(found, missing.stream()).map(this::path).sorted().toList();
+  }
+
   void addBinary(RealPath name) {
     if (name.area() == RealPath.Area.OUTSIDE) {
       binaries.add(path(name));

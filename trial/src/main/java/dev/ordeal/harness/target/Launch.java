@@ -156,8 +156,8 @@ public record Launch(
   /**
    * Lets a simulated Linux program begin with the data that a script of bash writes to the folder
    * {@code $1}, as {@code initdb} does. The script gets only the {@code PATH} of this launch, and
-   * runs again only when it or one of its programs has changed. On real processes and after a wipe,
-   * the command still finds an empty folder.
+   * runs again only when it, a file that it reads or the version of Ordeal has changed. On real
+   * processes and after a wipe, the command still finds an empty folder.
    */
   public Launch preparedBy(String script) {
     return file(PREPARATION, script);

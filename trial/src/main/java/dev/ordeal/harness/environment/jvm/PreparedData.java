@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.jvm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.Version;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
@@ -41,7 +42,10 @@ final class PreparedData {
 
   /** Returns the folder with the data of a script that has this {@code PATH}. */
   static synchronized Path of(String script, String path) throws IOException {
-    String key = UUID.nameUUIDFromBytes((path + "\n" + script).getBytes(UTF_8)).toString();
+    String key =
+        UUID.nameUUIDFromBytes(
+                String.join("\n", Version.ofThisBuild(), path, script).getBytes(UTF_8))
+            .toString();
     if (!KNOWN.containsKey(key)) {
       KNOWN.put(key, in(writableCache().resolve(key), script, path));
     }
@@ -61,7 +65,7 @@ final class PreparedData {
     return WorkDirectory.create("prepared", HarnessId.own()).path();
   }
 
-  /** The same, with a folder that holds one entry for each version of the script's programs. */
+  /** The same, with a folder that holds one entry for each version of the script's inputs. */
   static Path in(Path versions, String script, String path) throws IOException {
     try (Stream<Path> entries = Files.list(Files.createDirectories(versions))) {
       for (Path entry : entries.sorted().toList()) {
@@ -123,7 +127,7 @@ final class PreparedData {
     Files.createDirectories(data(entry));
     List<Integer> codes = new ArrayList<>();
     Optional<String> problem;
-    List<Path> binaries;
+    List<Path> inputs;
     try (Simulation simulation = Simulation.begin(0)) {
       Host host = simulation.addHost(NODE, entry.resolve(NODE));
       host.disk().neverLosesPower();
@@ -158,24 +162,19 @@ final class PreparedData {
                               + code
                               + ": "
                               + host.lastException().orElse("(no output)"));
-      binaries = host.binaries();
+      inputs = host.inputs();
     }
     if (problem.isPresent()) {
       System.out.println(problem.get());
     } else {
-      complete(entry, binaries, ProgramPath.folders(path));
+      complete(entry, inputs);
     }
   }
 
-  /**
-   * Notes what the entry depends on: its files, its binaries, and what the PATH has under their
-   * names.
-   */
-  private static void complete(Path entry, List<Path> binaries, List<Path> folders)
-      throws IOException {
-    List<Path> all = new ArrayList<>(binaries);
-    binaries.forEach(
-        binary -> folders.forEach(folder -> all.add(folder.resolve(binary.getFileName()))));
+  /** Notes what the entry depends on: its own files, and those that the script has looked for. */
+  private static void complete(Path entry, List<Path> inputs) throws IOException {
+    List<Path> all = new ArrayList<>(inputs);
+    all.remove(Path.of("/etc/ld.so.cache")); // It changes with each package that is installed.
     try (Stream<Path> files = Files.walk(data(entry))) {
       files.forEach(all::add);
     }

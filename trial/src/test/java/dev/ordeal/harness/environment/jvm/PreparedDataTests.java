@@ -29,16 +29,12 @@ class PreparedDataTests {
   }
 
   private void install(String body) throws IOException {
-    assertThat(
-            Files.writeString(programs.resolve("create"), "#!/bin/bash\n" + body)
-                .toFile()
-                .setExecutable(true))
-        .isTrue();
+    Files.writeString(programs.resolve("create"), body);
   }
 
   @Test
-  void the_script_runs_again_only_for_another_program_or_damaged_data() throws IOException {
-    String script = "create > $1/file";
+  void the_script_runs_again_only_for_another_input_or_damaged_data() throws IOException {
+    String script = "bash < " + programs + "/create > $1/file";
     install("echo $SRANDOM");
     Path first = prepared(script);
     assertThat(prepared(script)).isEqualTo(first);
