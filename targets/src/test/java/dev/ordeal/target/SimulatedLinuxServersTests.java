@@ -125,4 +125,26 @@ class SimulatedLinuxServersTests {
 
     assertValid(run(walk(file.toString(), 1, "kill")));
   }
+
+  @Test
+  @Tag("nightly")
+  void a_program_that_spins_from_its_start_has_no_verdict(@TempDir Path folder) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("t.yml"),
+            "{built-in: etcd, node: {command: [sh, -c, 'while :; do :; done']}}");
+    Verdict verdict = run(walk(file.toString(), 1, "kill")).verdict();
+    assertThat(verdict.status()).isEqualTo(Verdict.Status.UNKNOWN);
+    assertThat(verdict.reason()).contains("spins without a system call");
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource({"everysec, INVALID", "always, VALID"})
+  void redis_keeps_its_writes_only_with_an_fsync_for_each(String fsync, Verdict.Status expected)
+      throws Exception {
+    assertThat(
+            run(walk("redis fsync=\"" + fsync + "\"\nworkload set", 1, "power")).verdict().status())
+        .isEqualTo(expected);
+  }
 }

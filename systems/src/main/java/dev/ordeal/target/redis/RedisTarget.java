@@ -15,6 +15,7 @@ import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
@@ -64,9 +65,16 @@ public record RedisTarget(Settings settings)
           Duration.ofMinutes(1),
           "How long a client may hold a lock");
 
+  private static final Setting<String> FSYNC =
+      new Setting<>(
+          "fsync",
+          ValueType.oneOf("everysec", "always"),
+          "everysec",
+          "When servers force their log to disk (appendfsync)");
+
   /** With writes that the master confirms alone, Redis' default, and leases of a minute. */
   public RedisTarget() {
-    this(Settings.of(WRITES, LEASE, ChosenImage.SETTING, FOLDER));
+    this(Settings.of(WRITES, LEASE, FSYNC, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -129,7 +137,9 @@ public record RedisTarget(Settings settings)
 
   @Override
   public Optional<String> unpromised(Fault fault) {
-    return fault.family().equals("power")
+    // While it waits for such an fsync, a server keeps confirmed writes in its own memory.
+    boolean isSlow = fault.needs().contains(Capability.DISK_SLOW);
+    return (fault.family().equals("power") || isSlow) && settings.get(FSYNC).equals("everysec")
         ? Optional.of("servers force their log to disk only once a second")
         : Optional.empty();
   }
@@ -150,7 +160,7 @@ public record RedisTarget(Settings settings)
     return fromChosenFolder(view, launch);
   }
 
-  private static String redisConfig(NodeView view) {
+  private String redisConfig(NodeView view) {
     String first = view.nodes().get(0);
     return """
     bind %s
@@ -158,9 +168,11 @@ public record RedisTarget(Settings settings)
     protected-mode no
     dir %s
     appendonly yes
+        appendfsync %s
     replica-announce-ip %s
     """
-            .formatted(view.bind(REDIS).host(), view.dataDirectory(), view.node())
+            .formatted(
+                view.bind(REDIS).host(), view.dataDirectory(), settings.get(FSYNC), view.node())
         + (view.node().equals(first) ? "" : "replicaof " + first + " 6379\n");
   }
 
