@@ -2,6 +2,7 @@ package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -10,6 +11,8 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.InstalledTarget;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,9 @@ class FoundScenariosTests {
     Scenario scenario =
         ScenarioReader.read(Files.readString(file), Registry.load(), new SimEnvironment());
 
+    if (scenario.plan().target() instanceof InstalledTarget installed) {
+      Needs.check(EnvironmentException.class, () -> new SimEnvironment().check(installed));
+    }
     try (TrialSimulator simulator = new TrialSimulator()) {
       SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
 
