@@ -73,7 +73,7 @@ public final class JournalStore {
         http:
           read: {request: 'GET /${key}', absent: 404}
           write: {request: 'PUT /${key}', body: '${value}'}
-          delete: {request: 'DELETE /${key}', absent: 404}
+          delete: {request: 'DELETE /${key}'}
         node:
           command: [java, -cp, '%s', %s, '${host}', '${port}', '${data}', %s]
         """

@@ -18,6 +18,9 @@ import java.util.SplittableRandom;
 public record KafkaWorkload(Settings settings) implements WorkloadPlan {
   private static final Duration READING_MAX = Duration.ofSeconds(10);
 
+  /** A transaction that was left open hides later messages until a broker aborts it. */
+  private static final Duration ABORTING_MAX = Duration.ofSeconds(20);
+
   private static final Setting<Integer> LOGS =
       new Setting<>("logs", ValueType.whole(1, 100), 4, "Number of logs");
 
@@ -54,16 +57,22 @@ public record KafkaWorkload(Settings settings) implements WorkloadPlan {
     SplittableRandom random = new SplittableRandom(seed);
     int logs = settings.get(LOGS);
     boolean transacts = settings.get(TRANSACTIONS);
+    Generator clients =
+        Generators.eachThread(LogClient.of(logs, transacts, random.nextLong()), random.nextLong());
+    Generator readers =
+        Generators.timeLimit(
+            READING_MAX, Generators.eachThread(LogReader.of(logs), random.nextLong()));
     return new Workload(
             name(),
             transacts
                 ? Set.of("send", "poll", "commit", "committed", "transact", "abort")
                 : Set.of("send", "poll", "commit", "committed"),
-            Generators.eachThread(
-                LogClient.of(logs, transacts, random.nextLong()), random.nextLong()),
-            Generators.timeLimit(
-                READING_MAX, Generators.eachThread(LogReader.of(logs), random.nextLong())),
+            clients,
+            transacts ? Generators.phases(Generators.sleep(ABORTING_MAX), readers) : readers,
             Availabilities.checker(settings, Invariants.named("log")))
-        .withEvidence(Map.of("send", 1, "poll", 1));
+        .withEvidence(
+            transacts
+                ? Map.of("send", 1, "poll", 1, "abort", 1, "committed", 1)
+                : Map.of("send", 1, "poll", 1));
   }
 }

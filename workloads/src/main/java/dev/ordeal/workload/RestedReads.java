@@ -26,15 +26,18 @@ final class RestedReads {
 
   /** Returns the final generator, which calls this function without a key. */
   static Generator of(String f, Settings settings, long seed) {
+    return of(new FinalReads.Ask(f, null, false), null, settings.get(REST), seed);
+  }
+
+  static Generator of(FinalReads.Ask ask, String key, Duration rest, long seed) {
     FinalReads reads =
         new FinalReads(
-            new FinalReads.Ask(f, null, false),
+            ask,
             FinalReads.NOT_BEGUN,
-            Collections.singleton(null),
-            List.of(new FinalReads.Due(null, 0)),
+            Collections.singleton(key),
+            List.of(new FinalReads.Due(key, 0)),
             Map.of(),
             seed);
-    return Generators.phases(
-        Generators.sleep(settings.get(REST)), Generators.eachThread(reads, seed));
+    return Generators.phases(Generators.sleep(rest), Generators.eachThread(reads, seed));
   }
 }

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
  * @param positions the last revision that each thread knows
  */
 record WatchOperations(long written, Map<Integer, Long> positions, long seed) implements Generator {
-  private static final String KEY = "w";
+  static final String KEY = "w";
 
   @Override
   public Step next(Context context) {

@@ -1,6 +1,7 @@
 package dev.ordeal.workload;
 
 import dev.ordeal.check.invariant.Invariants;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -16,6 +17,8 @@ public record WatchWorkload() implements WorkloadPlan {
   /** The name on the command line, and of the function. */
   public static final String NAME = "watch";
 
+  private static final Duration REST = Duration.ofSeconds(2);
+
   @Override
   public String name() {
     return NAME;
@@ -29,12 +32,13 @@ public record WatchWorkload() implements WorkloadPlan {
   @Override
   public Workload draw(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    Generator fromStart = FinalReads.of(new FinalReads.Ask(NAME, 0L, false), random.nextLong());
+
     return new Workload(
             NAME,
             Set.of("change", NAME),
             new WatchOperations(0, Map.of(), random.nextLong()),
-            Generators.eachThread(fromStart, random.nextLong()),
+            RestedReads.of(
+                new FinalReads.Ask(NAME, 0L, false), WatchOperations.KEY, REST, random.nextLong()),
             Invariants.named(NAME))
         .withEvidence(Map.of("change", 1, NAME, 1));
   }

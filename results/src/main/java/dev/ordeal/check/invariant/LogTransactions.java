@@ -16,7 +16,7 @@ final class LogTransactions {
 
   private LogTransactions() {}
 
-  /** Returns the sends of a transaction, or any other call as it is. */
+  /** Returns a call, and its sends if it is a transaction. */
   static Stream<Call> sends(Call call) {
     boolean aborts = call.operation().f().equals("abort");
     if (!(aborts || call.operation().f().equals("transact"))
@@ -27,14 +27,16 @@ final class LogTransactions {
     if (!(results instanceof List<?> each) || each.size() != messages.size()) {
       throw Wording.wrong(call, "the log, the offset and the message of each send");
     }
-    return IntStream.range(0, messages.size())
-        .mapToObj(
-            i ->
-                Retold.as(
-                    call,
-                    new Operation("send", call.operation().key(), messages.get(i)),
-                    each.get(i)))
-        .map(send -> aborts && send.outcome() != Call.Outcome.OPEN ? aborted(send) : send);
+    Stream<Call> sends =
+        IntStream.range(0, messages.size())
+            .mapToObj(
+                i ->
+                    Retold.as(
+                        call,
+                        new Operation("send", call.operation().key(), messages.get(i)),
+                        each.get(i)))
+            .map(send -> aborts && send.outcome() != Call.Outcome.OPEN ? aborted(send) : send);
+    return Stream.concat(Stream.of(call), sends);
   }
 
   private static Call aborted(Call send) {

@@ -26,7 +26,8 @@ final class Logs implements Invariant<Logs.Found> {
   private static final int SHOWN_MAX = 20;
 
   /** What the calls prove. */
-  record Found(long acknowledged, long polled, long unseen, List<Anomaly> wrong) {}
+  record Found(
+      long acknowledged, long polled, long unseen, List<Call> transactions, List<Anomaly> wrong) {}
 
   @Override
   public String name() {
@@ -67,7 +68,12 @@ final class Logs implements Invariant<Logs.Found> {
     long acknowledged = logs.values().stream().mapToLong(log -> log.sends.size()).sum();
     long polled = logs.values().stream().mapToLong(log -> log.polls.size()).sum();
     long unseen = logs.values().stream().mapToLong(Log::unseen).sum();
-    return new Found(acknowledged, polled, unseen, wrong);
+    return new Found(
+        acknowledged,
+        polled,
+        unseen,
+        calls.stream().filter(call -> call.operation().f().equals("transact")).toList(),
+        wrong);
   }
 
   /** Notes how often each message may have been appended, and which sends failed. */
@@ -324,6 +330,17 @@ final class Logs implements Invariant<Logs.Found> {
     }
     if (polled == 0) {
       return Finding.unknown("No message was polled.");
+    }
+    List<Call> transactions = keys.stream().flatMap(key -> key.transactions().stream()).toList();
+    if (!transactions.isEmpty()
+        && transactions.stream().noneMatch(call -> call.outcome() == Call.Outcome.OK)) {
+      return Finding.unknown(
+          "No transaction succeeded; the first ended with: " + transactions.get(0).error());
+    }
+    if (!transactions.isEmpty() && unseen > 0) {
+      return Finding.unknown(
+          "No poll reached the last %s; a transaction may hang."
+              .formatted(Phrases.count(unseen, "acknowledged message")));
     }
     return Finding.valid(
         "No message lost, skipped or out of order: %s acknowledged, %s polled%s."

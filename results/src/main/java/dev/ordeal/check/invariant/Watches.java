@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +28,8 @@ import java.util.stream.Stream;
  * may lag for any time. A change of unknown outcome is owed only once some watch has got it.
  */
 final class Watches implements Invariant<Watches.Found> {
-  /** How many changes the watches got, and what is wrong. */
-  record Found(long delivered, List<Anomaly> wrong) {}
+  /** How many changes the watches got, the nodes whose watches stayed behind, and what is wrong. */
+  record Found(long delivered, List<String> behind, List<Anomaly> wrong) {}
 
   /** A change, and the call that showed it; a deletion has the value null. */
   private record Change(long revision, Object value, Call call) {
@@ -40,6 +41,10 @@ final class Watches implements Invariant<Watches.Found> {
   }
 
   private record Watch(Call call, long asked, long after, long upTo, List<Change> changes) {
+    String node() {
+      return Objects.requireNonNullElse(call.node(), "any node");
+    }
+
     static Watch of(Call call) {
       if (!(call.operation().value() instanceof Long asked
           && call.result() instanceof Map<?, ?> result
@@ -105,7 +110,21 @@ final class Watches implements Invariant<Watches.Found> {
     }
     checkOrigins(known.values(), tried, wrong);
     watches.forEach(watch -> disorder(watch).or(() -> gap(watch, known)).ifPresent(wrong::add));
-    return new Found(delivered.size(), wrong);
+    return new Found(
+        delivered.size(),
+        made.isEmpty() ? List.of() : behind(watches, made.get(made.size() - 1)),
+        wrong);
+  }
+
+  private static List<String> behind(List<Watch> watches, Change last) {
+    Set<String> nodes = new TreeSet<>();
+    watches.stream()
+        .filter(watch -> watch.call.callIndex() > last.call.returnIndex())
+        .forEach(watch -> nodes.add(watch.node()));
+    watches.stream()
+        .filter(watch -> watch.upTo >= last.revision)
+        .forEach(watch -> nodes.remove(watch.node()));
+    return List.copyOf(nodes);
   }
 
   private static Optional<Change> acknowledged(Call call) {
@@ -215,18 +234,20 @@ final class Watches implements Invariant<Watches.Found> {
 
   @Override
   public Finding conclude(List<Found> keys) {
+    Optional<Anomaly> wrong = keys.stream().flatMap(key -> key.wrong.stream()).findFirst();
+    if (wrong.isPresent()) {
+      return Finding.invalid(wrong.get(), "");
+    }
     long delivered = keys.stream().mapToLong(Found::delivered).sum();
-    return keys.stream()
-        .flatMap(key -> key.wrong.stream())
-        .findFirst()
-        .map(first -> Finding.invalid(first, ""))
-        .orElseGet(
-            () ->
-                delivered == 0
-                    ? Finding.unknown("No watch got a change.")
-                    : Finding.valid(
-                        "No change missed, repeated or out of order: watches got "
-                            + Phrases.count(delivered, "change")
-                            + "."));
+    if (delivered == 0) {
+      return Finding.unknown("No watch got a change.");
+    }
+    List<String> behind = keys.stream().flatMap(key -> key.behind.stream()).distinct().toList();
+    return behind.isEmpty()
+        ? Finding.valid(
+            "No change missed, repeated or out of order: watches got "
+                + Phrases.count(delivered, "change")
+                + ".")
+        : Finding.unknown("No watch of " + String.join(" ", behind) + " got the last change.");
   }
 }

@@ -90,8 +90,19 @@ class LogsTests {
     Told committed =
         sent(1).ok("transact", two, List.of(List.of(LOG, 1L, 20L), List.of(LOG, 2L, 21L)));
     assertJudged("valid", committed.copy().ok("poll", from(0), all));
+    assertJudged(
+        "valid",
+        committed
+            .copy()
+            .info("transact", List.of(List.of(LOG, 22L)))
+            .ok("poll", from(0), all)
+            .ok("poll", from(3), polled(4, 22)));
+    assertJudged(
+        "unknown: No poll reached the last 2", committed.copy().ok("poll", from(0), polled(0, 10)));
     assertJudged("invalid: Skipped message", committed.ok("poll", from(0), polled(0, 10, 2, 21)));
-    assertJudged("valid", sent(1).info("transact", two).ok("poll", from(0), all));
+    assertJudged(
+        "unknown: No transaction succeeded",
+        sent(1).info("transact", two).ok("poll", from(0), all));
     assertJudged("valid", sent(1).ok("abort", two, two).ok("poll", from(0), polled(0, 10)));
     assertJudged(
         "invalid: Aborted message polled", sent(1).ok("abort", two, two).ok("poll", from(0), all));

@@ -131,6 +131,12 @@ class WatchesTests {
         .startsWith("invalid: Revision went back");
     assertThat(one.copy().ok("watch", 0L, got(0, 0, List.of())).judgedBy("watch"))
         .startsWith("unknown");
+    assertThat(
+            one.copy()
+                .ok("change", 2L, 6L)
+                .ok("watch", 0L, got(0, 5, List.of(List.of(5L, 1L))))
+                .judgedBy("watch"))
+        .isEqualTo("unknown: No watch of any node got the last change.");
     assertThatThrownBy(() -> one.ok("watch", 0L, 7L).judgedBy("watch"))
         .hasMessageContaining("after, up-to and changes");
   }

@@ -141,10 +141,11 @@ public record NatsTarget(Settings settings)
         new Variation<>(DELETION, List.of(Deletion.PURGE, Deletion.ERASE)));
   }
 
+  /** The twelve keys of a walk must fit into the stream, beside a message that replaces one. */
   @Override
   public int valueBytes() {
     return settings.get(SMALL_BLOCKS)
-        ? SMALL_STREAM_BYTES / 8
+        ? SMALL_STREAM_BYTES / 14
         : LargeValueTarget.super.valueBytes();
   }
 

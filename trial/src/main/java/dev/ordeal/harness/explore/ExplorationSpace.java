@@ -178,7 +178,8 @@ public record ExplorationSpace(
    * longer promise to survive one of the faults.
    */
   Target drawn(Target target, SplittableRandom random) {
-    return drawn(target, random, known, faults);
+    Target drawn = drawn(target, random, known, faults);
+    return WorkloadDraw.leavesRoom(target, drawn, workload) ? drawn : target;
   }
 
   /** Does the same for a target outside any space, which these faults may hit. */
@@ -271,6 +272,9 @@ public record ExplorationSpace(
         .map(Variation::setting)
         .filter(each -> !target.settings().isGiven(each) && ofTarget.containsKey(each.name()))
         .forEach(each -> drawn.put(each.name(), ofTarget.get(each.name())));
+    if (!plan.workload().name().equals(workload.name()) && WorkloadDraw.isDrawn(plan.workload())) {
+      drawn.put("workload", plan.workload().name());
+    }
     if (WorkloadDraw.given(workload).isEmpty()) {
       drawn.putAll(WorkloadDraw.settings(plan.workload()));
     }

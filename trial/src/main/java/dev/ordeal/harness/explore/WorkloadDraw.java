@@ -81,6 +81,21 @@ final class WorkloadDraw {
     return space.workload(Map.of("keys", random.nextBoolean() ? 3 : 12));
   }
 
+  /** Returns whether a workload is among those that can take the place of the usual one. */
+  static boolean isDrawn(WorkloadPlan workload) {
+    return workload instanceof WatchWorkload || workload instanceof KafkaWorkload;
+  }
+
+  /** Returns false if drawn settings would limit a store for which the user has chosen sizes. */
+  static boolean leavesRoom(Target usual, Target drawn, WorkloadPlan workload) {
+    int wanted =
+        workload instanceof RegisterWorkload
+            ? workload.settings().get(RegisterWorkload.VALUE_BYTES)
+            : 0;
+    return LargeValueTarget.valueBytes(drawn)
+        >= Math.min(wanted, LargeValueTarget.valueBytes(usual));
+  }
+
   /** A workload of which the user has set anything is run as it is. */
   private static boolean isChosen(WorkloadPlan workload) {
     return !workload.settings().changes().isEmpty() || !given(workload).isEmpty();

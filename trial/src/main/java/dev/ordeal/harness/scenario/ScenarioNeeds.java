@@ -2,6 +2,7 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.InjectionText;
@@ -131,6 +132,8 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
           SimplerData.used(rest).stream().filter(data -> data.name().equals(name)).findFirst();
       if (ofData.isPresent()) {
         rest = SimplerData.without(rest, ofData.get());
+      } else if (name.equals("workload") && rest.operations().isEmpty()) {
+        rest = rest.with(rest.plan().change().workload(FittingWorkloads.usual(usual)).plan());
       } else if (world.remove(name) == null && usual.settings().find(name).isPresent()) {
         undone.put(name, usual.settings().toJson().get(name));
       }

@@ -16,7 +16,8 @@ record Signature(Failure failure, ScenarioNeeds needs) {
 
   /** An accepted lost write may also show as a stale read, but not the other way round. */
   boolean looksLike(Signature accepted) {
-    return failure.isShownBy(accepted.failure);
+    return failure.isShownBy(accepted.failure)
+        && (!failure.isLoss() || failure.cause().equals(accepted.failure.cause()));
   }
 
   /** Returns whether shrinking could turn it into the accepted one. */

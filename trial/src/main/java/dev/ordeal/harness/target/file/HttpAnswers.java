@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Decides what an HTTP answer means. Rules about the body come before plain statuses. */
 record HttpAnswers(List<Rule> rules) {
@@ -122,5 +123,15 @@ record HttpAnswers(List<Rule> rules) {
         first == Meaning.OK
             && fitting.stream().anyMatch(rule -> rule.readsBody() && rule.meaning() != first);
     return isDisputed ? Meaning.UNKNOWN : first;
+  }
+
+  /** Adds the statuses by which another request says that a key has no value. */
+  HttpAnswers absentAs(HttpAnswers other) {
+    return new HttpAnswers(
+        Stream.concat(
+                rules.stream(),
+                other.rules.stream()
+                    .filter(rule -> rule.meaning() == Meaning.ABSENT && !rule.readsBody()))
+            .toList());
   }
 }

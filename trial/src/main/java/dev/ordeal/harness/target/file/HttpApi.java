@@ -41,6 +41,12 @@ record HttpApi(
     if (delete != null && !delete.request().uses(RegisterCall.KEY)) {
       throw http.required("delete").wrong(RegisterCall.DELETES_MORE);
     }
+    if (delete != null) {
+      calls.put(
+          RegisterCall.DELETE,
+          new Call(
+              delete.request(), delete.answers().absentAs(calls.get(RegisterCall.READ).answers())));
+    }
     Call cas = calls.get(RegisterCall.CAS);
     if (cas != null && cas.request().uses(RegisterCall.VERSION) && version.isEmpty()) {
       throw read.wrong("cas uses ${version}, so 'version' must say here where the answer has it");
