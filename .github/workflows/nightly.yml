@@ -82,7 +82,7 @@ jobs:
             17
           cache: maven
       - name: Install Prometheus and the servers that are simulated
-        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus etcd-server nats-server redis-server redis-sentinel postgresql
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus etcd-server nats-server redis-server redis-sentinel postgresql mariadb-server-core
           && sudo systemctl stop etcd nats-server redis-server redis-sentinel postgresql
       - name: Run the tests of a build with all rounds
         env:
