@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -114,13 +115,18 @@ public class TillExamples {
 
   @SimulationTest(seeds = 1)
   void retries_without_a_pause(World world) {
+    retry(Refused::new);
+    retry(() -> new IllegalStateException("closed"));
+  }
+
+  private static void retry(Supplier<RuntimeException> failure) {
     long end = System.currentTimeMillis() + 10_000;
     int tries = 0;
     while (System.currentTimeMillis() < end) {
       assertThrows(
-          Refused.class,
+          RuntimeException.class,
           () -> {
-            throw new Refused();
+            throw failure.get();
           });
       assertTrue(++tries < 30_000, "too many tries");
     }

@@ -203,14 +203,17 @@ class SimulationExtensionTests {
 
   @Test
   @Tag("nightly")
-  void a_spin_fails_the_test_but_a_later_failure_of_its_own_comes_first() throws IOException {
+  void a_spin_fails_the_test_but_a_later_failure_of_its_own_comes_first() {
     DiscoverySelector test =
         selectMethod(SearchExamples.class, "spins_after_a_restart", World.class);
 
     assertThat(
             run(test, Map.of("ordeal.seed", "1", "ordeal.seeds", "2")).get("spins_after_a_restart"))
         .startsWith("FAILED Invariant violated (spin)");
-    Files.delete(directory.resolve("runs/SearchExamples.spins_after_a_restart/failure.scenario"));
+    assertThat(
+            run(test, Map.of("ordeal.seed", "1", "ordeal.seeds", "1")).get("spins_after_a_restart"))
+        .startsWith("FAILED Invariant violated (spin)")
+        .contains("(saved in ");
     assertThat(run(test, Map.of("ordeal.seed", "1")).get("spins_after_a_restart"))
         .startsWith("FAILED short outage")
         .contains("At the end, thread \"main\" of app spins");

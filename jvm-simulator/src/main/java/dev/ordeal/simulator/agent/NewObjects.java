@@ -12,6 +12,7 @@ import org.objectweb.asm.Opcodes;
  */
 final class NewObjects extends MethodVisitor {
   private static final HookMethod IDENTIFY = HookMethod.named("ClassHooks.identify");
+  private static final HookMethod EXCEPTION = HookMethod.named("ClassHooks.createdException");
   private static final String OBJECT = "java/lang/Object";
 
   /**
@@ -66,6 +67,8 @@ final class NewObjects extends MethodVisitor {
       if (plain == 2 && owner.equals(OBJECT)) {
         mv.visitInsn(Opcodes.DUP);
         IDENTIFY.call(mv);
+      } else if (owner.startsWith("java/") && owner.endsWith("Exception")) {
+        EXCEPTION.call(mv);
       }
     }
     plain = 0;

@@ -44,8 +44,13 @@ public final class ClassHooks {
     ClassHeaders.identify(fresh, Identities.next());
     Preemption.create();
     if (fresh instanceof Throwable) {
-      Preemption.createException();
+      createdException();
     }
+  }
+
+  /** Counts an exception that a program has just created. */
+  public static void createdException() {
+    Preemption.createException();
   }
 
   /** {@link System#identityHashCode}, which is from the seed for the JDK's data too. */

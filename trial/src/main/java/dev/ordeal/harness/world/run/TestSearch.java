@@ -142,14 +142,20 @@ public final class TestSearch {
   private Outcome search(
       TestStrategy strategy, boolean hasSaved, int threads, Consumer<String> progress)
       throws TrialException, InterruptedException, IOException {
-    ExplorationProgress done = explore(strategy, 1, 1, progress);
-    if (hasSaved && done.findings().isEmpty()) {
-      done = explore(strategy, 1, 1, progress);
+    Optional<Finding> saved =
+        hasSaved ? worst(explore(strategy, 1, 1, progress)) : Optional.empty();
+    String whereSaved = "saved in " + folder.failure();
+    if (saved.isPresent() && !isSpin(saved.get())) {
+      return shrunk(saved.get(), whereSaved);
     }
-    String which = strategy.runs() == 0 ? "saved in " + folder.failure() : "run 1 of the search";
+    ExplorationProgress done = explore(strategy, 1, 1, progress);
+    String which = "run 1 of the search";
     if (done.findings().isEmpty() && request.seeds() > 1) {
       done = explore(strategy, request.seeds() - 1, threads, progress);
       which = "run %s of the search".formatted(1 + worst(done).map(Finding::afterSeeds).orElse(0L));
+    }
+    if (done.findings().isEmpty() && saved.isPresent()) {
+      return shrunk(saved.get(), whereSaved);
     }
     return done.findings().isEmpty()
         ? strategy.outcome(done.newClassesSince())
