@@ -113,7 +113,15 @@ class ApplicationsTests {
 
   @ParameterizedTest
   @Tag("nightly")
-  @CsvSource({"postgres,2", "standby,1", "redis,8", "etcd,1", "nats,1", "mariadb,3"})
+  @CsvSource({
+    "postgres,2",
+    "standby,1",
+    "redis,8",
+    "etcd,1",
+    "nats,1",
+    "mariadb,3",
+    "vanished_client,3"
+  })
   void starts_a_server_of_this_machine(String test, int seeds) {
     String words = search(Dependencies.class, test, seeds);
     Assumptions.assumeFalse(words.contains("is not installed"), words);

@@ -116,4 +116,36 @@ class Dependencies {
   void missing(World world) {
     world.start("x", Server.command("no-such-server").needing("no-such-server", "its-package"));
   }
+
+  /** Locks a row at its first start, and never ends the transaction. */
+  public static final class Locking {
+    private Locking() {}
+
+    public static void main(String[] url) throws Exception {
+      try (Connection connection = DriverManager.getConnection(url[0]);
+          Statement statement = connection.createStatement()) {
+        if (statement.executeUpdate("delete from starts") > 0) {
+          connection.setAutoCommit(false);
+          statement.execute("update stock set n = 2");
+        }
+        Thread.sleep(Long.MAX_VALUE);
+      }
+    }
+  }
+
+  void vanished_client(World world) throws Exception {
+    Service db = world.start("db", Postgres.server());
+    sql(db, "create table starts as select 1; create table stock as select 1 as n");
+    Service app = world.start("app", Server.program(Locking.class, db.url()));
+    String unlocked = "select n from stock for update skip locked";
+    world.eventually(() -> assertThat(sql(db, unlocked)).isEmpty());
+    world.faults("vanish", app);
+    Thread.sleep(1000);
+    world.heal();
+    Thread.sleep(1000);
+    if (sql(db, "select 1 from pg_stat_activity where query like 'delete%'").size()
+        == 1) { // It has started again.
+      world.eventually(() -> assertThat(sql(db, unlocked)).containsExactly("1"));
+    }
+  }
 }

@@ -182,7 +182,8 @@ final class Endpoint extends Waiters implements Awaited {
 
   /** Creates the server's side, which inherits the options of the socket that listens. */
   Endpoint createPeer(SocketOptionValues inherited) {
-    Endpoint other = new Endpoint(inherited.copy());
+    Endpoint other =
+        new Endpoint(remoteHost.probesClients() ? inherited.probing() : inherited.copy());
     other.host = remoteHost;
     other.remoteHost = host;
     other.local = remote;

@@ -41,6 +41,7 @@ public final class HostNetwork {
   private int window = USUAL_WINDOW;
   private boolean splitsPackets;
   private boolean backsOff = true;
+  private boolean probesClients;
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
     this.internet = internet;
@@ -117,6 +118,15 @@ public final class HostNetwork {
    */
   public void setBackOff(boolean on) {
     backsOff = on;
+  }
+
+  /** Gives the connections that it accepts from now on a short keep-alive. */
+  public void probeClients() {
+    probesClients = true;
+  }
+
+  boolean probesClients() {
+    return probesClients;
   }
 
   boolean backsOff() {

@@ -38,6 +38,7 @@ final class SocketOptionValues {
           StandardSocketOptions.IP_MULTICAST_LOOP);
 
   private static final Integer BUFFER = 65_536;
+  private static final int PROBE_SECONDS = 20;
 
   /** Linux's default buffer size, as Java reports it. */
   private static final Integer DATAGRAM_BUFFER = 106_496;
@@ -73,6 +74,18 @@ final class SocketOptionValues {
   SocketOptionValues copy() {
     SocketOptionValues copy = new SocketOptionValues();
     copy.values.putAll(values);
+    return copy;
+  }
+
+  /**
+   * Returns a copy with a keep-alive that soon notices a peer's restart, and outlasts three minutes
+   * of silence.
+   */
+  SocketOptionValues probing() {
+    SocketOptionValues copy = copy();
+    copy.set(StandardSocketOptions.SO_KEEPALIVE, true);
+    copy.set(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS);
+    copy.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
     return copy;
   }
 

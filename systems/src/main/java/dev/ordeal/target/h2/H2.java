@@ -40,6 +40,7 @@ public final class H2 {
             })
         .port(PORT)
         .keepingWrites()
+        .probingClients()
         .url("jdbc:h2:tcp://%s/app;WRITE_DELAY=0;DB_CLOSE_DELAY=-1");
   }
 }

@@ -63,6 +63,7 @@ public final class MariaDb {
                         .toList()))
         .needing(PROGRAM, "mariadb-server-core")
         .port(3306)
+        .probingClients()
         .url("jdbc:mariadb://%s/app?user=root");
   }
 }

@@ -33,7 +33,15 @@ public final class Postgres {
     return Server.like(new PostgresTarget())
         .needing(ofDebian().orElse(PROGRAM), "postgresql")
         .readyIf(LOGIN, "R")
+        .probingClients()
         .url("jdbc:postgresql://%s/postgres?user=postgres");
+  }
+
+  /**
+   * Returns whether this machine has PostgreSQL, so that a test can take H2 where it is missing.
+   */
+  public static boolean isInstalled() {
+    return Server.isInstalled(ofDebian().orElse(PROGRAM));
   }
 
   /**

@@ -38,8 +38,12 @@ public final class Server implements SearchableTarget {
   private final BiFunction<Optional<Target>, NodeView, Launch> launch;
   private final List<Port> ports;
   private final String url;
-  private final boolean keepsWrites;
+  private final Machine machine;
   private final Greeting greeting;
+
+  private record Machine(boolean keepsWrites, boolean probesClients) {
+    static final Machine USUAL = new Machine(false, false);
+  }
 
   /** What a node is sent, and how its answer begins once it is ready. */
   private record Greeting(String request, String answer) {
@@ -59,10 +63,10 @@ public final class Server implements SearchableTarget {
       BiFunction<Optional<Target>, NodeView, Launch> launch,
       List<Port> ports,
       String url,
-      boolean keepsWrites,
+      Machine machine,
       Greeting greeting) {
     this.greeting = greeting;
-    this.keepsWrites = keepsWrites;
+    this.machine = machine;
     this.original = original;
     this.launch = launch;
     this.ports = List.copyOf(ports);
@@ -76,7 +80,7 @@ public final class Server implements SearchableTarget {
         (none, view) -> launch.apply(view),
         List.of(),
         "http://%s",
-        false,
+        Machine.USUAL,
         Greeting.NONE);
   }
 
@@ -89,7 +93,7 @@ public final class Server implements SearchableTarget {
         (present, view) -> present.orElseThrow().launch(view),
         target.ports(),
         "%s",
-        false,
+        Machine.USUAL,
         Greeting.NONE);
   }
 
@@ -155,48 +159,66 @@ public final class Server implements SearchableTarget {
         launch,
         Stream.concat(Stream.of(client), others).toList(),
         url,
-        keepsWrites,
+        machine,
         greeting);
   }
 
   /** Changes how it is started, as in {@code launched(launch -> launch.environment("A", "b"))}. */
   public Server launched(Function<Launch, Launch> change) {
-    return new Server(original, launch.andThen(change), ports, url, keepsWrites, greeting);
+    return new Server(original, launch.andThen(change), ports, url, machine, greeting);
   }
 
   /** Sets the form of its URL, with {@code %s} for host and port. Default: {@code http://%s}. */
   public Server url(String form) {
-    return new Server(original, launch, ports, form, keepsWrites, greeting);
+    return new Server(original, launch, ports, form, machine, greeting);
   }
 
   /** Gives it a disk that loses no write in a simulation test, as one with a battery would. */
   public Server keepingWrites() {
-    return new Server(original, launch, ports, url, true, greeting);
+    return new Server(original, launch, ports, url, new Machine(true, probesClients()), greeting);
   }
 
   /** Returns whether it has the disk of {@link #keepingWrites}. */
   public boolean keepsWrites() {
-    return keepsWrites;
+    return machine.keepsWrites();
+  }
+
+  /**
+   * Gives its connections a TCP keep-alive of 20 s in a simulation test. Without one, a database
+   * keeps the locks of a vanished client for hours.
+   */
+  public Server probingClients() {
+    return new Server(original, launch, ports, url, new Machine(keepsWrites(), true), greeting);
+  }
+
+  /** Returns whether it has the keep-alive of {@link #probingClients}. */
+  public boolean probesClients() {
+    return machine.probesClients();
   }
 
   /**
    * Lets it count as ready only when its answer to a request begins so. Each character is one byte.
    */
   public Server readyIf(String request, String answer) {
-    return new Server(original, launch, ports, url, keepsWrites, new Greeting(request, answer));
+    return new Server(original, launch, ports, url, machine, new Greeting(request, answer));
   }
 
   /** Puts a program on its PATH; if the machine lacks it, the start fails and names the package. */
   public Server needing(String program, String debianPackage) {
     return launched(
         each -> {
-          if (ProgramPath.folderOf(program, ProgramPath.ofCaller()).isEmpty()) {
+          if (!isInstalled(program)) {
             throw new IllegalArgumentException(
                 "the program %s is not installed: on Debian, run 'apt-get install %s'"
                     .formatted(program, debianPackage));
           }
           return each.environment(ProgramPath.VARIABLE, ProgramPath.finding(List.of(program)));
         });
+  }
+
+  /** Returns whether {@link #needing} would find a program. */
+  public static boolean isInstalled(String program) {
+    return ProgramPath.folderOf(program, ProgramPath.ofCaller()).isPresent();
   }
 
   /** Returns the URL of a node. */
@@ -242,7 +264,7 @@ public final class Server implements SearchableTarget {
   @Override
   public Target with(Settings chosen) {
     return new Server(
-        original.map(each -> each.with(chosen)), launch, ports, url, keepsWrites, greeting);
+        original.map(each -> each.with(chosen)), launch, ports, url, machine, greeting);
   }
 
   @Override

@@ -79,6 +79,9 @@ public final class TestBed {
       if (role.target() instanceof Server server && server.keepsWrites()) {
         role.nodeNames().forEach(node -> deployment.machine(node).keepWrites());
       }
+      if (role.target() instanceof Server server && server.probesClients()) {
+        role.nodeNames().forEach(node -> deployment.host(node).network().probeClients());
+      }
     } catch (EnvironmentException e) {
       throw new IllegalArgumentException(role.name() + " cannot start: " + e.getMessage(), e);
     } catch (IOException e) {
