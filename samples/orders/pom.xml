@@ -14,7 +14,7 @@
   <groupId>org.example</groupId>
   <artifactId>orders</artifactId>
   <version>1.0-SNAPSHOT</version>
-  <name>A shop on Kafka and a database, tested in Ordeal's simulation</name>
+  <name>A shop on Kafka and PostgreSQL, tested in Ordeal's simulation</name>
 
   <properties>
     <ordeal.version>0.1.0-SNAPSHOT</ordeal.version>
@@ -27,11 +27,19 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-jdbc</artifactId>
+      <artifactId>spring-boot-starter-data-jpa</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.kafka</groupId>
       <artifactId>spring-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>

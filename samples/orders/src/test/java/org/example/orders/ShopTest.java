@@ -11,19 +11,28 @@ import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
 import dev.ordeal.target.h2.H2;
 import dev.ordeal.target.kafka.Kafka;
+import dev.ordeal.target.postgres.Postgres;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ShopTest {
+  @BeforeAll
+  static void nameDatabase() {
+    if (!Postgres.isInstalled()) {
+      System.out.println("PostgreSQL is not installed, so the shop runs on H2.");
+    }
+  }
+
   @SimulationTest
   void each_order_is_charged_once(World world) {
     var kafka = world.start(Kafka.cluster(1));
-    var db = world.start("db", H2.server());
+    var db = world.start("db", Postgres.isInstalled() ? Postgres.server() : H2.server());
     var shop = world.start("shop", program(Shop.class, "--spring.datasource.url=" + db.url(),
         "--spring.kafka.bootstrap-servers=" + kafka.address(),
         "--shop.idempotent=" + System.getProperty("idempotent", "true")).port(8080));
@@ -45,6 +54,6 @@ class ShopTest {
   }
 
   private static List<String> charges(JdbcTemplate sql) {
-    return sql.queryForList("select order_id from charges order by id", String.class);
+    return sql.queryForList("select order_id from charges order by order_id", String.class);
   }
 }

@@ -1,0 +1,5 @@
+package org.example.orders;
+
+import org.springframework.data.repository.CrudRepository;
+
+interface Charges extends CrudRepository<Charge, String> {}

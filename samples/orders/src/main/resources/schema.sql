@@ -1,1 +1,0 @@
-create table if not exists charges (id identity primary key, order_id varchar(64) not null);
