@@ -38,7 +38,8 @@ final class SocketOptionValues {
           StandardSocketOptions.IP_MULTICAST_LOOP);
 
   private static final Integer BUFFER = 65_536;
-  private static final int PROBE_SECONDS = 20;
+  private static final int PROBE_SECONDS = 1;
+  private static final int PROBES = 180;
 
   /** Linux's default buffer size, as Java reports it. */
   private static final Integer DATAGRAM_BUFFER = 106_496;
@@ -86,6 +87,7 @@ final class SocketOptionValues {
     copy.set(StandardSocketOptions.SO_KEEPALIVE, true);
     copy.set(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS);
     copy.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
+    copy.set(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
     return copy;
   }
 

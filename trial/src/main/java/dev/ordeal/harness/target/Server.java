@@ -184,7 +184,7 @@ public final class Server implements SearchableTarget {
   }
 
   /**
-   * Gives its connections a TCP keep-alive of 20 s in a simulation test. Without one, a database
+   * Gives its connections a TCP keep-alive of 1 s in a simulation test. Without one, a database
    * keeps the locks of a vanished client for hours.
    */
   public Server probingClients() {
