@@ -9,6 +9,8 @@ import dev.ordeal.harness.junit.SimulationTest;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
+import io.netty.resolver.HostsFileEntriesResolver;
+import io.netty.resolver.ResolvedAddressTypes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -130,6 +132,15 @@ public class TillExamples {
           });
       assertTrue(++tries < 30_000, "too many tries");
     }
+  }
+
+  @SimulationTest(seeds = 1)
+  void reads_the_hosts_file(World world) {
+    assertEquals(
+        "10.0.0.2",
+        HostsFileEntriesResolver.DEFAULT
+            .address("ledger", ResolvedAddressTypes.IPV4_ONLY)
+            .getHostAddress());
   }
 
   @SimulationTest(seeds = 3)

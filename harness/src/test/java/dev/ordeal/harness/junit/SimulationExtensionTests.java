@@ -140,6 +140,11 @@ class SimulationExtensionTests {
   }
 
   @Test
+  void the_resolver_of_netty_finds_the_nodes() {
+    assertThat(said.get("reads_the_hosts_file")).startsWith("SUCCESSFUL");
+  }
+
+  @Test
   void what_tested_nothing_fails() {
     assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault landed in 3 seeds");
 

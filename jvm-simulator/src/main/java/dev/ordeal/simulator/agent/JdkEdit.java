@@ -222,7 +222,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(OLDER_FILES, "getFileForSysCalls", PASS_RETURN, "DirectoryHooks.absoluteFile"),
           first(OLDER_FILES, "canonicalize", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
           first(OLDER_FILES, "createFileExclusively", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
-          first("java/io/FileInputStream", "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
+          first("java/io/FileInputStream", "open", REPLACE_ARGUMENT, "DirectoryHooks.toRead"),
           first(OUTPUT, "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
           first(RANDOM_ACCESS, "open", REPLACE_ARGUMENT, "DirectoryHooks.absolute"),
           first("java/io/DeleteOnExitHook", "add", RETURN_IF_TRUE, "DirectoryHooks.deleteOnExit"),

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.hook;
 
+import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,12 @@ public final class DirectoryHooks {
   public static String absolute(Object caller, String path) {
     String own = path.startsWith("/") ? null : name(null);
     return own == null ? path : own + "/" + path;
+  }
+
+  /** The same for a stream that reads, which may get the host's own {@code /etc/hosts}. */
+  public static String toRead(Object caller, String path) {
+    SimulatedProcess process = path.equals(HostNetwork.HOSTS) ? Running.process() : null;
+    return process == null ? absolute(caller, path) : process.network().hostsFile();
   }
 
   /** Resolves a file against the process's working folder. */

@@ -25,7 +25,7 @@ final class GeneratedFiles {
 
   private static final Map<String, Content> FILES =
       Map.ofEntries(
-          Map.entry("/etc/hosts", GeneratedFiles::hosts),
+          Map.entry("/etc/hosts", reader -> reader.kernel().network().hostsText()),
           Map.entry("/etc/hostname", reader -> reader.kernel().network().name() + "\n"),
           fixed("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files"),
           fixed("/etc/resolv.conf", ""),
@@ -135,12 +135,6 @@ final class GeneratedFiles {
     return path.startsWith(DESCRIPTORS) && path.matches(DESCRIPTORS + "/\\d{1,9}")
         ? Optional.of(Integer.valueOf(Command.nameOf(path)))
         : Optional.empty();
-  }
-
-  private static String hosts(LinuxProcess reader) {
-    return reader.kernel().network().all().stream()
-        .map(host -> host.address().getHostAddress() + " " + host.name() + "\n")
-        .collect(Collectors.joining("", "127.0.0.1 localhost\n", ""));
   }
 
   private static String processors(LinuxProcess reader) {

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The network of one host, as its kernel has it: ports, connections and links to other hosts. */
 public final class HostNetwork {
@@ -17,6 +20,9 @@ public final class HostNetwork {
 
   /** The address at which a host reaches only itself. */
   public static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  /** Where resolvers other than the JDK's, such as Netty's, find the names of hosts. */
+  public static final String HOSTS = "/etc/hosts";
 
   private static final List<String> BROADCASTS = List.of("10.0.0.255", "255.255.255.255");
   private static final int FIRST_FREE_PORT = 40_000;
@@ -42,6 +48,7 @@ public final class HostNetwork {
   private boolean splitsPackets;
   private boolean backsOff = true;
   private boolean probesClients;
+  private String hostsFile = HOSTS;
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
     this.internet = internet;
@@ -127,6 +134,27 @@ public final class HostNetwork {
 
   boolean probesClients() {
     return probesClients;
+  }
+
+  /** Returns the names of all hosts, in the form of {@link #HOSTS}. */
+  public String hostsText() {
+    return all().stream()
+        .map(host -> host.address().getHostAddress() + " " + host.name() + "\n")
+        .collect(Collectors.joining("", "127.0.0.1 localhost\n", ""));
+  }
+
+  /**
+   * Writes those names to a file, which the Java programs of these hosts then read as {@link
+   * #HOSTS}.
+   */
+  public void publishNames(Path file) throws IOException {
+    Files.writeString(file, hostsText());
+    all().forEach(host -> host.hostsFile = file.toString());
+  }
+
+  /** Returns what its Java programs read as {@link #HOSTS}. */
+  public String hostsFile() {
+    return hostsFile;
   }
 
   boolean backsOff() {

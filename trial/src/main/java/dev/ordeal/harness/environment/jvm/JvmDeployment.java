@@ -184,6 +184,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   /** Starts more nodes. */
   void grow(Target target, List<String> nodes) throws EnvironmentException, IOException {
     addHosts(nodes);
+    host(nodes.get(0)).network().publishNames(directory.path().resolve(".hosts"));
     start(target, nodes);
   }
 
