@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +142,26 @@ public class TillExamples {
         HostsFileEntriesResolver.DEFAULT
             .address("ledger", ResolvedAddressTypes.IPV4_ONLY)
             .getHostAddress());
+  }
+
+  /** Fails at its second start, while another thread lives on. */
+  public static final class Lingering {
+    private Lingering() {}
+
+    public static void main(String[] ledger) throws Exception {
+      new Thread(new Semaphore(0)::acquireUninterruptibly).start();
+      if (Lines.ask(ledger[0], "add start").equals("start start")) {
+        throw new IOException("not now");
+      }
+      Ledger.main(new String[] {"0.0.0.0", "80"});
+    }
+  }
+
+  @SimulationTest(seeds = 1)
+  void fails_to_start_once(World world) throws Exception {
+    world.start("app", program(Lingering.class, ledger.address()).port(80)).kill();
+    world.heal();
+    assertEquals("start start start", Lines.ask(ledger.address(), "list"));
   }
 
   @SimulationTest(seeds = 3)

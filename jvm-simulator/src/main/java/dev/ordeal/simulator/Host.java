@@ -435,6 +435,13 @@ public final class Host {
     }
   }
 
+  /** Ends a Java program whose main method has thrown, and which only other threads keep alive. */
+  public void endIfMainFailed() {
+    if (isRunning()) {
+      process.endIfMainFailed();
+    }
+  }
+
   /**
    * Turns the machine off: the program ends without a word to other hosts, and its files lose what
    * was not forced to the disk.

@@ -145,6 +145,13 @@ class SimulationExtensionTests {
   }
 
   @Test
+  void the_start_of_a_node_is_repeated_if_its_main_method_throws_after_a_fault() {
+    assertThat(said.get("fails_to_start_once"))
+        .startsWith("SUCCESSFUL")
+        .contains("process 2 of app exited");
+  }
+
+  @Test
   void what_tested_nothing_fails() {
     assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault landed in 3 seeds");
 

@@ -376,6 +376,13 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
     mainFailed = true;
   }
 
+  /** Ends the process as its last thread would, if its main method has thrown. */
+  public void endIfMainFailed() {
+    if (mainFailed) {
+      end(1);
+    }
+  }
+
   /** Lets the process live on without threads, since others will start more. */
   public void outliveThreads() {
     endsWithoutThreads = false;

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Server;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.simulator.Host;
@@ -107,6 +108,17 @@ public final class TestBed {
             .findFirst();
     deployment.excuseSpins();
     return spin;
+  }
+
+  /**
+   * Lets a node crash whose main method threw before its port was open, as a health check would.
+   */
+  public void endFailedStart(String node, Role role) {
+    Host host = deployment.host(node);
+    if (RoleTarget.clientPorts(role.target(), node).stream()
+        .anyMatch(port -> !host.network().listens(port.number()))) {
+      host.endIfMainFailed();
+    }
   }
 
   /** Returns the nodes whose process has ended by itself with an error. */

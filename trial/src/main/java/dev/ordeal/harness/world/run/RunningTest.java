@@ -199,6 +199,9 @@ final class RunningTest {
 
   /** A crash that no fault explains fails the test. */
   private void restartCrashed() {
+    stage.faults().in().stream()
+        .filter(roles::containsKey)
+        .forEach(node -> bed.endFailedStart(node, roles.get(node)));
     for (String node : bed.crashed()) {
       if (!stage.faults().hasHadAny()) {
         fail(TestFailure.ofNode("has crashed without any fault" + lastWords(node), node));
