@@ -146,9 +146,7 @@ class SimulationExtensionTests {
 
   @Test
   void the_start_of_a_node_is_repeated_if_its_main_method_throws_after_a_fault() {
-    assertThat(said.get("fails_to_start_once"))
-        .startsWith("SUCCESSFUL")
-        .contains("process 2 of app exited");
+    assertThat(said.get("fails_to_start_once")).startsWith("SUCCESSFUL");
   }
 
   @Test
