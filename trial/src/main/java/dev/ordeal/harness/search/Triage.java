@@ -161,18 +161,16 @@ final class Triage implements SearchListener {
                   each.path(),
                   Durations.text(Duration.ofSeconds(Math.max(1, limit.apply(each).toSeconds())))));
     }
-    List<FailureStore.Kept> kept =
-        store.keep(
-            findings,
-            limit,
-            plan.bounds().threads(),
-            simulator,
-            (finding, stored) -> changed.run());
-    for (int i = 0; i < findings.size(); i++) {
-      Finding finding = findings.get(i);
-      Deadline own = deadline.share(1.0 / (findings.size() - i));
-
-      settle(finding, kept.get(i), own);
+    // Without a budget to share out, the worst failure need not wait until all others are shrunk.
+    int threads = plan.bounds().threads();
+    int atOnce = plan.ending() == SearchPlan.Ending.BUDGET ? findings.size() : threads;
+    for (int from = 0; from < findings.size(); from += atOnce) {
+      List<Finding> next = findings.subList(from, Math.min(findings.size(), from + atOnce));
+      List<FailureStore.Kept> kept =
+          store.keep(next, limit, threads, simulator, (finding, stored) -> changed.run());
+      for (int i = 0; i < next.size(); i++) {
+        settle(next.get(i), kept.get(i), deadline.share(1.0 / (findings.size() - from - i)));
+      }
     }
   }
 
