@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Simulation tests find races between threads, and only those. */
 @Tag("slow")
 class RaceSearchTests {
+  private static final String LIBRARIES = "-Dordeal.races=libraries";
   private static final String SEATS = "org.example.races.SeatExamples";
   private static final String PROGRAMS = "org.example.races.ProgramExamples";
 
@@ -31,7 +32,7 @@ class RaceSearchTests {
 
   @Test
   void races_fail_with_their_places_and_correct_programs_pass() throws Exception {
-    assertThat(project().test(SEATS))
+    assertThat(project().test(SEATS, LIBRARIES))
         .containsPattern(
             "Switch: app \"pool.*\" stopped at Seats.book:\\d+ .write taken.*, and meanwhile \"pool.*\" ran Seats.book:\\d+ .read taken")
         .containsPattern(
@@ -74,7 +75,7 @@ class RaceSearchTests {
         PROGRAMS + "#dateFormat"
       })
   void a_switch_replays_in_a_new_jvm(String test) throws Exception {
-    String failure = project().test(test);
+    String failure = project().test(test, LIBRARIES);
     String scenario = find(" replay (\\S+)", failure);
     String words = find("Switch: (.*)\\.", failure);
     String hash =

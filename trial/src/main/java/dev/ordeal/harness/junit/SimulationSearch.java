@@ -108,7 +108,8 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
             test,
             "hold",
             "250ms",
-            text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)));
+            text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)),
+        setting(test, "races", "project", SimulationSearch::includesLibraries));
   }
 
   static <T> T setting(
@@ -119,5 +120,12 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
     } catch (IllegalArgumentException e) {
       throw new ExtensionConfigurationException(name + ": " + e.getMessage(), e);
     }
+  }
+
+  private static boolean includesLibraries(String word) {
+    if (!word.matches("project|libraries")) {
+      throw new IllegalArgumentException("expected project or libraries, found '" + word + "'");
+    }
+    return word.equals("libraries");
   }
 }

@@ -35,6 +35,7 @@ final class RaceRuns {
   record Run(TestRecipe recipe, Races.Looking looking) {}
 
   private final boolean isOn;
+  private final boolean inLibraries;
   private final long longestNanos;
   private final WatchedClasses project;
   private final SplittableRandom random;
@@ -52,6 +53,7 @@ final class RaceRuns {
   RaceRuns(TestSearch.Request request) {
     this.isOn = !request.hold().isZero();
     this.longestNanos = request.hold().toNanos();
+    this.inLibraries = request.inLibraries();
     this.project = Races.ofProject(request.test().organisation());
     this.random = new SplittableRandom(request.firstSeed());
     this.own = new Conflicts(random, longestNanos);
@@ -69,8 +71,9 @@ final class RaceRuns {
       return Optional.empty();
     }
     turns++;
-    boolean hasNew = own.untried() > 0 && (turns < TURNS_BEFORE_LIBRARIES || turns % 2 == 0);
-    if (!hasNew && turns - lastLook >= TURNS_BEFORE_LIBRARIES) {
+    boolean hasNew =
+        own.untried() > 0 && (!inLibraries || turns < TURNS_BEFORE_LIBRARIES || turns % 2 == 0);
+    if (inLibraries && !hasNew && turns - lastLook >= TURNS_BEFORE_LIBRARIES) {
       lastLook = turns;
       return Optional.of(
           new Run(passed.get(random.nextInt(passed.size())), Races.Looking.LIBRARIES));

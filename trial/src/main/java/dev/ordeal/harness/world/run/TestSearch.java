@@ -53,6 +53,7 @@ public final class TestSearch {
    * @param timeLimit the simulated time that one run may take
    * @param command runs the test with a first seed
    * @param hold for how long switches may stop the threads of a run
+   * @param inLibraries whether threads also switch outside the project
    */
   public record Request(
       TestMethod test,
@@ -62,7 +63,8 @@ public final class TestSearch {
       Duration budget,
       Duration timeLimit,
       LongFunction<String> command,
-      Duration hold) {
+      Duration hold,
+      boolean inLibraries) {
     /** Creates a request that switches no threads. */
     public Request(
         TestMethod test,
@@ -72,7 +74,7 @@ public final class TestSearch {
         Duration budget,
         Duration timeLimit,
         LongFunction<String> command) {
-      this(test, named, firstSeed, seeds, budget, timeLimit, command, Duration.ZERO);
+      this(test, named, firstSeed, seeds, budget, timeLimit, command, Duration.ZERO, false);
     }
   }
 
