@@ -109,7 +109,7 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
             "hold",
             "250ms",
             text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)),
-        setting(test, "races", "project", SimulationSearch::includesLibraries));
+        setting(test, "races", "libraries", SimulationSearch::includesLibraries));
   }
 
   static <T> T setting(
