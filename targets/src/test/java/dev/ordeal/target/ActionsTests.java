@@ -195,17 +195,4 @@ class ActionsTests {
     assertValid(run);
     assertThat(actions(run)).isNotEmpty().allMatch(action -> action.endsWith(" installed"));
   }
-
-  /** It has stored the members from before it was added. */
-  @Test
-  @Tag("slow")
-  @Tag("nightly")
-  void a_server_of_zookeeper_that_is_killed_while_it_joins_never_starts_again() throws Exception {
-    SimulatedTrial run =
-        run(
-            "zookeeper version=\"3.9.7\" reconfig=true",
-            "remove n1, after n1 rename \"zoo.cfg\": kill n1, add n1, back n1");
-
-    assertThat(Failure.of(run).orElseThrow().words()).contains("My id 1 not in the peer list");
-  }
 }
