@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * Names the {@link Action}s that a walk may take. Only a walk can choose them, since their order
- * matters.
+ * Names the {@link OperatorAction}s that a walk may take. Only a walk can choose them, since their
+ * order matters.
  *
  * <p>This type is API.
  *
@@ -71,9 +71,12 @@ public record ActionFault(Optional<String> kind) implements Fault {
   @Override
   public FaultInjection repeat(String what, Map<String, Object> json) {
     InjectionDetails details = new InjectionDetails(FAMILY, json);
-    return new Action(
+    return new OperatorAction(
         Variants.find(
-            FAMILY, details.word("verb"), List.of(Action.Verb.values()), Action.Verb::word),
+            FAMILY,
+            details.word("verb"),
+            List.of(OperatorAction.Verb.values()),
+            OperatorAction.Verb::word),
         details.word("kind"),
         details.nodes().get(0));
   }

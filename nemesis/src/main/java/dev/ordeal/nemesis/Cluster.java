@@ -162,7 +162,7 @@ public interface Cluster {
   /**
    * Does what an operator does. A change of members that is not installed may still take effect.
    */
-  default CompletionStage<Evidence> act(Action action) {
+  default CompletionStage<Evidence> act(OperatorAction action) {
     return unable(List.of(action.node()), Capability.ACTION);
   }
 

@@ -349,7 +349,7 @@ class FaultsTests {
       }
       FaultInjection strike =
           fault instanceof ActionFault
-              ? new Action(Action.Verb.MAINTAIN, "snapshot", "n1")
+              ? new OperatorAction(OperatorAction.Verb.MAINTAIN, "snapshot", "n1")
               : fault.choose(context, new SplittableRandom(1));
       Evidence evidence = strike.inject(unable).toCompletableFuture().join();
 

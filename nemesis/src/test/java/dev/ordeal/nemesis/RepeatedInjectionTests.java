@@ -26,7 +26,7 @@ class RepeatedInjectionTests {
       for (long seed = 0; seed < 50; seed++) {
         FaultInjection strike =
             fault instanceof ActionFault
-                ? new Action(Action.Verb.ADD, ActionFault.MEMBERS, "n1")
+                ? new OperatorAction(OperatorAction.Verb.ADD, ActionFault.MEMBERS, "n1")
                 : fault.choose(AIM, new SplittableRandom(seed));
 
         FaultInjection again =

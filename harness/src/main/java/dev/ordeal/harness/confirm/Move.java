@@ -2,8 +2,8 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.history.Event;
 import dev.ordeal.history.Operation;
-import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.OperatorAction;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,8 +48,8 @@ sealed interface Move {
    * Returns the action that it begins. That takes time in the simulation too, so faults may land
    * before its end.
    */
-  default Optional<Action> action() {
-    return this instanceof Begin begin && begin.fault() instanceof Action action
+  default Optional<OperatorAction> action() {
+    return this instanceof Begin begin && begin.fault() instanceof OperatorAction action
         ? Optional.of(action)
         : Optional.empty();
   }

@@ -8,12 +8,12 @@ import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
 import dev.ordeal.harness.runner.Victims;
-import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.nemesis.OperatorAction;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -141,7 +141,8 @@ final class Performance implements Director {
         run(race.get());
         n = race.get().to();
       } else {
-        Optional<Action> add = moves.get(n).action().filter(each -> each.verb() == Action.Verb.ADD);
+        Optional<OperatorAction> add =
+            moves.get(n).action().filter(each -> each.verb() == OperatorAction.Verb.ADD);
         if (add.isPresent()) {
           awaitJoiner(add.get());
         }
@@ -262,7 +263,7 @@ final class Performance implements Director {
    * A simulated node that joins has met the cluster before that is asked to add it. Not every
    * system lets it serve by then.
    */
-  private void awaitJoiner(Action add) throws InterruptedException {
+  private void awaitJoiner(OperatorAction add) throws InterruptedException {
     if (inForce.values().stream()
         .noneMatch(fault -> Victims.of(fault).contains(cast.player(add.node())))) {
       long until = System.nanoTime() + START_NANOS;
@@ -271,7 +272,7 @@ final class Performance implements Director {
   }
 
   /** Notes an action that the real nodes did not confirm. */
-  private void acted(Action action, Evidence seen) {
+  private void acted(OperatorAction action, Evidence seen) {
     boolean isDone = seen.status() == Evidence.Status.INSTALLED;
     if (!isDone) {
       differences.add("the action '" + action.what() + "' was not confirmed");
@@ -335,8 +336,8 @@ final class Performance implements Director {
     if (move instanceof Move.Begin begin) {
       begin.replaces().ifPresent(this::endUnhealed);
       FaultInjection fault = RealFaults.of(cast.fault(begin.fault(), faults), threads);
-      if (fault instanceof Action action) {
-        nodesAreAlike &= action.verb() == Action.Verb.MAINTAIN;
+      if (fault instanceof OperatorAction action) {
+        nodesAreAlike &= action.verb() == OperatorAction.Verb.MAINTAIN;
         fault = RealFaults.observed(action, seen -> acted(action, seen));
       }
       inForce.put(begin.number(), fault);

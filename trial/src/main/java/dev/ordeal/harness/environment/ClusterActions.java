@@ -4,10 +4,10 @@ import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Carries out {@link Action}s on simulated or real nodes, in the scheduler's thread. */
+/** Carries out {@link OperatorAction}s on simulated or real nodes, in the scheduler's thread. */
 public final class ClusterActions {
   private static final long SECOND = 1_000_000_000L;
   private static final long ANSWER_SECONDS = 10;
@@ -56,7 +56,7 @@ public final class ClusterActions {
   private Optional<String> removed = Optional.empty();
 
   /** The last change of members; asking for it again does not count as another. */
-  private Optional<Action> change = Optional.empty();
+  private Optional<OperatorAction> change = Optional.empty();
 
   private long changes;
 
@@ -66,7 +66,7 @@ public final class ClusterActions {
     this.nodes = nodes;
   }
 
-  public CompletionStage<Evidence> act(Action action) {
+  public CompletionStage<Evidence> act(OperatorAction action) {
     String node = action.node();
     Setup setup = setups.getOrDefault(node, new Setup(target, OptionalLong.empty()));
     return switch (action.verb()) {
@@ -107,14 +107,14 @@ public final class ClusterActions {
             });
   }
 
-  private CompletionStage<Evidence> changeMembers(Action action) {
+  private CompletionStage<Evidence> changeMembers(OperatorAction action) {
     if (!change.equals(Optional.of(action))) {
       change = Optional.of(action);
       changes++;
     }
     removed = Optional.empty();
     long number = changes;
-    boolean adds = action.verb() == Action.Verb.ADD;
+    boolean adds = action.verb() == OperatorAction.Verb.ADD;
     List<String> others =
         nodes.names().stream().filter(each -> !each.equals(action.node())).toList();
     List<String> members = adds ? nodes.names() : others;

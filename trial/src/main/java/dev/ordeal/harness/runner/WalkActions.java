@@ -5,12 +5,12 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.nemesis.Action;
-import dev.ordeal.nemesis.Action.Verb;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.OperatorAction;
+import dev.ordeal.nemesis.OperatorAction.Verb;
 import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,17 +151,17 @@ final class WalkActions {
 
   private void begin(WalkStep.OfOperator step, String node, Turn turn, Runnable then) {
     if (!(step instanceof WalkStep.Operate operate)) {
-      act(new Action(Verb.MAINTAIN, step.kind(), node), turn, request.begin(then));
+      act(new OperatorAction(Verb.MAINTAIN, step.kind(), node), turn, request.begin(then));
       return;
     }
     switch (operate.procedure()) {
       case UPGRADE -> {
         upgraded.add(node);
-        install(new Action(Verb.UPGRADE, step.kind(), node), turn, then);
+        install(new OperatorAction(Verb.UPGRADE, step.kind(), node), turn, then);
       }
       case ROLLBACK -> {
         upgraded.remove(node);
-        install(new Action(Verb.ROLLBACK, step.kind(), node), turn, then);
+        install(new OperatorAction(Verb.ROLLBACK, step.kind(), node), turn, then);
       }
       case RESTART -> faults.whileStopped(node, Runnable::run, setup.begin(then));
       case REMOVE -> members.remove(node, then);
@@ -173,18 +173,18 @@ final class WalkActions {
   /** A cluster that is fully upgraded need not take a new member of the old version. */
   private void upgradeIfLast(String node, Runnable then) {
     if (upgraded.size() == size - 1 && upgraded.add(node)) {
-      Action upgrade = new Action(Verb.UPGRADE, ActionFault.UPGRADE, node);
+      OperatorAction upgrade = new OperatorAction(Verb.UPGRADE, ActionFault.UPGRADE, node);
       faults.whileStopped(node, start -> faults.act(upgrade, seen -> start.run()), then);
     } else {
       then.run();
     }
   }
 
-  private void install(Action action, Turn turn, Runnable then) {
+  private void install(OperatorAction action, Turn turn, Runnable then) {
     faults.whileStopped(action.node(), start -> act(action, turn, start), setup.begin(then));
   }
 
-  private void act(Action action, Turn turn, Runnable then) {
+  private void act(OperatorAction action, Turn turn, Runnable then) {
     faults.act(
         action,
         seen -> {

@@ -6,7 +6,6 @@ import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
-import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
@@ -15,6 +14,7 @@ import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.ProcessFault;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -155,7 +155,7 @@ public final class WalkFaults {
   }
 
   /** Takes an action, and tells what was seen of it. */
-  void act(Action action, Consumer<Evidence.Effect> then) {
+  void act(OperatorAction action, Consumer<Evidence.Effect> then) {
     int number = ++numbers;
     CompletableFuture<Evidence> seen = action.inject(deployment.cluster()).toCompletableFuture();
     Evidence late =

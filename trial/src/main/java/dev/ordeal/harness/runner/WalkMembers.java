@@ -3,10 +3,10 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.runner.WalkActions.Pending;
 import dev.ordeal.harness.runner.WalkActions.Turn;
 import dev.ordeal.harness.target.MembershipTarget;
-import dev.ordeal.nemesis.Action;
-import dev.ordeal.nemesis.Action.Verb;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.OperatorAction;
+import dev.ordeal.nemesis.OperatorAction.Verb;
 import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,7 +200,7 @@ final class WalkMembers {
 
   private void act(Verb verb, String node, Phase ifDone, Runnable then) {
     faults.act(
-        new Action(verb, ActionFault.MEMBERS, node),
+        new OperatorAction(verb, ActionFault.MEMBERS, node),
         seen -> {
           lastAnswer = seen.seen();
           if (seen.status() == Evidence.Status.INSTALLED) {

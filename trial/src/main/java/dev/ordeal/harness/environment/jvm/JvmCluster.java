@@ -5,10 +5,10 @@ import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.Leaders;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.environment.machine.MachineNetwork;
-import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.net.HostNetwork;
 import java.util.LinkedHashMap;
@@ -99,7 +99,7 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   }
 
   @Override
-  public CompletionStage<Evidence> act(Action action) {
+  public CompletionStage<Evidence> act(OperatorAction action) {
     return actions.act(action);
   }
 
@@ -109,7 +109,10 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
         .thenApply(
             ended -> {
               nodes.forEach(
-                  node -> act(new Action(Action.Verb.UPGRADE, ActionFault.UPGRADE, node)));
+                  node ->
+                      act(
+                          new OperatorAction(
+                              OperatorAction.Verb.UPGRADE, ActionFault.UPGRADE, node)));
               return ended;
             });
   }

@@ -7,7 +7,6 @@ import dev.ordeal.harness.environment.LiveMembers;
 import dev.ordeal.harness.environment.real.RealNode.State;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.nemesis.Action;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
@@ -16,6 +15,7 @@ import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.Skew;
 import java.io.IOException;
 import java.time.Duration;
@@ -234,7 +234,7 @@ public final class RealCluster implements Cluster, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<Evidence> act(Action action) {
+  public CompletionStage<Evidence> act(OperatorAction action) {
     return actions.map(possible -> possible.act(action)).orElseGet(() -> Cluster.super.act(action));
   }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
  *
  * @param kind its variant of {@link ActionFault}; for maintenance, the name of the task
  */
-public record Action(Verb verb, String kind, String node) implements FaultInjection {
+public record OperatorAction(Verb verb, String kind, String node) implements FaultInjection {
   /** What is done. */
   public enum Verb {
     /** Gives a stopped node the next version. */
