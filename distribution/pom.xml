@@ -85,8 +85,12 @@
                     <exclude>**/zerodep/**/core5/http2/impl/**</exclude>
                     <exclude>**/zerodep/**/http/impl/nio/**</exclude>
                     <exclude>io/netty/channel/pool/**</exclude>
+                    <exclude>io/netty/channel/socket/oio/**</exclude>
                     <exclude>io/netty/handler/codec/compression/**</exclude>
                     <exclude>io/netty/handler/traffic/**</exclude>
+                    <exclude>io/netty/handler/pcap/**</exclude>
+                    <exclude>io/netty/handler/codec/rtsp/**</exclude>
+                    <exclude>io/netty/handler/codec/serialization/**</exclude>
                     <exclude>org/apache/commons/lang3/concurrent/**</exclude>
                     <exclude>io/netty/handler/codec/http/multipart/**</exclude>
                     <exclude>io/netty/handler/codec/http/websocketx/**</exclude>
@@ -95,7 +99,13 @@
                     <exclude>org/apache/commons/codec/**</exclude>
                     <exclude>org/apache/commons/compress/archivers/sevenz/**</exclude>
                     <exclude>org/apache/commons/compress/harmony/**</exclude>
+                    <exclude>org/apache/commons/compress/archivers/cpio/**</exclude>
+                    <exclude>org/apache/commons/compress/archivers/dump/**</exclude>
+                    <exclude>org/apache/commons/compress/archivers/examples/**</exclude>
+                    <exclude>org/apache/commons/rng/sampling/shape/**</exclude>
                     <exclude>org/testcontainers/shaded/com/google/common/graph/**</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/eventbus/**</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/thirdparty/**</exclude>
                     <exclude>org/testcontainers/shaded/com/google/common/reflect/**</exclude>
                     <exclude>org/testcontainers/shaded/org/checkerframework/**</exclude>
                     <exclude>org/testcontainers/shaded/org/yaml/**</exclude>
