@@ -106,7 +106,7 @@ jobs:
         run: .ci/install
       - name: Run the samples from the artifacts of a release
         if: ${{ !cancelled() }}
-        run: sudo --preserve-env env "PATH=$PATH" .ci/sample
+        run: sudo --preserve-env env "PATH=$PATH" .ci/sample nightly
 
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:

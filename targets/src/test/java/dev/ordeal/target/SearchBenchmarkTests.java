@@ -27,9 +27,18 @@ class SearchBenchmarkTests {
     Needs.tool(SimulatorJvm::find);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"ZOOKEEPER-2845", "microraft-54"})
-  void finds_a_published_bug_without_a_hint(String bug) throws Exception {
+  @Test
+  void finds_a_published_stall_without_a_hint() throws Exception {
+    assertFound("microraft-54");
+  }
+
+  @Tag("nightly")
+  @Test
+  void finds_a_published_lost_write_without_a_hint() throws Exception {
+    assertFound("ZOOKEEPER-2845");
+  }
+
+  private void assertFound(String bug) throws Exception {
     assertThat(search(bug, "--cpu-limit=3m", "--shrink-limit=3s")).contains(" counts: ", "1 of 1");
   }
 
