@@ -19,6 +19,8 @@ import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.DiscardPolicy;
 import io.nats.client.api.MessageInfo;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.impl.Headers;
+import io.nats.client.impl.NatsMessage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ final class DataStream implements AutoCloseable {
   /** JetStream keeps at most five copies of a stream. */
   private static final int REPLICAS_MAX = 5;
 
+  private static final int ATTEMPTS = 10;
   private static final int NO_STREAM = 10059;
   private static final int NO_MESSAGE = 10037;
 
@@ -110,11 +113,33 @@ final class DataStream implements AutoCloseable {
   }
 
   /**
-   * Stores a message of no key in a quorum of the servers. The leader that confirms it knows every
-   * write that was confirmed before. Nothing makes sure that the same one answers {@link #latest}
-   * afterwards.
+   * Returns the latest message of a key as a quorum knows it. A deposed leader may answer {@link
+   * #latest} beside the new one, but cannot store a message. So a message of no key is stored on
+   * the condition that the answer still holds. Servers before 2.11 lack that condition, and may
+   * still give an old answer.
    */
-  void commitNothing() throws IOException, JetStreamApiException {
+  Optional<MessageInfo> confirmedLatest(String key) throws IOException, JetStreamApiException {
+    if (connection.getServerInfo().isOlderThanVersion("2.11.0")) {
+      commitNothing();
+      return latest(key);
+    }
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+      Optional<MessageInfo> latest = latest(key);
+      Message nothing =
+          NatsMessage.builder()
+              .subject(name + "." + NO_KEY)
+              .headers(
+                  new Headers().put("Nats-Expected-Last-Subject-Sequence-Subject", subject(key)))
+              .build();
+      if (storeAfter(latest.map(MessageInfo::getSeq).orElse(0L), nothing)) {
+        return latest;
+      }
+    }
+    throw new IOException("a quorum confirmed none of " + ATTEMPTS + " reads of " + key);
+  }
+
+  /** Stores a message of no key. The leader that confirms it knows every earlier write. */
+  private void commitNothing() throws IOException, JetStreamApiException {
     connection.jetStream().publish(name + "." + NO_KEY, new byte[0]);
   }
 
@@ -125,14 +150,15 @@ final class DataStream implements AutoCloseable {
 
   /** Deletes the message of a key, if it has one. */
   void delete(String key, Deletion how) throws IOException, JetStreamApiException {
-    // A leader decides by its own state what there is to delete.
-    commitNothing();
+
     JetStreamManagement streams = connection.jetStreamManagement();
     boolean isDone;
     if (how == Deletion.PURGE) {
+      // A leader decides by its own state what there is to delete.
+      commitNothing();
       isDone = streams.purgeStream(name, PurgeOptions.subject(subject(key))).isSuccess();
     } else {
-      Optional<MessageInfo> latest = latest(key);
+      Optional<MessageInfo> latest = confirmedLatest(key);
       isDone =
           latest.isEmpty()
               || streams.deleteMessage(name, latest.get().getSeq(), how == Deletion.ERASE);
@@ -149,9 +175,15 @@ final class DataStream implements AutoCloseable {
    */
   boolean storeAfter(long number, String key, String text)
       throws IOException, JetStreamApiException {
+    return storeAfter(
+        number, NatsMessage.builder().subject(subject(key)).data(text.getBytes(UTF_8)).build());
+  }
+
+  private boolean storeAfter(long number, Message message)
+      throws IOException, JetStreamApiException {
     PublishOptions expected = PublishOptions.builder().expectedLastSubjectSequence(number).build();
     try {
-      connection.jetStream().publish(subject(key), text.getBytes(UTF_8), expected);
+      connection.jetStream().publish(message, expected);
       return true;
     } catch (JetStreamApiException e) {
       if (OTHER_SEQUENCE.contains(e.getApiErrorCode())) {
@@ -167,7 +199,7 @@ final class DataStream implements AutoCloseable {
    * @throws IOException if they do not arrive in time
    */
   List<String> all(String key) throws IOException, JetStreamApiException, InterruptedException {
-    Optional<MessageInfo> latest = latest(key);
+    Optional<MessageInfo> latest = confirmedLatest(key);
     List<String> texts = new ArrayList<>();
     if (latest.isEmpty()) {
       return texts;

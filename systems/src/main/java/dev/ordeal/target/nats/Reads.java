@@ -2,10 +2,7 @@ package dev.ordeal.target.nats;
 
 /** How a client reads a value. */
 enum Reads {
-  /**
-   * From the stream's leader, after a quorum has stored a message: stale only if a deposed leader
-   * still answers beside the new one.
-   */
+  /** From the stream's leader, with a quorum. Before 2.11, a deposed leader may still answer. */
   QUORUM,
   /** From any server ("direct get"), which may be behind. */
   DIRECT

@@ -31,10 +31,9 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
 
   @Override
   protected String read(DataStream stream, String key) throws IOException, JetStreamApiException {
-    if (reads == Reads.QUORUM) {
-      stream.commitNothing();
-    }
-    return stream.latest(key).map(RegisterClient::text).orElse(null);
+    Optional<MessageInfo> latest =
+        reads == Reads.QUORUM ? stream.confirmedLatest(key) : stream.latest(key);
+    return latest.map(RegisterClient::text).orElse(null);
   }
 
   @Override
@@ -61,8 +60,7 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
       Optional<MessageInfo> latest = stream.latest(key);
       if (!holds(latest, expected) && reads == Reads.QUORUM) {
         // A leader that was deposed may have answered.
-        stream.commitNothing();
-        latest = stream.latest(key);
+        latest = stream.confirmedLatest(key);
       }
       if (!holds(latest, expected)) {
         return false;

@@ -28,7 +28,6 @@ final class SetClient extends BlockingClient<DataStream> {
       stream.store(operation.key(), operation.value().toString());
       return operation.value();
     }
-    stream.commitNothing();
     List<String> numbers = stream.all(operation.key());
     return numbers.stream().map(Long::valueOf).toList();
   }

@@ -14,6 +14,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -21,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cas reports a mismatch only if the register surely held another value. */
+/** A client reports a value, or a mismatch, only if the register surely held it. */
 class RegisterClientTests {
   private static final String STORED = "{\"stream\":\"data\",\"seq\":9}";
   private static final String INFO =
-      "INFO {\"version\":\"2.9.10\",\"proto\":1,\"headers\":true,\"jetstream\":true,"
+      "INFO {\"version\":\"%s\",\"proto\":1,\"headers\":true,\"jetstream\":true,"
           + "\"max_payload\":65536}\r\n";
 
   private static String error(int code) {
@@ -54,21 +55,39 @@ class RegisterClientTests {
     assertThat(always.error()).doesNotContain(Call.CAS_MISMATCH);
   }
 
+  @Test
+  void a_new_server_answers_only_what_a_quorum_confirms() throws Exception {
+    Iterator<String> held = List.of("1", "2").iterator();
+    Iterator<String> answers = List.of(error(10071), STORED).iterator();
+
+    Completion read = invoke(new Operation("read", "k", null), "2.11.0", held::next, answers::next);
+
+    assertThat(read.type()).isEqualTo(EventType.OK);
+    assertThat(read.value()).isEqualTo(2L);
+  }
+
   /** Replaces 1 by 2 on a server that holds a text, and gives these answers to messages. */
   private static Completion cas(String held, Supplier<String> answers) throws IOException {
-    try (MockServer server = new MockServer(socket -> serve(socket, held, answers));
+    return invoke(new Operation("cas", "k", List.of(1L, 2L)), "2.9.10", () -> held, answers);
+  }
+
+  private static Completion invoke(
+      Operation operation, String version, Supplier<String> held, Supplier<String> answers)
+      throws IOException {
+    try (MockServer server = new MockServer(socket -> serve(socket, version, held, answers));
         RegisterClient client =
             new RegisterClient(
                 new StreamAccess(server.address()), Reads.QUORUM, Deletion.MESSAGE)) {
-      return client.invoke(new Operation("cas", "k", List.of(1L, 2L))).toCompletableFuture().join();
+      return client.invoke(operation).toCompletableFuture().join();
     }
   }
 
-  private static void serve(Socket socket, String held, Supplier<String> answers)
+  private static void serve(
+      Socket socket, String version, Supplier<String> held, Supplier<String> answers)
       throws IOException {
     BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     OutputStream out = socket.getOutputStream();
-    out.write(INFO.getBytes(UTF_8));
+    out.write(INFO.formatted(version).getBytes(UTF_8));
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String[] words = line.split(" ", -1);
       if (words[0].equals("PING")) {
@@ -82,10 +101,10 @@ class RegisterClientTests {
     }
   }
 
-  private static String api(String subject, String held) {
+  private static String api(String subject, Supplier<String> held) {
     return subject.contains("MSG.GET")
         ? "{\"message\":{\"seq\":3,\"data\":\"%s\"}}"
-            .formatted(Base64.getEncoder().encodeToString(held.getBytes(UTF_8)))
+            .formatted(Base64.getEncoder().encodeToString(held.get().getBytes(UTF_8)))
         : "{\"config\":{\"name\":\"data\"},\"state\":{}}";
   }
 }
