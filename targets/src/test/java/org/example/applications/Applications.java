@@ -1,6 +1,7 @@
 package org.example.applications;
 
 import static dev.ordeal.harness.target.Server.program;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.antithesis.sdk.Assert;
@@ -18,6 +19,8 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
 /** The bodies of simulation tests, each for a broken application and for a mended one. */
@@ -142,5 +145,17 @@ final class Applications {
         throw new AssertionError("the commit is lost");
       }
     }
+  }
+
+  void vanished_h2(World world) throws Exception {
+    Service db = world.start("db", H2.server());
+    Statement statement = DriverManager.getConnection(db.url()).createStatement();
+    db.pause();
+    FutureTask<Boolean> query = new FutureTask<>(() -> statement.execute("select 1"));
+    new Thread(query).start();
+    Thread.sleep(1000);
+    db.powerOff();
+    world.heal();
+    assertThatThrownBy(() -> query.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(SQLException.class);
   }
 }

@@ -111,6 +111,12 @@ class ApplicationsTests {
     assertThat(search("commits_of_h2", 3)).startsWith("Passed 3 seeds");
   }
 
+  @Test
+  @Tag("nightly")
+  void a_query_ends_when_a_vanished_h2_is_back() {
+    assertThat(search("vanished_h2", 2)).startsWith("Passed 2 seeds");
+  }
+
   @ParameterizedTest
   @Tag("nightly")
   @CsvSource({

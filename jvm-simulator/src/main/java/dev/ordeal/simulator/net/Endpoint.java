@@ -182,8 +182,14 @@ final class Endpoint extends Waiters implements Awaited {
 
   /** Creates the server's side, which inherits the options of the socket that listens. */
   Endpoint createPeer(SocketOptionValues inherited) {
-    Endpoint other =
-        new Endpoint(remoteHost.probesClients() ? inherited.probing() : inherited.copy());
+    SocketOptionValues accepted = inherited.copy();
+    if (remoteHost.probesClients()) {
+      accepted.probeOften();
+    }
+    if (remoteHost.isProbedByClients()) {
+      options.probeOften();
+    }
+    Endpoint other = new Endpoint(accepted);
     other.host = remoteHost;
     other.remoteHost = host;
     other.local = remote;

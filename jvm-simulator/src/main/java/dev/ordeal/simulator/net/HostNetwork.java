@@ -48,6 +48,7 @@ public final class HostNetwork {
   private boolean splitsPackets;
   private boolean backsOff = true;
   private boolean probesClients;
+  private boolean isProbedByClients;
   private String hostsFile = HOSTS;
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
@@ -134,6 +135,15 @@ public final class HostNetwork {
 
   boolean probesClients() {
     return probesClients;
+  }
+
+  /** Gives the other ends of those connections a short keep-alive. */
+  public void letClientsProbe() {
+    isProbedByClients = true;
+  }
+
+  boolean isProbedByClients() {
+    return isProbedByClients;
   }
 
   /** Returns the names of all hosts, in the form of {@link #HOSTS}. */

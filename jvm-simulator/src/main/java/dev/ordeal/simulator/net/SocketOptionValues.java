@@ -79,16 +79,13 @@ final class SocketOptionValues {
   }
 
   /**
-   * Returns a copy with a keep-alive that soon notices a peer's restart, and outlasts three minutes
-   * of silence.
+   * Sets a keep-alive that soon notices a peer's restart, and outlasts three minutes of silence.
    */
-  SocketOptionValues probing() {
-    SocketOptionValues copy = copy();
-    copy.set(StandardSocketOptions.SO_KEEPALIVE, true);
-    copy.set(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS);
-    copy.set(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
-    copy.set(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
-    return copy;
+  void probeOften() {
+    set(StandardSocketOptions.SO_KEEPALIVE, true);
+    set(ExtendedSocketOptions.TCP_KEEPIDLE, PROBE_SECONDS);
+    set(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
+    set(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
   }
 
   <T> T get(SocketOption<T> option) {

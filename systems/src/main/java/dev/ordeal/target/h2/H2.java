@@ -41,6 +41,7 @@ public final class H2 {
         .port(PORT)
         .keepingWrites()
         .probingClients()
+        .probedByClients()
         .url("jdbc:h2:tcp://%s/app;WRITE_DELAY=0;DB_CLOSE_DELAY=-1");
   }
 }

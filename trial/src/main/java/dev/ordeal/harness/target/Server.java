@@ -41,8 +41,8 @@ public final class Server implements SearchableTarget {
   private final Machine machine;
   private final Greeting greeting;
 
-  private record Machine(boolean keepsWrites, boolean probesClients) {
-    static final Machine USUAL = new Machine(false, false);
+  private record Machine(boolean keepsWrites, boolean probesClients, boolean isProbed) {
+    static final Machine USUAL = new Machine(false, false, false);
   }
 
   /** What a node is sent, and how its answer begins once it is ready. */
@@ -175,7 +175,13 @@ public final class Server implements SearchableTarget {
 
   /** Gives it a disk that loses no write in a simulation test, as one with a battery would. */
   public Server keepingWrites() {
-    return new Server(original, launch, ports, url, new Machine(true, probesClients()), greeting);
+    return new Server(
+        original,
+        launch,
+        ports,
+        url,
+        new Machine(true, probesClients(), isProbedByClients()),
+        greeting);
   }
 
   /** Returns whether it has the disk of {@link #keepingWrites}. */
@@ -188,12 +194,32 @@ public final class Server implements SearchableTarget {
    * keeps the locks of a vanished client for hours.
    */
   public Server probingClients() {
-    return new Server(original, launch, ports, url, new Machine(keepsWrites(), true), greeting);
+    return new Server(
+        original,
+        launch,
+        ports,
+        url,
+        new Machine(keepsWrites(), true, isProbedByClients()),
+        greeting);
   }
 
   /** Returns whether it has the keep-alive of {@link #probingClients}. */
   public boolean probesClients() {
     return machine.probesClients();
+  }
+
+  /**
+   * Gives its clients that keep-alive too, so none waits forever for an answer after it has
+   * vanished. This suits a stand-in, whose driver and time-outs are not those of production.
+   */
+  public Server probedByClients() {
+    return new Server(
+        original, launch, ports, url, new Machine(keepsWrites(), probesClients(), true), greeting);
+  }
+
+  /** Returns whether its clients have the keep-alive of {@link #probedByClients}. */
+  public boolean isProbedByClients() {
+    return machine.isProbed();
   }
 
   /**

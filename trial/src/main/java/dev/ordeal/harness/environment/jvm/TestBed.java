@@ -83,6 +83,9 @@ public final class TestBed {
       if (role.target() instanceof Server server && server.probesClients()) {
         role.nodeNames().forEach(node -> deployment.host(node).network().probeClients());
       }
+      if (role.target() instanceof Server server && server.isProbedByClients()) {
+        role.nodeNames().forEach(node -> deployment.host(node).network().letClientsProbe());
+      }
     } catch (EnvironmentException e) {
       throw new IllegalArgumentException(role.name() + " cannot start: " + e.getMessage(), e);
     } catch (IOException e) {
