@@ -3,6 +3,7 @@ package dev.ordeal.target.nats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.workload.RefusedException;
 import io.nats.client.AuthenticationException;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
@@ -118,7 +119,8 @@ final class DataStream implements AutoCloseable {
    * the condition that the answer still holds. Servers before 2.11 lack that condition, and may
    * still give an old answer.
    */
-  Optional<MessageInfo> confirmedLatest(String key) throws IOException, JetStreamApiException {
+  Optional<MessageInfo> confirmedLatest(String key)
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     if (connection.getServerInfo().isOlderThanVersion("2.11.0")) {
       commitNothing();
       return latest(key);
@@ -134,8 +136,10 @@ final class DataStream implements AutoCloseable {
       if (storeAfter(latest.map(MessageInfo::getSeq).orElse(0L), nothing)) {
         return latest;
       }
+      // The server also refuses while another message about the key is under way.
+      Thread.sleep(1L << attempt);
     }
-    throw new IOException("a quorum confirmed none of " + ATTEMPTS + " reads of " + key);
+    throw new RefusedException("a quorum confirmed none of " + ATTEMPTS + " reads of " + key);
   }
 
   /** Stores a message of no key. The leader that confirms it knows every earlier write. */
@@ -149,8 +153,8 @@ final class DataStream implements AutoCloseable {
   }
 
   /** Deletes the message of a key, if it has one. */
-  void delete(String key, Deletion how) throws IOException, JetStreamApiException {
-
+  void delete(String key, Deletion how)
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     JetStreamManagement streams = connection.jetStreamManagement();
     boolean isDone;
     if (how == Deletion.PURGE) {
@@ -198,7 +202,8 @@ final class DataStream implements AutoCloseable {
    *
    * @throws IOException if they do not arrive in time
    */
-  List<String> all(String key) throws IOException, JetStreamApiException, InterruptedException {
+  List<String> all(String key)
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     Optional<MessageInfo> latest = confirmedLatest(key);
     List<String> texts = new ArrayList<>();
     if (latest.isEmpty()) {

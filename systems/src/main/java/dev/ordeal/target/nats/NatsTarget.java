@@ -52,7 +52,7 @@ public record NatsTarget(Settings settings)
           "reads",
           ValueType.oneOf(Reads.class),
           Reads.QUORUM,
-          "Read after a quorum has stored a message, or from any server (may be stale)");
+          "Read with a quorum, or from any server (may be stale)");
 
   /** How many servers keep the data. */
   enum Replicas {

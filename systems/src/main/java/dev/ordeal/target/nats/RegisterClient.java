@@ -30,7 +30,8 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
   }
 
   @Override
-  protected String read(DataStream stream, String key) throws IOException, JetStreamApiException {
+  protected String read(DataStream stream, String key)
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     Optional<MessageInfo> latest =
         reads == Reads.QUORUM ? stream.confirmedLatest(key) : stream.latest(key);
     return latest.map(RegisterClient::text).orElse(null);
@@ -44,7 +45,7 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
 
   @Override
   protected void deleteKey(DataStream stream, String key)
-      throws IOException, JetStreamApiException {
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     stream.delete(key, deletion);
   }
 
@@ -55,7 +56,7 @@ final class RegisterClient extends JsonRegisterClient<DataStream> {
 
   @Override
   protected boolean compareAndSet(DataStream stream, String key, String expected, String text)
-      throws IOException, JetStreamApiException, RefusedException {
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Optional<MessageInfo> latest = stream.latest(key);
       if (!holds(latest, expected) && reads == Reads.QUORUM) {

@@ -2,6 +2,7 @@ package dev.ordeal.target.nats;
 
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.history.Operation;
+import dev.ordeal.workload.RefusedException;
 import io.nats.client.JetStreamApiException;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +24,7 @@ final class SetClient extends BlockingClient<DataStream> {
 
   @Override
   protected Object execute(DataStream stream, Operation operation)
-      throws IOException, JetStreamApiException, InterruptedException {
+      throws IOException, JetStreamApiException, InterruptedException, RefusedException {
     if (operation.f().equals("add")) {
       stream.store(operation.key(), operation.value().toString());
       return operation.value();

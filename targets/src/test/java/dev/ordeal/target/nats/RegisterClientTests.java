@@ -66,6 +66,15 @@ class RegisterClientTests {
     assertThat(read.value()).isEqualTo(2L);
   }
 
+  @Test
+  void a_deletion_whose_read_is_never_confirmed_has_failed() throws Exception {
+    Completion deletion =
+        invoke(new Operation("delete", "k", null), "2.11.0", () -> "1", () -> error(10071));
+
+    assertThat(deletion.type()).isEqualTo(EventType.FAIL);
+    assertThat(deletion.error()).contains("confirmed none");
+  }
+
   /** Replaces 1 by 2 on a server that holds a text, and gives these answers to messages. */
   private static Completion cas(String held, Supplier<String> answers) throws IOException {
     return invoke(new Operation("cas", "k", List.of(1L, 2L)), "2.9.10", () -> held, answers);
