@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -38,11 +39,14 @@ public final class Server implements SearchableTarget {
   private final BiFunction<Optional<Target>, NodeView, Launch> launch;
   private final List<Port> ports;
   private final String url;
-  private final Machine machine;
+  private final Set<MachineOption> machine;
   private final Greeting greeting;
 
-  private record Machine(boolean keepsWrites, boolean probesClients, boolean isProbed) {
-    static final Machine USUAL = new Machine(false, false, false);
+  /** How its simulated machine differs from the usual one. */
+  private enum MachineOption {
+    KEEPS_WRITES,
+    PROBES_CLIENTS,
+    PROBED_BY_CLIENTS
   }
 
   /** What a node is sent, and how its answer begins once it is ready. */
@@ -63,7 +67,7 @@ public final class Server implements SearchableTarget {
       BiFunction<Optional<Target>, NodeView, Launch> launch,
       List<Port> ports,
       String url,
-      Machine machine,
+      Set<MachineOption> machine,
       Greeting greeting) {
     this.greeting = greeting;
     this.machine = machine;
@@ -80,7 +84,7 @@ public final class Server implements SearchableTarget {
         (none, view) -> launch.apply(view),
         List.of(),
         "http://%s",
-        Machine.USUAL,
+        Set.of(),
         Greeting.NONE);
   }
 
@@ -93,7 +97,7 @@ public final class Server implements SearchableTarget {
         (present, view) -> present.orElseThrow().launch(view),
         target.ports(),
         "%s",
-        Machine.USUAL,
+        Set.of(),
         Greeting.NONE);
   }
 
@@ -175,18 +179,12 @@ public final class Server implements SearchableTarget {
 
   /** Gives it a disk that loses no write in a simulation test, as one with a battery would. */
   public Server keepingWrites() {
-    return new Server(
-        original,
-        launch,
-        ports,
-        url,
-        new Machine(true, probesClients(), isProbedByClients()),
-        greeting);
+    return withOption(MachineOption.KEEPS_WRITES);
   }
 
   /** Returns whether it has the disk of {@link #keepingWrites}. */
   public boolean keepsWrites() {
-    return machine.keepsWrites();
+    return machine.contains(MachineOption.KEEPS_WRITES);
   }
 
   /**
@@ -194,18 +192,12 @@ public final class Server implements SearchableTarget {
    * keeps the locks of a vanished client for hours.
    */
   public Server probingClients() {
-    return new Server(
-        original,
-        launch,
-        ports,
-        url,
-        new Machine(keepsWrites(), true, isProbedByClients()),
-        greeting);
+    return withOption(MachineOption.PROBES_CLIENTS);
   }
 
   /** Returns whether it has the keep-alive of {@link #probingClients}. */
   public boolean probesClients() {
-    return machine.probesClients();
+    return machine.contains(MachineOption.PROBES_CLIENTS);
   }
 
   /**
@@ -213,13 +205,18 @@ public final class Server implements SearchableTarget {
    * vanished. This suits a stand-in, whose driver and time-outs are not those of production.
    */
   public Server probedByClients() {
-    return new Server(
-        original, launch, ports, url, new Machine(keepsWrites(), probesClients(), true), greeting);
+    return withOption(MachineOption.PROBED_BY_CLIENTS);
   }
 
   /** Returns whether its clients have the keep-alive of {@link #probedByClients}. */
   public boolean isProbedByClients() {
-    return machine.isProbed();
+    return machine.contains(MachineOption.PROBED_BY_CLIENTS);
+  }
+
+  private Server withOption(MachineOption option) {
+    Set<MachineOption> options = EnumSet.of(option);
+    options.addAll(machine);
+    return new Server(original, launch, ports, url, options, greeting);
   }
 
   /**
