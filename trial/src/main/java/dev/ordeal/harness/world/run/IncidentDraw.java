@@ -20,6 +20,12 @@ final class IncidentDraw {
   private static final int INCIDENTS_MAX = 4;
   private static final long MILLI = 1_000_000;
 
+  /** From this run on, a search that has found nothing draws many faults of few kinds. */
+  private static final int FIRST_SWARM_RUN = 24;
+
+  private static final int SWARM_KINDS_MAX = 3;
+  private static final int SWARM_INCIDENTS_MAX = 12;
+
   /** Fault lengths, from shorter than any time-out to longer than common leases and sessions. */
   private static final List<Long> LENGTHS_MILLIS = List.of(200L, 2_000L, 2_000L, 12_000L, 65_000L);
 
@@ -52,12 +58,22 @@ final class IncidentDraw {
       incidents.add(of(listed.get((run / 2) % listed.size())));
     }
     // At its first try a suspect is alone, since other faults may keep it from landing.
-    int count = run / 2 < listed.size() ? 1 : 1 + random.nextInt(INCIDENTS_MAX);
+    if (run / 2 < listed.size()) {
+      return incidents;
+    }
+    boolean swarms = run >= FIRST_SWARM_RUN;
+    int count = 1 + random.nextInt(swarms ? SWARM_INCIDENTS_MAX : INCIDENTS_MAX);
+    List<TestFault> kinds = swarms ? few(harms) : harms;
     while (incidents.size() < count) {
       List<String> service = any(services);
-      incidents.add(one(harms, service, incidents.isEmpty() || random.nextBoolean() ? calm : all));
+      incidents.add(one(kinds, service, incidents.isEmpty() || random.nextBoolean() ? calm : all));
     }
     return incidents;
+  }
+
+  /** Swarm testing: with all kinds in one run, one would repair what another has broken. */
+  private List<TestFault> few(List<TestFault> harms) {
+    return Stream.generate(() -> any(harms)).limit(SWARM_KINDS_MAX).toList();
   }
 
   /** Draws a fault to add to those of an earlier run. */

@@ -13,6 +13,7 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +99,22 @@ class IncidentTests {
             .isSubsetOf(shops);
       }
     }
+  }
+
+  @Test
+  void later_runs_have_more_faults_of_fewer_kinds() {
+    List<List<Scheduled>> runs =
+        IntStream.range(0, 100)
+            .mapToObj(
+                seed ->
+                    new IncidentDraw(seed, 50, sends, MOMENTS, List.of())
+                        .of(FAULTS, List.of(List.of("shop1", "shop2"))))
+            .toList();
+
+    assertThat(runs)
+        .anyMatch(run -> run.size() > 8)
+        .allMatch(run -> run.stream().map(TestFault::of).distinct().count() <= 3);
+    assertThat(runs.stream().flatMap(List::stream).map(TestFault::of)).containsAll(FAULTS);
   }
 
   @Test
