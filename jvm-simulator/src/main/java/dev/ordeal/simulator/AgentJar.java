@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.util.jar.JarInputStream;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 
 /**
  * Writes the jar from which a JVM loads the simulator before all other classes, since both the JDK
@@ -49,8 +51,9 @@ final class AgentJar {
   }
 
   private static void write(Path file, Path classes) throws IOException {
-    try (OutputStream out = Files.newOutputStream(file);
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
         JarOutputStream jar = new JarOutputStream(out, manifest(file))) {
+      jar.setLevel(Deflater.NO_COMPRESSION);
       for (String name : names(classes)) {
         jar.putNextEntry(new JarEntry(name));
         Files.copy(classes.resolve(name), jar);

@@ -2,17 +2,22 @@ package dev.ordeal.report.page;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Loads the styles and scripts of pages from the class path: ours and those of uPlot. */
 final class PageAssets {
   private static final String WEBJARS = "/META-INF/resources/webjars/uplot/";
   private static final String UPLOT_PROPERTIES =
       "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
+
+  private static final Map<String, String> TEXTS = new ConcurrentHashMap<>();
 
   private PageAssets() {}
 
@@ -72,17 +77,19 @@ final class PageAssets {
 
   private static String uplot(String file) throws IOException {
     Properties properties = new Properties();
-    try (InputStream in = open(UPLOT_PROPERTIES)) {
-      properties.load(in);
-    }
+    properties.load(new StringReader(read(UPLOT_PROPERTIES)));
     return WEBJARS + properties.getProperty("version") + "/" + file;
   }
 
   private static String read(String resource) throws IOException {
-    try (InputStream in = open(resource)) {
-      // Browsers read CR LF as LF before they hash a script, so we do too.
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+    if (!TEXTS.containsKey(resource)) {
+      try (InputStream in = open(resource)) {
+        // Browsers read CR LF as LF before they hash a script, so we do too.
+        TEXTS.put(
+            resource, new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n"));
+      }
     }
+    return TEXTS.get(resource);
   }
 
   private static InputStream open(String resource) throws IOException {

@@ -28,8 +28,14 @@ public record HarnessId(long pid, String start, String host) {
   /** Field 22 of /proc/pid/stat, counted from the parenthesis that closes the command's name. */
   private static final int START_TIME_AFTER_COMMAND = 19;
 
+  private static final HarnessId OWN = readOwn();
+
   /** Returns the id of this process. */
   public static HarnessId own() {
+    return OWN;
+  }
+
+  private static HarnessId readOwn() {
     long pid = ProcessHandle.current().pid();
     return new HarnessId(pid, startOf(pid).orElse("unknown"), thisHost());
   }

@@ -34,7 +34,7 @@ public final class TrialCommand {
 
   private static String options(String command, TrialPlan plan) {
     List<String> words = new ArrayList<>(List.of(command));
-    for (TrialOption<?> option : TrialOptions.ALL) {
+    for (TrialOption<?> option : TrialOptions.of(plan).toList()) {
       String value = option.text(plan);
       if (value != null) {
         words.add("--" + option.name() + " " + quoted(TrialOptions.shown(option, plan, value)));

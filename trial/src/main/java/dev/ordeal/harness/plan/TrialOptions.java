@@ -14,9 +14,12 @@ import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The table of all trial options. To add one, add a line here: the command line, nightly and
@@ -270,7 +273,17 @@ public final class TrialOptions {
    * @throws IllegalArgumentException with one line that names the option and what is right
    */
   public static void check(TrialPlan plan) {
-    ALL.forEach(option -> option.check(plan));
+    of(plan).forEach(option -> option.check(plan));
+  }
+
+  /**
+   * Leaves out the flags of settings that a plan lacks, since each would build all its settings.
+   */
+  static Stream<TrialOption<?>> of(TrialPlan plan) {
+    Set<String> names = new HashSet<>(plan.environment().settings().keySet());
+    plan.target().settings().declared().forEach(each -> names.add(each.name()));
+    plan.workload().settings().declared().forEach(each -> names.add(each.name()));
+    return ALL.stream().filter(option -> option.kind() != SETTING || names.contains(option.name()));
   }
 
   /**
@@ -291,7 +304,7 @@ public final class TrialOptions {
         .forEach(
             (name, value) ->
                 settings.put(target.find(name).isPresent() ? "workload." + name : name, value));
-    ALL.stream()
+    of(plan)
         .filter(option -> option.kind() == SETTING && option.get().apply(plan) != null)
         .forEach(option -> settings.remove(option.name()));
     return settings;

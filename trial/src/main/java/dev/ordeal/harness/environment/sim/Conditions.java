@@ -176,6 +176,9 @@ public record Conditions(
    * fewer.
    */
   Map<String, Object> settings() {
+    if (equals(DEFAULT)) {
+      return Map.of();
+    }
     Map<String, Object> settings = differences(DEFAULT);
     for (Map.Entry<String, Conditions> base : bases().entrySet()) {
       Map<String, Object> besides = new LinkedHashMap<>();
@@ -201,6 +204,9 @@ public record Conditions(
    *     if a minimum time is above its maximum
    */
   Conditions with(Map<String, Object> settings) {
+    if (settings.isEmpty()) {
+      return this;
+    }
     Map<String, Object> fields = base(settings).fields();
     settings.forEach(
         (name, value) -> {
