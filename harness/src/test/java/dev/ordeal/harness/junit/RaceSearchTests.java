@@ -87,6 +87,11 @@ class RaceSearchTests {
         .content()
         .contains("\nswitch at ")
         .doesNotContain("races=");
+    assertThat(directory.resolve(scenario).resolveSibling("suspects.json"))
+        .content()
+        .containsPattern("without 'switch at .*\\n.*PASSES")
+        .doesNotContain("without 'wait");
+    assertThat(directory.resolve(scenario).resolveSibling("at-failure/test/node.log")).exists();
     assertThat(project().ordeal("replay", scenario)).contains("failed as expected", hash, words);
     assertThat(
             project()

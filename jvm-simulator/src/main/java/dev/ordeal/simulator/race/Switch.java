@@ -23,6 +23,9 @@ public record Switch(
   /** Lets all threads that are ready run, and is too short for a time-out. */
   public static final long BRIEF_NANOS = 500_000;
 
+  /** From this length on, a stop may have caused a time-out. */
+  public static final long NOTICEABLE_NANOS = 10_000_000;
+
   /** Why a simulation is given up: no other thread can run during a class initialiser. */
   public static final String STUCK =
       "after a switch, a thread waits for another in a class initialiser";

@@ -113,14 +113,22 @@ public final class Explainer {
   private Suspects explain(RunDirectory told, Duration limit) throws TrialException, IOException {
     long failedAt = HtmlReport.failedAt(told);
     List<Event> history = JsonlHistory.read(told.history()).events();
+    // A test mostly ends at its failure, and then one run gives both its logs and its files.
+    boolean endsThere =
+        scenario.plan().target() instanceof SelfDriven
+            && history.stream().allMatch(each -> each.time() <= failedAt);
     try {
       // Keeping classes is faster, but is used only if it reproduces the same history.
       for (TrialSimulator way : List.of(simulator.keepingClasses(), simulator)) {
-        SimulatedTrial again = inspect(scenario, way, Inspection.NONE);
+        SimulatedTrial again =
+            inspect(scenario, way, endsThere ? Inspection.WITH_DATA : Inspection.NONE);
         Optional<Failure> failure = Failure.of(again);
         if (failure.isPresent() && again.history().events().equals(history)) {
           SuspectRanking ranking = new SuspectRanking(lines(again, failedAt));
-          keepFiles(way, failedAt);
+          if (!endsThere) {
+            inspect(scenario, way, Inspection.NONE.until(Math.max(0, failedAt + 1)));
+          }
+          keepFiles();
           Suspects suspects = compare(failure.get(), ranking, way, limit);
           if (!scenario.steps().isEmpty()
               && scenario.plan().target().simulated().isEmpty()
@@ -139,8 +147,7 @@ public final class Explainer {
         TrialException.Kind.REFUSED, "the scenario takes another course now than in its run");
   }
 
-  private void keepFiles(TrialSimulator way, long failedAt) throws TrialException, IOException {
-    inspect(scenario, way, Inspection.NONE.until(Math.max(0, failedAt + 1)));
+  private void keepFiles() throws IOException {
     Path folder = run.path().resolve(Suspects.AT_FAILURE);
     delete(folder);
     Files.move(scratch, folder);

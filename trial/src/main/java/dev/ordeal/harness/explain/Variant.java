@@ -5,6 +5,7 @@ import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
+import dev.ordeal.simulator.race.Switch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,10 +21,19 @@ record Variant(String change, Scenario scenario) {
   /** Returns the scenario without each of its lines, in their order, and with other seeds. */
   static List<Variant> of(Scenario whole) {
     List<Variant> all = new ArrayList<>();
+    List<Switch> switches = whole.switches();
+    for (int i = 0; i < switches.size(); i++) {
+      all.add(
+          new Variant(
+              without(switches.get(i).toString()), whole.withSwitches(without(switches, i))));
+    }
     for (int i = 0; i < whole.steps().size(); i++) {
       List<WalkStep> left = without(whole.steps(), i);
       // A walk needs at least one step.
       List<WalkStep> steps = left.isEmpty() ? List.of(new WalkStep.Wait(0)) : left;
+      if (steps.equals(whole.steps())) {
+        continue;
+      }
       all.add(
           new Variant(
               without(StepText.of(whole.steps().get(i))),

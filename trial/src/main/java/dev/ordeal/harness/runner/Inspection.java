@@ -18,6 +18,9 @@ public record Inspection(long untilNanos, String folder) {
   /** No inspection, as in an ordinary trial. */
   public static final Inspection NONE = new Inspection(Long.MAX_VALUE, "");
 
+  /** Keeps the data files at the end of a trial, which comes long before this stop. */
+  public static final Inspection WITH_DATA = NONE.until(Long.MAX_VALUE / 2);
+
   /** Returns a copy that stops the trial {@code nanos} after its clients began. */
   public Inspection until(long nanos) {
     return new Inspection(nanos, folder);

@@ -88,6 +88,10 @@ public final class Shrinker {
     }
     boolean hasTime = !done.runner.isExhausted();
     boolean isMinimal = hasTime;
+    if (sure == quick && failed.plan().target() instanceof SelfDriven) {
+      // A test has no late recovery, so its last candidate would just run twice.
+      return Optional.of(new Shrunk(done.best.scenario(), done.best.outcome(), isMinimal));
+    }
     // If shrinking has drifted to a late recovery, so have the scenarios just before the last.
     for (int i = done.failing.size() - 1; i >= 0; i = Math.floorDiv(i - 1, 2)) {
       Scenario scenario = done.failing.get(i);

@@ -18,9 +18,10 @@ record SwitchPasses(Shrinker shrinker) {
     change(line -> line.first() == line.last() ? line : line.atPasses(1, line.last()));
   }
 
-  /** Makes each switch as short and as rare as the failure allows. */
+  /** Makes each long switch brief, and each as rare as the failure allows. */
   void narrow() {
-    change(line -> line.lasting(Math.min(line.nanos(), Switch.BRIEF_NANOS)));
+    change(
+        line -> line.nanos() < Switch.NOTICEABLE_NANOS ? line : line.lasting(Switch.BRIEF_NANOS));
     change(line -> line.atPasses(line.first(), (line.first() + line.last()) / 2));
     change(line -> line.atPasses((line.first() + line.last() + 1) / 2, line.last()));
   }

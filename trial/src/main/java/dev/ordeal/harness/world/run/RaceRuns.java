@@ -29,7 +29,6 @@ final class RaceRuns {
   private static final int SHARE = 5;
 
   private static final int TURNS_BEFORE_LIBRARIES = 12;
-  private static final long NOTICEABLE_NANOS = 10_000_000;
 
   /** A run to repeat, with more switches. */
   record Run(TestRecipe recipe, Races.Looking looking) {}
@@ -200,7 +199,7 @@ final class RaceRuns {
   static List<String> inWords(RaceReport races) {
     List<String> lines = new ArrayList<>();
     races.switches().forEach(each -> lines.add("Switch: " + each.words() + "."));
-    if (races.lines().stream().anyMatch(line -> line.nanos() >= NOTICEABLE_NANOS)) {
+    if (races.lines().stream().anyMatch(line -> line.nanos() >= Switch.NOTICEABLE_NANOS)) {
       lines.add(
           "Note: A busy machine can stop a thread for so long. If only a time-out or a sleep was too short for that, lengthen it or lower -Dordeal.hold.");
     }
