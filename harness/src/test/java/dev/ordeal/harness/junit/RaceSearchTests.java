@@ -51,7 +51,9 @@ class RaceSearchTests {
   @Test
   @Tag("nightly")
   void twenty_kinds_of_bug_are_found() throws Exception {
-    assertThat(project().test(PROGRAMS).lines().filter(line -> line.contains("(World) ")))
+    String output = project().test(PROGRAMS);
+    assertThat(output).doesNotContain("no suspects");
+    assertThat(output.lines().filter(line -> line.contains("(World) ")))
         .hasSize(20)
         .allMatch(line -> line.contains("FAILED"))
         .noneMatch(line -> line.contains("could not be simulated"))

@@ -57,7 +57,8 @@ record TestFailure(String kind, String message, List<String> stack) {
     }
     return new TestFailure(
         thrown.getClass().getName() + line,
-        message.toString(),
+        // The address in the name of a lambda differs between two runs of a seed.
+        message.toString().replaceAll("(?<=\\$\\$Lambda)/0x\\p{XDigit}+", ""),
         shown.stream().map(TestFailure::words).toList());
   }
 
