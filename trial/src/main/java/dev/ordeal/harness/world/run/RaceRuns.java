@@ -29,6 +29,7 @@ final class RaceRuns {
   private static final int SHARE = 5;
 
   private static final int TURNS_BEFORE_LIBRARIES = 12;
+  private static final int DRAWS_MAX = 8;
 
   /** A run to repeat, with more switches. */
   record Run(TestRecipe recipe, Races.Looking looking) {}
@@ -42,6 +43,7 @@ final class RaceRuns {
   private final Conflicts ofLibraries;
   private final List<TestRecipe> passed = new ArrayList<>();
   private final Set<Place> stopped = new HashSet<>();
+  private final Set<TestRecipe> tried = new HashSet<>();
   private int asked;
   private int turns;
   private int lastLook;
@@ -79,12 +81,21 @@ final class RaceRuns {
     }
     int weight = Math.min(ofLibraries.places(), 2 * TURNS_BEFORE_LIBRARIES);
     if (!hasNew && weight > 0 && random.nextInt(weight + 3 * own.places()) < weight) {
-      return Optional.of(
-          new Run(draw(ofLibraries, random.nextInt(3) == 0), Races.Looking.LIBRARIES));
+      return untried(ofLibraries, random.nextInt(3) == 0, Races.Looking.LIBRARIES);
     }
     return own.places() == 0
         ? Optional.empty()
-        : Optional.of(new Run(draw(own, !hasNew && random.nextBoolean()), Races.Looking.PROJECT));
+        : untried(own, !hasNew && random.nextBoolean(), Races.Looking.PROJECT);
+  }
+
+  private Optional<Run> untried(Conflicts from, boolean scatters, Races.Looking looking) {
+    for (int i = 0; i < DRAWS_MAX; i++) {
+      TestRecipe recipe = draw(from, scatters);
+      if (tried.add(recipe)) {
+        return Optional.of(new Run(recipe, looking));
+      }
+    }
+    return Optional.empty();
   }
 
   private TestRecipe draw(Conflicts from, boolean scatters) {
