@@ -37,6 +37,9 @@ public final class StandbyTarget implements Target {
       new Setting<>("start", ValueType.whole(0, 10_000), 0, "Seconds that the first start takes");
   private static final Setting<Boolean> HANGS =
       new Setting<>("hangs", ValueType.flag(), false, "Whether a restart loops inside the JDK");
+  private static final Setting<String> RACE =
+      new Setting<>(
+          "race", ValueType.oneOf("none", "start", "restart"), "none", "When two threads race");
 
   /** Writes of this key are acknowledged and dropped. No workload uses it. */
   private static final String LOST_KEY = "lost";
@@ -45,7 +48,7 @@ public final class StandbyTarget implements Target {
   private final Map<String, String> registers = new ConcurrentHashMap<>();
 
   public StandbyTarget() {
-    this(Settings.of(RESTART, TAKEOVER, HOT, PICKY, START, HANGS));
+    this(Settings.of(RESTART, TAKEOVER, HOT, PICKY, START, HANGS, RACE));
   }
 
   private StandbyTarget(Settings settings) {
@@ -95,9 +98,13 @@ public final class StandbyTarget implements Target {
     view.nodes()
         .subList(0, view.nodes().indexOf(view.node()))
         .forEach(node -> arguments.add(view.dial(node, "client").host()));
+    boolean races = !settings.get(RACE).equals("none");
+    if (races) {
+      arguments.add(0, "" + settings.get(RACE).equals("restart"));
+    }
     ClassPath classes = ClassPath.of().withClassesOf(StandbyServer.class);
     return Launch.of(
-        JavaProgram.of(classes, StandbyServer.class.getName())
+        JavaProgram.of(classes, (races ? RacyStart.class : StandbyServer.class).getName())
             .arguments(arguments.toArray(String[]::new))
             .command(view));
   }

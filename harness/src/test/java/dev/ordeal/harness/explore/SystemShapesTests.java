@@ -132,6 +132,26 @@ class SystemShapesTests {
         .isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({"start, never-ready", "restart, cannot-start"})
+  void a_race_shrinks_to_one_switch_that_is_put_into_words(String race, String kind)
+      throws Exception {
+    ExplorationSpace space =
+        space(new StandbyTarget(), "register", "races=on race=" + race).withNodes(1);
+    Finding finding = search(space, 40).run(each -> {}).findings().get(0);
+
+    FailureStore.Kept kept =
+        new FailureStore(space, store, 200).keep(finding, () -> false, SIMULATOR);
+
+    assertThat(kept.scenario().orElseThrow().switches()).hasSize(1);
+    assertThat(kept.scenario().orElseThrow().steps()).hasSizeLessThan(3);
+    assertThat(kept.directory().resolve(FailureStore.SCENARIO))
+        .content()
+        .contains("expect " + kind)
+        .containsPattern("stopped at RacyStart.add:.*meanwhile .* ran RacyStart.add:")
+        .doesNotContain("races=\"on");
+  }
+
   @Test
   void roles_are_walked_and_a_failure_is_on_disk_from_the_moment_it_is_seen() throws Exception {
     ExplorationSpace space = learned(space(new TillTarget(2), "set", "ops-per-key=10000"));

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.simulator.race.Switch;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SwitchLinesTests {
@@ -43,5 +45,13 @@ class SwitchLinesTests {
     assertThatThrownBy(() -> read(line))
         .isInstanceOf(ScenarioException.class)
         .hasMessageContainingAll("line 2", "such as");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4-8, 1-8", "9004-9008, 9004-9008"})
+  void shrinking_does_not_widen_a_switch_into_a_stall(String passes, String widened) {
+    Switch line = Switch.parse("switch at A.b:3 write x #" + passes + " for 200ms");
+
+    assertThat(SwitchPasses.widened(line)).asString().contains("#" + widened + " ");
   }
 }

@@ -303,6 +303,7 @@ public final class FailureStore {
         .failure()
         .flatMap(failure -> failure.words().lines().findFirst())
         .ifPresent(title::add);
+    shrunk.outcome().run().ifPresent(done -> title.addAll(done.course().races().inWords()));
     RunDirectory run = stored.get(path).run();
     try {
       run.write(run.path().resolve(SCENARIO), ScenarioText.of(shrunk.scenario(), title));

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.history.HistoryWriter;
+import dev.ordeal.simulator.race.RaceReport;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -65,9 +66,20 @@ final class RunLoop {
       throw new TrialException(TrialException.Kind.FAILED, failure.get());
     }
     if (why.get() != null) {
-      throw why.get();
+      throw deployment instanceof SimulatedPrograms programs
+          ? withSwitches(why.get(), programs.races())
+          : why.get();
     }
     return run;
+  }
+
+  private static TrialException withSwitches(TrialException why, RaceReport races) {
+    return why.kind() != TrialException.Kind.NEVER_READY || races.switches().isEmpty()
+        ? why
+        : StartSwitches.within(
+            why.kind(),
+            why.getMessage() + "; " + String.join("; ", races.inWords()),
+            races.switches().stream().map(RaceReport.Landed::line).toList());
   }
 
   /**

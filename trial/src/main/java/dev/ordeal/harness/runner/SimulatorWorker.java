@@ -65,7 +65,7 @@ final class SimulatorWorker implements AutoCloseable {
       }
       if (last instanceof WorkerChannel.Failed failed) {
         usable = !failed.broken();
-        throw new TrialException(failed.kind(), failed.message());
+        throw StartSwitches.within(failed.kind(), failed.message(), failed.switches());
       }
       usable = true;
       return answer.cast(last);

@@ -86,7 +86,12 @@ final class WorkerChannel {
   record RanAgain(List<String> differences) implements Message {}
 
   /** Reports a failed request. If it is marked as broken, the worker must not be used again. */
-  record Failed(TrialException.Kind kind, String message, boolean broken) implements Message {}
+  record Failed(TrialException.Kind kind, String message, boolean broken, List<String> switches)
+      implements Message {
+    Failed(TrialException.Kind kind, String message, boolean broken) {
+      this(kind, message, broken, List.of());
+    }
+  }
 
   /** Comes before an answer if the worker should get no further trial. */
   record UsedUp() implements Message {}

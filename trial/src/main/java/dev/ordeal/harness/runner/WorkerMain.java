@@ -82,7 +82,7 @@ final class WorkerMain implements TrialListener {
       }
       return new WorkerChannel.RanAgain(last.again().run(List.of()).difference().stream().toList());
     } catch (TrialException e) {
-      return new Failed(e.kind(), e.getMessage(), false);
+      return new Failed(e.kind(), e.getMessage(), false, StartSwitches.of(e));
     } catch (IllegalArgumentException e) {
       return new Failed(TrialException.Kind.REFUSED, e.getMessage(), false);
     } catch (OutOfMemoryError e) {

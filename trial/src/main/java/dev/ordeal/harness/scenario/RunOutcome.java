@@ -4,11 +4,14 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
+import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
+import dev.ordeal.harness.runner.StartSwitches;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.simulator.race.Switch;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,8 +45,11 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
     try {
       return of(plan, runner.run(plan));
     } catch (TrialException e) {
+      Races landed = Races.replaying(StartSwitches.of(e).stream().map(Switch::parse).toList());
       return new RunOutcome(
-          plan, Optional.empty(), Optional.of(Failure.of(e).orElseThrow(() -> e)));
+          landed.equals(Races.NONE) ? plan : plan.with(plan.environment().with(landed.settings())),
+          Optional.empty(),
+          Optional.of(Failure.of(e).orElseThrow(() -> e)));
     }
   }
 

@@ -124,7 +124,12 @@ public final class Shrinker {
         new CandidateRunner(limits, each -> RunOutcome.Runner.of(each, simulator))) {
       Shrinker shrinker = new Shrinker(first, runner, listener);
       SwitchPasses switches = new SwitchPasses(shrinker);
-      switches.drop();
+      if (first.scenario().steps().isEmpty()
+          || first.scenario().plan().target() instanceof SelfDriven) {
+        switches.drop();
+      } else {
+        switches.dropMost();
+      }
       switches.widen();
       if (first.outcome().run().isEmpty()) {
         shrinker.simplifySettings(candidate -> shrinker.keepIfFailing(1, any -> candidate));

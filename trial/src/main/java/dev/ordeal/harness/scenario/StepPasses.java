@@ -56,6 +56,7 @@ final class StepPasses {
   }
 
   void run() {
+    SwitchPasses switches = new SwitchPasses(shrinker);
     dropAfterFailure();
     while (!runner.isExhausted()) {
       Scenario before = best();
@@ -78,8 +79,11 @@ final class StepPasses {
       dropNodes();
       skipRanges();
       dropNodes();
+      switches.dropMost();
       dropSingles();
       dropPairs();
+      switches.drop();
+      switches.widen();
       shrinker.simplifySettings(this::fails);
       if (best().equals(before)) {
         if (length() <= GLANCE_LENGTH || variants == VARIANTS_MAX) {

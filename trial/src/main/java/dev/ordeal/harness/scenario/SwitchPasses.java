@@ -8,6 +8,26 @@ import java.util.function.UnaryOperator;
 
 /** Proposes fewer and simpler switches to the {@link Shrinker}. */
 record SwitchPasses(Shrinker shrinker) {
+  private static final int VARIANTS = 4;
+
+  /** All stops of a widened switch take no longer, or they would cause a stall themselves. */
+  private static final long WIDEST_NANOS = 5_000_000_000L;
+
+  /**
+   * Drops all switches of a walk, or halves of them. Any missing switch shifts the rest of a long
+   * walk, so single ones wait until that is short.
+   */
+  void dropMost() {
+    if (best().isEmpty()) {
+      return;
+    }
+    Scenario without = shrinker.best().scenario().withSwitches(List.of());
+    shrinker.keepIfFailing(VARIANTS, i -> ScenarioVariants.withSameTiming(without, i, 1));
+    while (best().size() > 1
+        && (fails(best().subList(0, best().size() / 2))
+            || fails(best().subList(best().size() / 2, best().size())))) {}
+  }
+
   /** Drops the switches that the failure does not need. */
   void drop() {
     DeltaDebugging.fewest(best(), this::fails);
@@ -15,7 +35,16 @@ record SwitchPasses(Shrinker shrinker) {
 
   /** Lets switches begin at the first pass, so that they still land when earlier lines are gone. */
   void widen() {
-    change(line -> line.first() == line.last() ? line : line.atPasses(1, line.last()));
+    List<Switch> wide = best().stream().map(SwitchPasses::widened).toList();
+    if (!wide.equals(best())) {
+      fails(wide);
+    }
+  }
+
+  static Switch widened(Switch line) {
+    return line.first() == line.last() || line.nanos() > WIDEST_NANOS / line.last()
+        ? line
+        : line.atPasses(1, line.last());
   }
 
   /** Makes each long switch brief, and each as rare as the failure allows. */
@@ -28,11 +57,13 @@ record SwitchPasses(Shrinker shrinker) {
 
   /** Repeats a change of each line for as long as the failure stays. */
   private void change(UnaryOperator<Switch> change) {
-    for (int i = 0; i < best().size(); i++) {
+    // A candidate loses the lines that no longer land, so the list is read anew each time.
+    for (int i = 0; i < best().size(); ) {
       List<Switch> lines = new ArrayList<>(best());
-      do {
-        lines.set(i, change.apply(lines.get(i)));
-      } while (!lines.equals(best()) && fails(lines));
+      lines.set(i, change.apply(lines.get(i)));
+      if (lines.equals(best()) || !fails(lines)) {
+        i++;
+      }
     }
   }
 
