@@ -1,8 +1,12 @@
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.SearchListener;
+import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.search.LineCoverage;
 import dev.ordeal.harness.target.Target;
 import java.nio.file.Path;
@@ -34,6 +38,7 @@ public final class Reach {
       long trials =
           new Explorer(space, bounds, new Corpus(seed, 1, List.of()), coverage.simulator())
               .onlyFor((path, failure) -> false)
+              .telling(new Verdicts(space))
               .until(progress -> seconds() > Long.parseLong(args[2]))
               .run(progress -> {})
               .seeds();
@@ -41,6 +46,21 @@ public final class Reach {
       System.out.println("lines=" + coverage.write(Path.of(args[3])).linesRun());
     }
     System.exit(0);
+  }
+
+  /** Names the trials that were not valid, so that false alarms get noticed. */
+  private record Verdicts(ExplorationSpace space) implements SearchListener {
+    @Override
+    public void ended(SeedPath path, RunOutcome outcome) {
+      if (outcome.run().filter(run -> run.verdict().status() == Verdict.Status.VALID).isEmpty()) {
+        System.err.printf(
+            "seed %s, %s %s: %s%n",
+            path,
+            outcome.plan().nemesis().text(),
+            space.drawnSettings(outcome.plan()),
+            outcome.run().map(run -> run.verdict().reason()).orElse("it did not end"));
+      }
+    }
   }
 
   private static synchronized long seconds() {
