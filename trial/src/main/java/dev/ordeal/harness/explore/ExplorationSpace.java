@@ -8,6 +8,7 @@ import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.RoleTarget;
@@ -170,6 +171,13 @@ public record ExplorationSpace(
     return target instanceof SearchableTarget searchable ? searchable.variations() : List.of();
   }
 
+  private Stream<Setting<?>> variedSettings() {
+    return Stream.concat(
+            variations(target).stream(),
+            ActionVariation.offeredBy(target, ActionVariation.Use.values()).stream())
+        .map(Variation::setting);
+  }
+
   /**
    * Returns the target with drawn values for some settings that the user did not set. Half of the
    * trials keep all defaults. A quarter keep each with a chance of one half. The rest give nearly
@@ -268,8 +276,7 @@ public record ExplorationSpace(
     drawn.keySet().removeIf(name -> world.containsKey(name) || !WorldSettings.isDrawn(name));
     drawn.computeIfPresent(Races.SWITCHES, (name, lines) -> ((List<?>) lines).size());
     Map<String, Object> ofTarget = plan.target().settings().changes();
-    variations(target).stream()
-        .map(Variation::setting)
+    variedSettings()
         .filter(each -> !target.settings().isGiven(each) && ofTarget.containsKey(each.name()))
         .forEach(each -> drawn.put(each.name(), ofTarget.get(each.name())));
     if (!plan.workload().name().equals(workload.name()) && WorkloadDraw.isDrawn(plan.workload())) {
@@ -431,8 +438,7 @@ public record ExplorationSpace(
     }
     Map<String, Object> settings = new LinkedHashMap<>(target.settings().changes());
     // A default that the user has set is not drawn, so a seed means another trial without it.
-    variations(target).stream()
-        .map(Variation::setting)
+    variedSettings()
         .filter(target.settings()::isGiven)
         .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     if (target instanceof MembershipTarget own && own.allowingMemberChanges().isEmpty()) {

@@ -1,7 +1,10 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.target.ActionVariation;
+import dev.ordeal.harness.target.ActionVariation.Use;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.nemesis.ActionFault;
 import java.util.List;
@@ -31,7 +34,8 @@ record WalkActionDraw(Target target, List<String> faults) {
     boolean changesMembers = space.isGeneral() && random.nextInt(MEMBERS_ONE_IN) == 0;
     boolean maintains = space.isGeneral() && random.nextInt(MAINTENANCE_ONE_IN) == 0;
     boolean rollsBack = random.nextBoolean();
-    OfferedActions offered = offered(target, nodes);
+    Target maintained = maintains ? varied(target, Use.MAINTENANCE, seed) : target;
+    OfferedActions offered = offered(maintained, nodes);
     Stream<String> drawn =
         offered.all().stream()
             .filter(
@@ -45,8 +49,22 @@ record WalkActionDraw(Target target, List<String> faults) {
     List<String> kinds =
         Stream.concat(drawn, offered.named(space.namedActions()).stream()).distinct().toList();
     return new WalkActionDraw(
-        kinds.contains(ActionFault.MEMBERS) ? offered.target() : target,
+        kinds.contains(ActionFault.MEMBERS)
+            ? varied(offered.target(), Use.MEMBERS, seed)
+            : maintained,
         kinds.stream().map(ActionFault::word).toList());
+  }
+
+  /** Draws the settings for one use that the user has not set. */
+  static Target varied(Target target, Use use, long seed) {
+    SplittableRandom random = new SplittableRandom((seed ^ SALT) + use.name().hashCode());
+    Target varied = target;
+    for (Variation<?> each : ActionVariation.offeredBy(target, use)) {
+      if (random.nextBoolean() && !target.settings().isGiven(each.setting())) {
+        varied = varied.with(each.drawn(varied.settings(), random));
+      }
+    }
+    return varied;
   }
 
   private static OfferedActions offered(Target target, int nodes) {

@@ -5,10 +5,12 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.workload.SetWorkload;
+import dev.ordeal.workload.WatchWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,9 +70,13 @@ record WalkParameters(
         Stream.concat(Stream.of(WalkText.WALK + ":" + ROUNDS), actions.faults().stream())
             .collect(Collectors.joining(","));
     TrialPlan usual = plan(space, walk).with(actions.target());
-    return WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
-        .map(other -> usual.change().workload(other).plan())
-        .orElse(usual);
+    TrialPlan plan =
+        WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
+            .map(other -> usual.change().workload(other).plan())
+            .orElse(usual);
+    return space.hasActions() && plan.workload() instanceof WatchWorkload
+        ? plan.with(WalkActionDraw.varied(plan.target(), ActionVariation.Use.WATCH, seed))
+        : plan;
   }
 
   TrialPlan plan(ExplorationSpace space, String walk) {

@@ -48,7 +48,7 @@ final class WorkloadDraw {
     if (!(usual instanceof RegisterWorkload)) {
       return Optional.empty();
     }
-    if (lot == LOTS - 1) {
+    if (lot >= LOTS - 2) {
       return offered(new WatchWorkload(), target);
     }
     // A single node has no replication to get wrong, only its storage.

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target;
 import dev.ordeal.nemesis.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A target that tells a search what to vary, and which faults would only show a known weakness.
@@ -17,6 +18,11 @@ public interface SearchableTarget extends Target {
    * same results with each of them as with the default.
    */
   List<Variation<?>> variations();
+
+  /** Returns further variations, such as another way to join, or a setting that a task needs. */
+  default List<ActionVariation> actionVariations() {
+    return List.of();
+  }
 
   /**
    * Returns why the system, with its present settings, does not promise to survive a fault, in one
@@ -51,7 +57,8 @@ public interface SearchableTarget extends Target {
   /** Returns this target with one drawn setting back at its default, for each of them. */
   @Override
   default List<Target> simpler() {
-    return variations().stream()
+    return Stream.concat(
+            variations().stream(), actionVariations().stream().map(ActionVariation::variation))
         .filter(each -> each.isIn(settings()))
         .map(each -> with(each.undone(settings())))
         .toList();

@@ -1,9 +1,11 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import java.util.List;
@@ -84,11 +86,23 @@ public record OfferedActions(Target target, List<String> nodes) {
       case ActionFault.MEMBERS -> whyMembersStay().flatMap(why -> unless(false, lacks + why));
       default ->
           tasks().isEmpty()
-              ? unless(false, lacks + "it names no maintenance for this cluster")
+              ? unless(false, lacks + whyNoTasks())
               : unless(
                   kind.equals(ActionFault.MAINTENANCE) || tasks().contains(kind),
                   lacks + "it has " + String.join(", ", all()));
     };
+  }
+
+  private String whyNoTasks() {
+    for (Variation<?> each : ActionVariation.offeredBy(target, ActionVariation.Use.MAINTENANCE)) {
+      List<String> tasks =
+          new OfferedActions(target.with(each.extreme(target.settings())), nodes).tasks();
+      if (!tasks.isEmpty()) {
+        return "set %s=%s for %s"
+            .formatted(each.setting().name(), each.values().get(0), String.join(", ", tasks));
+      }
+    }
+    return "it names no maintenance for this cluster";
   }
 
   private Optional<String> whyMembersStay() {
