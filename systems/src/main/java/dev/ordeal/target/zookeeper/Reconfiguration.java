@@ -12,12 +12,14 @@ import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Changes the members of an ensemble by an incremental {@code reconfig}. */
 final class Reconfiguration {
+
+  private static final String OBSERVER = ":observer";
   private static final int TIMEOUT_MILLIS = 4_000;
 
   private Reconfiguration() {}
 
-  /** Returns whether the ensemble has committed these members. */
-  static boolean to(List<String> members, ClientView view)
+  /** Returns whether the ensemble has committed these members, all with a vote. */
+  static boolean to(List<String> members, ClientView view, boolean observesFirst)
       throws IOException, KeeperException, InterruptedException {
     ZKClientConfig options = new ZKClientConfig();
     options.setProperty(ZKClientConfig.ENABLE_CLIENT_SASL_KEY, "false");
@@ -35,14 +37,20 @@ final class Reconfiguration {
       for (String node : view.nodes()) {
         int id = view.nodes().indexOf(node) + 1;
         boolean stays = members.contains(node);
-        if (stays != present.containsKey("server." + id)) {
+        boolean promotes = stays && present.getProperty("server." + id, "").contains(OBSERVER);
+        if (promotes) {
+          new ServerStatus(view.address(node, ZooKeeperTarget.CLIENT)).requireObserver(node);
+        }
+        if (promotes || stays != present.containsKey("server." + id)) {
+          boolean observes = stays && observesFirst && !promotes;
           String server =
-              "server.%s=%s:%s:%s;%2$s:%5$s"
+              "server.%s=%s:%s:%s%s;%2$s:%6$s"
                   .formatted(
                       id,
                       node,
                       ZooKeeperTarget.QUORUM_PORT,
                       ZooKeeperTarget.ELECTION_PORT,
+                      observes ? OBSERVER : "",
                       ZooKeeperTarget.CLIENT_PORT);
           // With the version, a request that comes late is refused.
           admin.reconfigure(
@@ -51,6 +59,9 @@ final class Reconfiguration {
               null,
               Long.parseLong(present.getProperty("version"), 16),
               null);
+          if (observes) {
+            return false;
+          }
         }
       }
       return true;

@@ -36,8 +36,10 @@ final class ServerConfig {
     line(config, "forceSync", settings.get(ZooKeeperTarget.FORCE_SYNC));
     line(config, "preAllocSize", LOG_ALLOCATION_KILOBYTES);
     line(config, "standaloneEnabled", false);
-    line(config, "admin.enableServer", false);
-    line(config, "4lw.commands.whitelist", "srvr,conf");
+    if (!settings.get(Maintenance.ADMIN)) {
+      line(config, "admin.enableServer", false);
+    }
+    line(config, "4lw.commands.whitelist", settings.get(Maintenance.ADMIN) ? "*" : "srvr,conf");
     ifChanged(config, "snapCount", settings, ZooKeeperTarget.SNAPSHOT_AFTER);
     ifChanged(config, "snapshotSizeFactor", settings, ZooKeeperTarget.LOG_SYNC);
     ifChanged(config, "learner.asyncSending", settings, ZooKeeperTarget.ASYNC_SENDING);
@@ -54,7 +56,14 @@ final class ServerConfig {
       HostPort quorum = view.address(member, ZooKeeperTarget.QUORUM);
       String host = byName ? member : quorum.host();
       int election = view.address(member, ZooKeeperTarget.ELECTION).port();
-      line(config, "server." + id(view, member), host + ":" + quorum.port() + ":" + election);
+      boolean observes =
+          member.equals(view.node())
+              && view.joinsAt().isPresent()
+              && settings.get(ZooKeeperTarget.OBSERVE_FIRST);
+      line(
+          config,
+          "server." + id(view, member),
+          host + ":" + quorum.port() + ":" + election + (observes ? ":observer" : ""));
     }
     return config.toString();
   }

@@ -44,6 +44,32 @@ final class ServerStatus {
                 : Map.of());
   }
 
+  /** Reads metrics, connections, watches and sessions, for which the server takes their locks. */
+  void monitor() throws IOException {
+    expect("mntr", "zk_znode_count");
+    expect("stat", "Node count:");
+    expect("cons", "queued=");
+    expect("wchs", "Total watches:");
+    expect("dump", "Sessions with Ephemerals");
+  }
+
+  private void expect(String command, String words) throws IOException {
+    String answer = ask(command);
+    if (!answer.contains(words)) {
+      throw new IOException(
+          "the answer to %s lacks '%s': %s"
+              .formatted(command, words, answer.lines().findFirst().orElse("it is empty")));
+    }
+  }
+
+  void requireObserver(String node) throws IOException {
+    try {
+      expect("srvr", "Mode: observer");
+    } catch (IOException e) {
+      throw new IOException("the observer " + node + " does not serve: " + e.getMessage(), e);
+    }
+  }
+
   boolean leads() throws IOException {
     return field(ask("srvr"), "Mode: ").filter("leader"::equals).isPresent();
   }

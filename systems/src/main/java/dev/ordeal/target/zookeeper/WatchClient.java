@@ -10,6 +10,7 @@ import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.Watched;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -44,8 +46,10 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
 
   private final HostPort server;
   private final boolean rewatches;
+  private final boolean isPersistent;
 
-  WatchClient(HostPort server, boolean rewatches) {
+  WatchClient(HostPort server, boolean rewatches, boolean isPersistent) {
+    this.isPersistent = isPersistent;
     this.rewatches = rewatches;
     this.server = server;
   }
@@ -58,6 +62,7 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
     private final AtomicInteger disconnects = new AtomicInteger();
     private final ZooKeeper library;
     private Optional<Armed> armed = Optional.empty();
+    private Optional<PersistentWatch> persistent = Optional.empty();
 
     Connection(HostPort server, boolean rewatches) throws IOException {
       ZKClientConfig config = new ZKClientConfig();
@@ -82,6 +87,18 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
       return now.revision() > after
           ? new Watched(now.revision() - 1, List.of(now))
           : new Watched(after, List.of());
+    }
+
+    private Watched watchPersistently(String path, long after)
+        throws KeeperException, InterruptedException, RefusedException {
+      if (persistent.isEmpty()) {
+        PersistentWatch watch = new PersistentWatch();
+        library.addWatch(path, watch, AddWatchMode.PERSISTENT_RECURSIVE);
+        persistent = Optional.of(watch);
+      }
+      int before = disconnects.get();
+      Watched.Change now = read(path);
+      return persistent.get().between(after, now, before, disconnects.get());
     }
 
     /** The documented exception: a znode that comes and goes while the client is disconnected. */
@@ -131,7 +148,7 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
       }
     }
 
-    private long write(String path, byte[] data)
+    private long write(String path, byte[] data, boolean namesValue)
         throws KeeperException, InterruptedException, RefusedException {
       Op note = Op.setData(path, data, ANY_VERSION);
       List<List<Op>> ways =
@@ -140,7 +157,11 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
               List.of(create(path + CHILD, data), note),
               List.of(create(path, data), create(path + CHILD, data), note));
       for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-        Optional<Long> revision = commit(ways.get(attempt % ways.size()));
+        List<Op> steps = new ArrayList<>(ways.get(attempt % ways.size()));
+        if (namesValue) {
+          steps.add(steps.size() - 1, create(path + "/" + new String(data, UTF_8), data));
+        }
+        Optional<Long> revision = commit(steps);
         if (revision.isPresent()) {
           return revision.get();
         }
@@ -184,14 +205,16 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
       throws KeeperException, InterruptedException, RefusedException {
     String path = "/" + URLEncoder.encode(operation.key(), UTF_8);
     // An operation that waits for the connection may time out, and the session would end with it.
-    if (session.armed.isPresent()
+    if ((session.armed.isPresent() || session.persistent.isPresent())
         && session.library.getState().isAlive()
         && !session.library.getState().isConnected()) {
       throw new RefusedException("not sent: not connected");
     }
     if (operation.f().equals(WatchWorkload.NAME)) {
       try {
-        return session.watch(path, (Long) operation.value()).toJson();
+        long after = (Long) operation.value();
+        return (isPersistent ? session.watchPersistently(path, after) : session.watch(path, after))
+            .toJson();
       } catch (KeeperException.ConnectionLossException e) {
         throw new RefusedException("connection lost"); // This keeps the session.
       }
@@ -203,6 +226,6 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
                   Op.delete(path + CHILD, ANY_VERSION), Op.setData(path, new byte[0], ANY_VERSION)))
           .orElse(null);
     }
-    return session.write(path, operation.value().toString().getBytes(UTF_8));
+    return session.write(path, operation.value().toString().getBytes(UTF_8), isPersistent);
   }
 }

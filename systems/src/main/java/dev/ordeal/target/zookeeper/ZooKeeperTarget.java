@@ -1,10 +1,11 @@
 package dev.ordeal.target.zookeeper;
 
+import dev.ordeal.harness.target.ActionVariation;
+import dev.ordeal.harness.target.ActionVariation.Use;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
-import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.JavaImage;
 import dev.ordeal.harness.target.JavaProgram;
@@ -12,6 +13,7 @@ import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
+import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.zookeeper.version.Info;
 
 /**
@@ -46,6 +49,7 @@ public record ZooKeeperTarget(Settings settings)
         LargeValueTarget,
         JoiningTarget,
         UpgradableTarget,
+        MaintainedTarget,
         MembershipTarget {
   static final String CLIENT = "client";
   static final String QUORUM = "quorum";
@@ -146,6 +150,20 @@ public record ZooKeeperTarget(Settings settings)
           false,
           "Whether a server accepts logs without a snapshot, as after an upgrade from 3.4 (snapshot.trust.empty)");
 
+  private static final Setting<Boolean> PERSISTENT =
+      new Setting<>(
+          "persistent-watches",
+          ValueType.flag(),
+          false,
+          "Whether watches are persistent and recursive (addWatch), and not set again after each event");
+
+  static final Setting<Boolean> OBSERVE_FIRST =
+      new Setting<>(
+          "observe-first",
+          ValueType.flag(),
+          false,
+          "Whether a new member joins as an observer, and is promoted once it serves");
+
   /** The newest version, with linearizable reads. */
   public ZooKeeperTarget() {
     this(
@@ -156,11 +174,14 @@ public record ZooKeeperTarget(Settings settings)
             FORCE_SYNC,
             WRITES,
             REWATCH,
+            PERSISTENT,
             SNAPSHOT_AFTER,
             LOG_SYNC,
             PURGE,
             ASYNC_SENDING,
             RECONFIG,
+            OBSERVE_FIRST,
+            Maintenance.ADMIN,
             TRUST_EMPTY,
             UPGRADE_TO,
             ChosenImage.SETTING));
@@ -175,6 +196,27 @@ public record ZooKeeperTarget(Settings settings)
         new Variation<>(ASYNC_SENDING, List.of(true)),
         new Variation<>(TICK, List.of(200, 2_000)),
         new Variation<>(WRITES, List.of(Writes.MULTI)));
+  }
+
+  @Override
+  public List<ActionVariation> actionVariations() {
+    return List.of(
+        ActionVariation.of(Use.MEMBERS, OBSERVE_FIRST, true),
+        ActionVariation.of(Use.MAINTENANCE, Maintenance.ADMIN, true),
+        ActionVariation.of(Use.WATCH, PERSISTENT, hasZxidInEvents()));
+  }
+
+  private boolean hasZxidInEvents() {
+    return !Version.isBefore(settings.get(VERSION), "3.9.0");
+  }
+
+  private Maintenance admin() {
+    return new Maintenance(settings, version());
+  }
+
+  @Override
+  public List<Task> maintenance() {
+    return admin().tasks();
   }
 
   @Override
@@ -230,24 +272,12 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public CompletionStage<Boolean> changeMembers(
       ClientView view, long number, List<String> members) {
-    return Probe.ask(() -> Reconfiguration.to(members, view));
+    return Probe.ask(() -> Reconfiguration.to(members, view, settings.get(OBSERVE_FIRST)));
   }
 
   @Override
   public List<FixedBug> fixedBugs() {
-    return List.of(
-        new FixedBug("ZOOKEEPER-1489", "3.4.3", "3.4.4", Symptom.WRONG_ANSWER),
-        new FixedBug("ZOOKEEPER-1653", "3.4.5", "3.4.6", Symptom.CANNOT_START),
-        new FixedBug("ZOOKEEPER-1622", "3.4.5", "3.4.6", Symptom.STANDSTILL),
-        new FixedBug("ZOOKEEPER-2201", "3.4.6", "3.4.7", Symptom.STANDSTILL),
-        new FixedBug("ZOOKEEPER-2247", "3.4.8", "3.4.9", Symptom.STANDSTILL),
-        new FixedBug("ZOOKEEPER-2355", "3.4.10", "3.4.11", Symptom.WRONG_ANSWER),
-        new FixedBug("ZOOKEEPER-3701", "3.5.6", "3.5.7", Symptom.WRONG_ANSWER),
-        new FixedBug("ZOOKEEPER-2307", "3.5.7", "3.5.8", Symptom.CANNOT_START),
-        new FixedBug("ZOOKEEPER-2418", "3.5.10", "3.6.0", Symptom.WRONG_ANSWER),
-        new FixedBug("ZOOKEEPER-3642", "3.6.2", "3.6.3", Symptom.WRONG_ANSWER),
-        new FixedBug("ZOOKEEPER-4269", "3.6.2", "3.6.3", Symptom.CANNOT_START),
-        new FixedBug("ZOOKEEPER-2332", "3.9.2", "3.9.3", Symptom.CANNOT_START));
+    return PublishedDefects.WITHOUT_SCENARIO;
   }
 
   @Override
@@ -272,6 +302,10 @@ public record ZooKeeperTarget(Settings settings)
 
   @Override
   public Optional<String> refusal(String workload) {
+    if (settings.get(PERSISTENT) && !hasZxidInEvents()) {
+      return Optional.of(
+          "persistent-watches=true needs ZooKeeper 3.9 or newer, whose events have a zxid");
+    }
     return new Library("org.apache.zookeeper:zookeeper:3.9.7", "org.apache.zookeeper.ZooKeeper")
         .missing("target " + name());
   }
@@ -283,22 +317,29 @@ public record ZooKeeperTarget(Settings settings)
 
   @Override
   public List<Port> ports() {
-    return List.of(
-        new Port(CLIENT, CLIENT_PORT, Port.Role.CLIENT),
-        new Port(ELECTION, ELECTION_PORT, Port.Role.PEER),
-        new Port(QUORUM, QUORUM_PORT, Port.Role.PEER));
+    List<Port> ports = new ArrayList<>();
+    ports.add(new Port(CLIENT, CLIENT_PORT, Port.Role.CLIENT));
+    ports.add(new Port(ELECTION, ELECTION_PORT, Port.Role.PEER));
+    ports.add(new Port(QUORUM, QUORUM_PORT, Port.Role.PEER));
+    if (settings.get(Maintenance.ADMIN)) {
+      ports.add(Maintenance.PORT);
+    }
+    return List.copyOf(ports);
   }
 
   private ClassPath classPath() {
     if (ChosenImage.name(settings).isPresent()) {
       return ChosenImage.JARS;
     }
-    // Older versions bring Logback or Log4j, each with a configuration of its own.
-    return ClassPath.maven(
+    Stream<String> usual =
+        Stream.of(
             "org.slf4j:slf4j-simple:2.0.17",
             "org.apache.zookeeper:zookeeper:" + version(),
             "io.dropwizard.metrics:metrics-core:4.1.12.1",
-            "org.xerial.snappy:snappy-java:1.1.10.5")
+            "org.xerial.snappy:snappy-java:1.1.10.5");
+    // Older versions bring Logback or Log4j, each with a configuration of its own.
+    return ClassPath.maven(
+            Stream.concat(usual, admin().libraries().stream()).toArray(String[]::new))
         .excluding("ch.qos.logback:*", "log4j:*", "org.slf4j:slf4j-log4j12");
   }
 
@@ -326,7 +367,7 @@ public record ZooKeeperTarget(Settings settings)
       server = server.property("jdk.net.hosts.file", view.configDirectory() + "/" + HOSTS);
     }
     Launch launch =
-        Launch.of(server.command(view))
+        Launch.of(admin().configured(server, view).command(view))
             .file(CONFIG, ServerConfig.of(view, settings, byName || settings.get(RECONFIG)))
             .dataFile("myid", ServerConfig.id(view, view.node()) + "\n");
     return byName ? launch.file(HOSTS, view.hosts(ELECTION)) : launch;
@@ -350,7 +391,7 @@ public record ZooKeeperTarget(Settings settings)
   @Override
   public Client client(int process, ClientView view) {
     if (view.workload().equals(WatchWorkload.NAME)) {
-      return new WatchClient(view.address(CLIENT), settings.get(REWATCH));
+      return new WatchClient(view.address(CLIENT), settings.get(REWATCH), settings.get(PERSISTENT));
     }
     return new ZooKeeperClient(view.address(CLIENT), settings.get(READS), settings.get(WRITES));
   }
