@@ -16,6 +16,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.testing.Needs;
 import java.nio.file.Files;
@@ -83,6 +84,7 @@ class ActionsTests {
     3.9.7  | none   | members  | set reconfig=true
     3.4.12 | none   | members  | no way to change them
     3.9.7  | none   | compact  | lacks the action 'compact'
+    3.9.7  | none   | snapshot | set admin=true for monitor, snapshot
     """)
   void zookeeper_refuses_what_it_does_not_support(
       String from, String to, String action, String why) {
@@ -116,6 +118,33 @@ class ActionsTests {
 
     assertValid(run);
     assertThat(actions(run)).containsSubsequence("upgrade: n1 installed", "add: n1 installed");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void jgroups_raft_refuses_an_upgrade_to_another_minor_version_of_jgroups() {
+    Target target =
+        Registry.load()
+            .target("jgroups-raft")
+            .with(Map.of("version", "1.0.13.Final", "upgrade-to", "1.1.4.Final"));
+
+    assertThat(((UpgradableTarget) target).upgradeRefusal().orElseThrow())
+        .contains("JGroups 5.3.4.Final and 5.4.11.Final");
+  }
+
+  /** The new node is cut off while it starts, and until the last step is over. */
+  @ParameterizedTest
+  @Tag("slow")
+  @Tag("nightly")
+  @CsvSource({"zookeeper reconfig=true observe-first", "microraft timeout=2 catch-up"})
+  void a_new_member_can_be_made_to_catch_up_before_it_votes(String setting) throws Exception {
+    String steps = "remove n1, write n2, after n1 log \"*\" #1: cut n1, add n1, add n1";
+    SimulatedTrial run = run(setting + "=true", steps);
+
+    assertValid(run);
+    assertThat(actions(run)).containsSubsequence("add: n1 unobserved", "add: n1 installed");
+    assertThat(actions(run(setting + "=false", steps))).doesNotContain("add: n1 unobserved");
   }
 
   /** Without n2, the first members have a majority and the next ones have none. */
@@ -154,9 +183,11 @@ class ActionsTests {
     zookeeper version="3.9.4" upgrade-to="3.9.7" reconfig=true | upgrade n1, write n1, upgrade n2, write n2, rollback n2
     etcd         | maintain compact n1, maintain defragment n2, maintain transfer-leadership n1
     microraft    | maintain snapshot n1, maintain transfer-leadership n2
-    ratis        | maintain snapshot n1, maintain transfer-leadership n2
+    ratis version="3.2.1" upgrade-to="3.3.0" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
+    microraft version="0.7" upgrade-to="0.9" catch-up=true | upgrade n1, write n1, upgrade n2
+    zookeeper version="3.8.4" upgrade-to="3.9.7" reconfig=true observe-first=true admin=true | replace n1, upgrade n1, write n1, maintain monitor n1
     sofa-jraft version="1.4.0" upgrade-to="1.4.1" | maintain snapshot n1, maintain transfer-leadership n2, upgrade n3
-    jgroups-raft | maintain snapshot n1
+    jgroups-raft version="1.1.3.Final" upgrade-to="1.1.4.Final" | maintain snapshot n1, upgrade n1, write n1, upgrade n2, write n2, rollback n2
     """)
   void the_data_outlives_all_first_members(String target, String steps) throws Exception {
     SimulatedTrial run = run(target, steps + ", write n2, replace n1 n2 n3, kill n1, write n2 n3");
@@ -187,6 +218,8 @@ class ActionsTests {
     redis    | workload set, maintain snapshot n1, maintain rewrite-log n1
     postgres | maintain checkpoint n2, maintain vacuum n1
     nats     | maintain step-down n1
+    zookeeper admin=true | maintain monitor n1, maintain snapshot n2, maintain snapshot n2, kill n2
+    zookeeper admin=true version="3.4.11" | maintain monitor n1
     kafka    | workload set, maintain elect-preferred n1
     """)
   void the_tasks_of_other_systems_succeed(String target, String steps) throws Exception {

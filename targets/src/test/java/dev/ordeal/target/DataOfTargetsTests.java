@@ -87,7 +87,12 @@ class DataOfTargetsTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"zookeeper", "etcd"})
+  @CsvSource({
+    "zookeeper",
+    "zookeeper persistent-watches=true",
+    "etcd",
+    "microraft snapshot-after=3"
+  })
   void watches_go_on_after_their_node_was_away(String target) throws Exception {
     String away = "read n1\n%s n1\nwrite n2\nwrite n2\nwrite n2\nback n1\nwrite n1\n";
     List<Call> calls =
@@ -111,11 +116,15 @@ class DataOfTargetsTests {
                     && watched.get("up-to").equals(last));
   }
 
-  @Test
-  void zookeeper_misses_a_change_only_if_its_clients_do_not_restore_their_watches()
-      throws Exception {
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void zookeeper_misses_a_change_only_if_its_clients_do_not_restore_their_watches(
+      boolean isPersistent) throws Exception {
     String scenario =
-        "target zookeeper rewatch=%s\nworkload watch\nnodes 3\nwrite n1\nread n1\nkill n1\nwrite n2\nwrite n2\nback n1\nread n1";
+        "target zookeeper rewatch=%s persistent-watches="
+            + isPersistent
+            + "\nworkload watch\nnodes 3\nwrite n1\nread n1\nkill n1\nwrite n2\nwrite n2\nback n1\nread n1"
+            + (isPersistent ? "\nwrite n2\nwrite n2\nread n1" : "");
 
     valid(scenario.formatted(true));
     assertThat(Failure.of(run(scenario.formatted(false))).map(Failure::name))

@@ -15,6 +15,7 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Faults;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -30,11 +31,16 @@ class DrawnWorkloadsTests {
 
   private static List<TrialPlan> walks(ExplorationSpace space) {
     FailureStore plans = new FailureStore(space, Path.of("target"), 1);
-    return LongStream.range(0, 40).mapToObj(SeedPath::ofWalk).map(plans::plan).toList();
+    return LongStream.range(0, 60).mapToObj(SeedPath::ofWalk).map(plans::plan).toList();
   }
 
   @ParameterizedTest
-  @CsvSource({"zookeeper, register, watch", "etcd, register, watch", "kafka, set, kafka"})
+  @CsvSource({
+    "zookeeper, register, watch",
+    "etcd, register, watch",
+    "microraft, register, watch",
+    "kafka, set, kafka"
+  })
   void some_walks_have_another_workload_which_their_failures_may_need(
       String target, String usual, String other) {
     ExplorationSpace space = space(target);
@@ -64,5 +70,42 @@ class DrawnWorkloadsTests {
 
     assertThat(walks(space("nats"))).anyMatch(isLimited);
     assertThat(walks(space("nats").set("value-bytes", "500000"))).noneMatch(isLimited);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "zookeeper, admin, action:snapshot",
+    "zookeeper, observe-first, action:members",
+    "zookeeper, persistent-watches, watch",
+    "microraft, catch-up, action:members"
+  })
+  void a_setting_of_an_action_is_drawn_only_with_it_and_only_if_it_is_not_given(
+      String target, String setting, String use) {
+    ExplorationSpace space = space(target);
+    ExplorationSpace fixed = space.set(setting, "false");
+    Predicate<TrialPlan> hasIt = plan -> plan.target().settings().changes().containsKey(setting);
+
+    assertThat(walks(space))
+        .filteredOn(hasIt)
+        .isNotEmpty()
+        .allSatisfy(
+            plan -> {
+              assertThat(plan.nemesis().text() + " " + plan.workload().name()).contains(use);
+              assertThat(space.drawnSettings(plan)).contains(setting + "=true");
+              assertThat(plan.target().simpler()).anyMatch(each -> !hasIt.test(plan.with(each)));
+            });
+    assertThat(walks(space.set("actions", "false"))).noneMatch(hasIt);
+    assertThat(walks(fixed)).noneMatch(hasIt);
+    assertThat(fixed.replayCommand()).contains(setting + "=false");
+  }
+
+  @Test
+  void an_old_zookeeper_gets_no_persistent_watches() {
+    ExplorationSpace old = space("zookeeper").set("version", "3.8.4");
+
+    assertThat(walks(old))
+        .noneMatch(plan -> plan.target().settings().changes().containsKey("persistent-watches"));
+    assertThat(old.target().with(Map.of("persistent-watches", true)).refusal("watch").orElseThrow())
+        .contains("needs ZooKeeper 3.9");
   }
 }

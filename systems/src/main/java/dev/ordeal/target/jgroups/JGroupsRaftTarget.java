@@ -12,7 +12,9 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.target.VersionStep;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.AdminClient;
@@ -33,7 +35,12 @@ import java.util.concurrent.CompletionStage;
  * @param settings the version on trial, how clients read, and how its protocols are configured
  */
 public record JGroupsRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget, MaintainedTarget, MembershipTarget {
+    implements RaftTarget,
+        TextMapTarget,
+        SearchableTarget,
+        MaintainedTarget,
+        MembershipTarget,
+        UpgradableTarget {
   static final String CLIENT = "client";
   static final String PEER = "peer";
 
@@ -108,7 +115,9 @@ public record JGroupsRaftTarget(Settings settings)
 
   /** The newest version, with linearizable reads. */
   public JGroupsRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT, MACHINE, LOG_SIZE, FSYNC, RESEND, PRE_VOTE));
+    this(
+        Settings.of(
+            VERSION, READS, TIMEOUT, MACHINE, LOG_SIZE, FSYNC, RESEND, PRE_VOTE, UPGRADE_TO));
   }
 
   @Override
@@ -132,6 +141,35 @@ public record JGroupsRaftTarget(Settings settings)
     return fault.family().equals("power") && !settings.get(FSYNC)
         ? Optional.of("without fsync=true, the library does not force its log to disk")
         : Optional.empty();
+  }
+
+  /** JGroups discards the messages of another minor version. */
+  @Override
+  public Optional<String> upgradeRefusal() {
+    return UpgradableTarget.super
+        .upgradeRefusal()
+        .or(
+            () ->
+                upgraded()
+                    .map(
+                        next ->
+                            new VersionStep(
+                                jgroupsVersion(), ((JGroupsRaftTarget) next).jgroupsVersion()))
+                    .filter(step -> !step.isPatch())
+                    .map(
+                        step ->
+                            "jgroups-raft has no rolling upgrade from %s to %s: they bring JGroups %s and %s, whose minor versions must be the same"
+                                .formatted(
+                                    version(), upgradeTo().orElseThrow(), step.from(), step.to())));
+  }
+
+  private String jgroupsVersion() {
+    return library().entries().stream()
+        .map(jar -> jar.getFileName().toString())
+        .filter(name -> name.matches("jgroups-\\d.*"))
+        .map(name -> name.replaceAll("^jgroups-|\\.jar$", ""))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Override

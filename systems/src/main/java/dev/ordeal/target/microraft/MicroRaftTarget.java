@@ -1,5 +1,6 @@
 package dev.ordeal.target.microraft;
 
+import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.FixedBug;
@@ -10,17 +11,22 @@ import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
+import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.AdminClient;
 import dev.ordeal.target.raft.RaftTarget;
+import dev.ordeal.target.raft.RaftWatchClient;
 import dev.ordeal.target.raft.TextMapTarget;
+import dev.ordeal.workload.Client;
+import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
@@ -30,7 +36,12 @@ import java.util.stream.Collectors;
  * @param settings the version on trial, how clients read, time-outs and snapshots
  */
 public record MicroRaftTarget(Settings settings)
-    implements RaftTarget, TextMapTarget, SearchableTarget, MaintainedTarget, MembershipTarget {
+    implements RaftTarget,
+        TextMapTarget,
+        SearchableTarget,
+        MaintainedTarget,
+        MembershipTarget,
+        UpgradableTarget {
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
 
@@ -77,9 +88,16 @@ public record MicroRaftTarget(Settings settings)
           1_000,
           "How many entries a leader sends in one request at most");
 
+  private static final Setting<Boolean> CATCH_UP =
+      new Setting<>(
+          "catch-up",
+          ValueType.flag(),
+          false,
+          "Whether a new member stays a learner until it has caught up");
+
   /** The newest version, with linearizable reads and the library's default time-outs. */
   public MicroRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOT_AFTER, CHUNKS, BATCH));
+    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOT_AFTER, CHUNKS, BATCH, CATCH_UP, UPGRADE_TO));
   }
 
   @Override
@@ -95,6 +113,23 @@ public record MicroRaftTarget(Settings settings)
         new Variation<>(BATCH, List.of(1, 3)),
         new Variation<>(READS, List.of("log")),
         new Variation<>(TIMEOUT, List.of(2, 5)));
+  }
+
+  @Override
+  public List<ActionVariation> actionVariations() {
+    return List.of(ActionVariation.of(ActionVariation.Use.MEMBERS, CATCH_UP, true));
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of("read", "write", "cas", "delete", "change", "watch");
+  }
+
+  @Override
+  public Client client(int process, ClientView view) {
+    return view.workload().equals(WatchWorkload.NAME)
+        ? new RaftWatchClient(view, CLIENT)
+        : TextMapTarget.super.client(process, view);
   }
 
   @Override
@@ -153,6 +188,7 @@ public record MicroRaftTarget(Settings settings)
             .collect(Collectors.joining(","));
     return Launch.of(
             server("dev.ordeal.target.microraft.node.MicroRaftServer", HEAP_MEGABYTES)
+                .property("ordeal.catch-up", settings.get(CATCH_UP).toString())
                 .arguments(
                     view.node()
                         + (view.joinsAt().isPresent() ? "~" + view.joinsAt().getAsLong() : ""),

@@ -99,7 +99,9 @@ public final class RaftClient extends JsonRegisterClient<NodeConnection> {
         "ok");
   }
 
-  private NodeConnection leader(NodeConnection connection, String name) throws RefusedException {
+  private static NodeConnection leader(
+      Function<String, HostPort> addresses, NodeConnection connection, String name)
+      throws RefusedException {
     try {
       return connection.toLeader(addresses.apply(name));
     } catch (IOException e) {
@@ -107,8 +109,17 @@ public final class RaftClient extends JsonRegisterClient<NodeConnection> {
     }
   }
 
-  /** Returns the answer, which is {@code ok} or {@code no} and a value. */
   private String[] ask(NodeConnection connection, String request, String... words)
+      throws IOException, RefusedException {
+    return ask(addresses, connection, request, words);
+  }
+
+  /** Returns the answer, which is {@code ok} or {@code no} and a value. */
+  static String[] ask(
+      Function<String, HostPort> addresses,
+      NodeConnection connection,
+      String request,
+      String... words)
       throws IOException, RefusedException {
     StringBuilder line = new StringBuilder(request);
     for (String word : words) {
@@ -116,7 +127,7 @@ public final class RaftClient extends JsonRegisterClient<NodeConnection> {
     }
     String answer = connection.ask(line.toString());
     if (answer.startsWith(MOVED)) {
-      answer = leader(connection, answer.substring(MOVED.length())).ask(line.toString());
+      answer = leader(addresses, connection, answer.substring(MOVED.length())).ask(line.toString());
     }
     String[] parts = answer.split(" ", 2);
     return switch (parts[0]) {

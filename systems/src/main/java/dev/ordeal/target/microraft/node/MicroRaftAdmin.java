@@ -4,11 +4,12 @@ import dev.ordeal.target.raft.Admin;
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
+import io.microraft.report.RaftNodeReport;
 import java.util.List;
 import java.util.Optional;
 
 /** Executes the requests of an operator on the library's node. */
-record MicroRaftAdmin(RaftNode raft) implements Admin {
+record MicroRaftAdmin(RaftNode raft, boolean awaitsLearner) implements Admin {
   @Override
   public void snapshot() throws Exception {
     Admin.await(raft.takeSnapshot());
@@ -39,8 +40,21 @@ record MicroRaftAdmin(RaftNode raft) implements Admin {
         change(member, MembershipChangeMode.ADD_LEARNER);
       }
       if (!raft.getCommittedMembers().getVotingMembers().contains(member)) {
+        if (awaitsLearner) {
+          requireCaughtUp(member);
+        }
         change(member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
       }
+    }
+  }
+
+  /** The learner must have the entry that added it. If not, the request comes again. */
+  private void requireCaughtUp(RaftEndpoint learner) throws Exception {
+    RaftNodeReport report = Admin.await(raft.getReport()).getResult();
+    if (report.getLog().getFollowerMatchIndices().getOrDefault(learner, 0L)
+        < report.getCommittedMembers().getLogIndex()) {
+      throw new IllegalStateException(
+          "the learner " + Endpoint.nodeOf(learner) + " has not caught up");
     }
   }
 

@@ -73,7 +73,7 @@ public final class MicroRaftServer {
             Admin.before(
                 new Requests(node, args[4])::answer,
                 Endpoint.nodeOf(self),
-                () -> new MicroRaftAdmin(node)))
+                () -> new MicroRaftAdmin(node, Boolean.getBoolean("ordeal.catch-up"))))
         .serve(NodeConfig.address(args[2]));
   }
 }

@@ -24,7 +24,13 @@ final class ReplicatedMap implements StateMachine {
 
   @Override
   public Object runOperation(long commitIndex, Object operation) {
-    return operation.equals(NEW_TERM) ? null : map.apply((String) operation);
+    String command = (String) operation;
+    return switch (command.split(" ", 2)[0]) {
+      case NEW_TERM -> null;
+      case "change" -> ChangeLog.change(map, commitIndex, command);
+      case "watch" -> ChangeLog.watch(map, commitIndex, command);
+      default -> map.apply(command);
+    };
   }
 
   @Override

@@ -5,7 +5,9 @@ import io.microraft.QueryPolicy;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.exception.CannotReplicateException;
+import io.microraft.exception.LaggingCommitIndexException;
 import io.microraft.exception.NotLeaderException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,6 +15,8 @@ import java.util.concurrent.CompletionStage;
 
 /** Executes the requests of clients on the library's node. */
 final class Requests {
+  private static final long WATCH_MILLIS = 250;
+
   private final RaftNode node;
   private final String reads;
 
@@ -37,7 +41,22 @@ final class Requests {
       return CompletableFuture.completedFuture(
           leader == null ? "fail no leader" : "ok " + Endpoint.nodeOf(leader));
     }
-    return execute(request).handle(this::result);
+    return request.startsWith("watch ") ? watch(request) : execute(request).handle(this::result);
+  }
+
+  /** Any node answers, once it has applied more than the client knows or the time is up. */
+  private CompletionStage<String> watch(String request) {
+    long after = Long.parseLong(request.split(" ", -1)[2]);
+    return node.query(
+            request,
+            QueryPolicy.EVENTUAL_CONSISTENCY,
+            Optional.of(after + 1),
+            Optional.of(Duration.ofMillis(WATCH_MILLIS)))
+        .handle(
+            (answer, problem) ->
+                problem instanceof LaggingCommitIndexException
+                    ? "ok " + after
+                    : result(answer, problem));
   }
 
   private CompletableFuture<Ordered<Object>> execute(String request) {
