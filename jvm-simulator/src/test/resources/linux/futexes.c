@@ -52,6 +52,13 @@ int main(void) {
   pthread_t one = start(add), other = start(add);
   SHOW(pthread_join(one, NULL), pthread_join(other, NULL), total);
 
+  pthread_mutexattr_t kind;
+  pthread_mutexattr_init(&kind);
+  pthread_mutexattr_setprotocol(&kind, PTHREAD_PRIO_INHERIT);
+  SHOW(pthread_mutex_init(&lock, &kind));
+  one = start(add), other = start(add);
+  SHOW(add(NULL), pthread_join(one, NULL), pthread_join(other, NULL), total);
+
   sem_t *shared = mmap(NULL, 64, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   sem_init(shared, 1, 0);
   pid_t child = CHILD(sem_wait(shared));

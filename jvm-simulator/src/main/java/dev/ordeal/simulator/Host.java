@@ -4,7 +4,7 @@ import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.linux.ChildProgram;
 import dev.ordeal.simulator.linux.Command;
 import dev.ordeal.simulator.linux.HostFiles;
-import dev.ordeal.simulator.linux.Kernel;
+import dev.ordeal.simulator.linux.HostKernel;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.Assertions;
 import dev.ordeal.simulator.process.HostClock;
@@ -54,7 +54,7 @@ public final class Host {
   private SimulatedProcess process;
 
   /** Runs the present or last program; null unless that is a Linux program. */
-  private Kernel kernel;
+  private HostKernel kernel;
 
   private boolean poweredOff;
   private int starts;
@@ -183,7 +183,7 @@ public final class Host {
           kernel.close();
           whenEnded.accept(code);
         });
-    kernel = new Kernel(loop, process, files, command, kernelSeeds.nextLong(), process::end);
+    kernel = new HostKernel(loop, process, files, command, kernelSeeds.nextLong(), process::end);
     kernel.start();
   }
 

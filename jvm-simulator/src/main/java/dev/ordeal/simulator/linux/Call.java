@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.util.Arrays;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A system call at which a task has stopped. */
 final class Call {
@@ -93,12 +94,18 @@ final class Call {
     int offset = (scratch.length + Long.BYTES - 1) & -Long.BYTES;
     scratch = Arrays.copyOf(scratch, offset + data.length);
     System.arraycopy(data, 0, scratch, offset, data.length);
-    return Tracing.spawner().pages().put(offset, data);
+    return kernel().spawner().pages().put(offset, data);
   }
 
   /** The same for a text. */
   long scratch(String text) {
     return scratch(Struct.text(text));
+  }
+
+  /** The same for a list of texts such as {@code argv}, each with its final zero. */
+  long scratch(Stream<byte[]> texts) {
+    long[] addresses = texts.mapToLong(this::scratch).toArray();
+    return scratch(Struct.longs(Arrays.copyOf(addresses, addresses.length + 1)));
   }
 
   /** Lets the real kernel run this call now; returns its result or the negated error number. */
@@ -108,8 +115,8 @@ final class Call {
 
   /** The same for any call that does not wait. Each costs one more stop of the thread. */
   long run(Sys other, long... otherArguments) {
-    Tracing.spawner().pages().put(0, scratch);
-    return task.tracee().run(other, otherArguments);
+    kernel().spawner().pages().put(0, scratch);
+    return kernel().inTracer(() -> task.tracee().run(other, otherArguments));
   }
 
   /**

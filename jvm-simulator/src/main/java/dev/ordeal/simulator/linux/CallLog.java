@@ -31,9 +31,9 @@ final class CallLog {
     if (LOG.isPresent()) {
       Kernel kernel = call.kernel();
       String line =
-          kernel.loop().now()
+          kernel.now()
               + " "
-              + kernel.network()
+              + kernel.name()
               + " "
               + call.task()
               + " "

@@ -59,6 +59,11 @@ final class CallTable {
     }
   }
 
+  /** Leaves all calls that are not listed yet to the real kernel. */
+  void passOthers() {
+    filter.stopOnly(handlers.keySet());
+  }
+
   private Sys list(Sys call) {
     if (!listed.add(call)) {
       throw new IllegalStateException(call + " is listed twice");

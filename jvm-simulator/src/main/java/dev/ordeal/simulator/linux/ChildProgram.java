@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * A Linux program that a simulated Java program has started, with pipes as its standard streams.
  */
 public final class ChildProgram extends Process {
-  private final Kernel kernel;
+  private final HostKernel kernel;
   private final ChildStream input;
   private final ChildStream output;
   private final ChildStream errors;
@@ -33,7 +33,7 @@ public final class ChildProgram extends Process {
       throws IOException {
     String folder = builder.directory() == null ? Command.HOME : builder.directory().getPath();
     Command command = Unsimulated.get(() -> new Command(builder.command(), environment, folder));
-    kernel = new Kernel(loop, parent, files, command, loop.draw(Draw.SECURE), this::ended);
+    kernel = new HostKernel(loop, parent, files, command, loop.draw(Draw.SECURE), this::ended);
     input = new ChildStream(kernel);
     output = new ChildStream(kernel);
     errors = new ChildStream(kernel);

@@ -1,8 +1,6 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.process.HostClock;
-import dev.ordeal.simulator.thread.ThreadLoop;
-import java.util.concurrent.locks.LockSupport;
 
 /** The host's clock, as its Linux programs see it. */
 final class Clocks {
@@ -19,25 +17,25 @@ final class Clocks {
   private static final int CLOCK_REALTIME_COARSE = 5;
   private static final int CLOCK_TAI = 11;
 
-  private final ThreadLoop loop;
+  private final Kernel kernel;
   private final HostClock clock;
 
   /** The latest time that a program has seen, which is ahead of a slow clock. */
   private long seen;
 
-  Clocks(ThreadLoop loop, HostClock clock) {
-    this.loop = loop;
+  Clocks(Kernel kernel, HostClock clock) {
+    this.kernel = kernel;
     this.clock = clock;
   }
 
   long monotonic() {
-    return Math.max(seen, UPTIME_AT_BEGINNING + clock.nanoTime(loop.now()));
+    return Math.max(seen, UPTIME_AT_BEGINNING + clock.nanoTime(kernel.now()));
   }
 
   /** Returns the time of day, in nanoseconds since 1970. */
   long wall() {
-    return clock.nanosSince(0, loop.now())
-        - clock.nanoTime(loop.now())
+    return clock.nanosSince(0, kernel.now())
+        - clock.nanoTime(kernel.now())
         + monotonic()
         - UPTIME_AT_BEGINNING;
   }
@@ -55,7 +53,7 @@ final class Clocks {
 
   /** Returns the end of a time-out, which is a little late unless it is over already. */
   Deadline timeOut(long nanos) {
-    return after(nanos <= 0 ? 0 : nanos + TIME_OUT_SLACK_NANOS);
+    return after(nanos <= 0 ? 0 : nanos + kernel.slack(TIME_OUT_SLACK_NANOS));
   }
 
   long until(Deadline deadline) {
@@ -64,23 +62,19 @@ final class Clocks {
 
   /** Parks the calling thread, until the deadline at most. */
   void park(Deadline deadline) {
-    if (deadline.isNever()) {
-      LockSupport.park();
-    } else {
-      LockSupport.parkNanos(until(deadline));
-    }
+    kernel.park(deadline.isNever() ? Long.MAX_VALUE : until(deadline));
   }
 
   /** Shows the time to the thread that runs next. */
   void publish() {
     seen = monotonic();
-    Tracing.spawner().pages().setClocks(seen, wall(), MOST_LOOKS);
+    kernel.spawner().pages().setClocks(seen, wall(), MOST_LOOKS);
   }
 
   /** Lets the time pass that its looks at the clock have taken. */
   void collect() {
-    long shown = Tracing.spawner().pages().monotonicNanos();
-    loop.pass(shown - seen);
+    long shown = kernel.spawner().pages().monotonicNanos();
+    kernel.pass(shown - seen);
     seen = shown;
   }
 }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -96,12 +95,17 @@ public final class Command {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  void exec(Call call) {
+  void exec(FileSystem files, Call call) {
     Stream<String> variables =
         environment.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
     try {
-      call.process().files().setFolder(call.kernel().files().find(call, folder));
-      call.process().exec(call, file, array(call, words.stream()), array(call, variables));
+      call.process().files().setFolder(files.find(call, folder));
+      call.process()
+          .exec(
+              call,
+              file,
+              call.scratch(words.stream().map(Struct::text)),
+              call.scratch(variables.map(Struct::text)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (ErrnoException e) {
@@ -111,10 +115,5 @@ public final class Command {
                   ? " or its interpreter does not exist"
                   : " is not executable (error " + -e.result() + ")"));
     }
-  }
-
-  private static long array(Call call, Stream<String> texts) {
-    long[] addresses = texts.mapToLong(call::scratch).toArray();
-    return call.scratch(Struct.longs(Arrays.copyOf(addresses, addresses.length + 1)));
   }
 }

@@ -2,8 +2,11 @@ package dev.ordeal.simulator.linux;
 
 /** The standard streams of a program: input is empty, and output goes to the host's log. */
 final class Console extends Pollable {
-  Console(Kernel kernel) {
+  private final ProgramOutput output;
+
+  Console(Kernel kernel, ProgramOutput output) {
     super(kernel);
+    this.output = output;
   }
 
   @Override
@@ -18,7 +21,7 @@ final class Console extends Pollable {
 
   @Override
   long write(Call call, IoVector from) {
-    kernel.output().write(from.gather());
+    output.write(from.gather());
     return from.length();
   }
 }

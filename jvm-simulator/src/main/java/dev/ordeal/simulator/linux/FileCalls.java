@@ -63,8 +63,8 @@ final class FileCalls {
         call -> regular(call).allocate(call, call.intArg(1), call.arg(2), call.arg(3)));
     table.simulate(Sys.FSYNC, this::force);
     table.simulate(Sys.FDATASYNC, this::force);
-    table.simulate(Sys.SYNC, FileCalls::forceAll);
-    table.simulate(Sys.SYNCFS, FileCalls::forceAll);
+    table.simulate(Sys.SYNC, call -> changes.forceAll());
+    table.simulate(Sys.SYNCFS, call -> changes.forceAll());
     table.simulate(Sys.FLOCK, LockCalls::flock);
     table.ignore(Sys.FADVISE64, Sys.READAHEAD, Sys.SYNC_FILE_RANGE);
     table.fail(
@@ -204,11 +204,6 @@ final class FileCalls {
         0,
         Long.MAX_VALUE,
         call.sys() == Sys.FSYNC);
-    return 0;
-  }
-
-  private static long forceAll(Call call) throws IOException {
-    Unsimulated.run(call.kernel().disk()::sync);
     return 0;
   }
 }

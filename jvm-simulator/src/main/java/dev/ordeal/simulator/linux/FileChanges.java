@@ -17,13 +17,13 @@ final class FileChanges {
     DiskAction to(DiskChanges disk) throws IOException;
   }
 
-  private final Kernel kernel;
+  private final HostKernel kernel;
   private final HostFiles files;
   private final HostDisk disk;
   private boolean hasRefused;
   private boolean hasFailed;
 
-  FileChanges(Kernel kernel, HostFiles files) {
+  FileChanges(HostKernel kernel, HostFiles files) {
     this.kernel = kernel;
     this.files = files;
     this.disk = kernel.disk();
@@ -207,6 +207,11 @@ final class FileChanges {
       hasFailed = true;
       throw Errno.EIO.error();
     }
+  }
+
+  long forceAll() throws IOException {
+    Unsimulated.run(disk::sync);
+    return 0;
   }
 
   /** Returns how many bytes of a write the disk has space for, or fails with ENOSPC. */

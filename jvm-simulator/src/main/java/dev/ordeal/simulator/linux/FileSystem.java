@@ -10,9 +10,9 @@ final class FileSystem {
   private final FileChanges changes;
   private final NameCalls names;
 
-  FileSystem(Kernel kernel, HostFiles files, Command command) throws IOException {
+  FileSystem(HostKernel kernel, HostFiles files, Command command) throws IOException {
     this.files = files;
-    paths = new PathResolver(files, command);
+    paths = new PathResolver(files, command, kernel.network());
     changes = new FileChanges(kernel, files);
     names = new NameCalls(paths, changes);
     files.programStarted();

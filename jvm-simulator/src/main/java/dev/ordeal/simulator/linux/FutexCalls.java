@@ -14,12 +14,16 @@ final class FutexCalls {
   private static final int WAKE = 1;
   private static final int REQUEUE = 3;
   private static final int CMP_REQUEUE = 4;
+  private static final int LOCK_PI = 6;
+  private static final int UNLOCK_PI = 7;
   private static final int WAIT_BITSET = 9;
   private static final int WAKE_BITSET = 10;
   private static final int OPERATION_BITS = 0x7f;
   private static final int PRIVATE = 0x80;
   private static final int CLOCK_REALTIME = 0x100;
   private static final int ANY_BIT = -1;
+  private static final int OWNER_BITS = 0x3fff_ffff;
+  private static final int HAS_WAITERS = 1 << 31;
 
   /** Identifies a futex, whatever address a process has for it. */
   private sealed interface Word {}
@@ -49,20 +53,21 @@ final class FutexCalls {
 
   void register(CallTable table) {
     table.simulate(Sys.FUTEX, this::futex);
-    // The real kernel would not know the owners' ids. Without it, the C library offers no robust
-    // mutexes between processes.
-    table.fail(Errno.ENOSYS, Sys.SET_ROBUST_LIST, Sys.MEMBARRIER, Sys.RSEQ);
+    table.fail(Errno.ENOSYS, Sys.MEMBARRIER, Sys.RSEQ);
   }
 
   private long futex(Call call) throws IOException {
     int operation = call.intArg(1) & OPERATION_BITS;
     return switch (operation) {
       case WAIT -> await(call, ANY_BIT, TimeStruct.TIMESPEC.timeOut(call, 3));
-      case WAIT_BITSET -> await(call, call.intArg(5), absoluteDeadline(call));
+      case WAIT_BITSET ->
+          await(call, call.intArg(5), absoluteDeadline(call, call.has(1, CLOCK_REALTIME)));
       case WAKE -> wake(word(call, 0), ANY_BIT, Math.max(1, call.intArg(2)));
       case WAKE_BITSET -> wake(word(call, 0), call.intArg(5), Math.max(1, call.intArg(2)));
       case REQUEUE -> requeue(call);
       case CMP_REQUEUE -> holds(call, 5) ? requeue(call) : Errno.EAGAIN.result();
+      case LOCK_PI -> lock(call);
+      case UNLOCK_PI -> unlock(call);
       default -> throw call.kernel().refuse("the futex operation " + operation, Errno.ENOSYS);
     };
   }
@@ -71,9 +76,9 @@ final class FutexCalls {
     return call.memory().readInt(call.arg(0)) == call.intArg(index);
   }
 
-  private static Deadline absoluteDeadline(Call call) {
+  private static Deadline absoluteDeadline(Call call, boolean isWall) {
     Clocks clocks = call.kernel().clocks();
-    long now = call.has(1, CLOCK_REALTIME) ? clocks.wall() : clocks.monotonic();
+    long now = isWall ? clocks.wall() : clocks.monotonic();
     return call.arg(3) == 0
         ? Deadline.NEVER
         : clocks.timeOut(TimeStruct.TIMESPEC.read(call, call.arg(3)) - now);
@@ -108,6 +113,38 @@ final class FutexCalls {
     } finally {
       waiters.remove(waiter);
     }
+  }
+
+  /**
+   * Takes a lock with priority inheritance, which is a plain one where threads have no priorities.
+   */
+  private long lock(Call call) throws IOException {
+    Deadline deadline = absoluteDeadline(call, true);
+    for (int owner = owner(call); owner != 0; owner = owner(call)) {
+      call.memory().writeInt(call.arg(0), owner | HAS_WAITERS);
+      Waiter waiter = new Waiter(call.task(), word(call, 0), ANY_BIT);
+      waiters.add(waiter);
+      call.task().awaitUninterruptibly(() -> waiter.woken, deadline);
+      waiters.remove(waiter);
+      if (!waiter.woken) {
+        return Errno.ETIMEDOUT.result();
+      }
+    }
+    call.memory().writeInt(call.arg(0), call.task().id() | HAS_WAITERS);
+    return 0;
+  }
+
+  private long unlock(Call call) throws IOException {
+    if (owner(call) != call.task().id()) {
+      return Errno.EPERM.result();
+    }
+    call.memory().writeInt(call.arg(0), 0);
+    wake(word(call, 0), ANY_BIT, 1);
+    return 0;
+  }
+
+  private static int owner(Call call) {
+    return call.memory().readInt(call.arg(0)) & OWNER_BITS;
   }
 
   /** Wakes the thread that joins one which ends. */

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.net.HostNetwork;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,8 +26,7 @@ final class GeneratedFiles {
 
   private static final Map<String, Content> FILES =
       Map.ofEntries(
-          Map.entry("/etc/hosts", reader -> reader.kernel().network().hostsText()),
-          Map.entry("/etc/hostname", reader -> reader.kernel().network().name() + "\n"),
+          Map.entry("/etc/hostname", reader -> reader.kernel().name() + "\n"),
           fixed("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files"),
           fixed("/etc/resolv.conf", ""),
           fixed("/etc/host.conf", ""),
@@ -63,9 +63,11 @@ final class GeneratedFiles {
 
   private final HostFiles files;
   private final Mounts mounts;
+  private final HostNetwork network;
   private final Map<String, String> written = new HashMap<>();
 
-  GeneratedFiles(HostFiles files, Mounts mounts) {
+  GeneratedFiles(HostFiles files, Mounts mounts, HostNetwork network) {
+    this.network = network;
     this.files = files;
     this.mounts = mounts;
   }
@@ -75,7 +77,7 @@ final class GeneratedFiles {
   }
 
   static boolean has(String path) {
-    return FILES.containsKey(path);
+    return FILES.containsKey(path) || path.equals(HostNetwork.HOSTS);
   }
 
   /**
@@ -84,7 +86,12 @@ final class GeneratedFiles {
   void prepare(LinuxProcess reader, String path) throws IOException {
     RealPath name = mounts.real(path);
     if (has(path)) {
-      String text = Unsimulated.get(() -> FILES.get(path).of(reader));
+      String text =
+          Unsimulated.get(
+              () ->
+                  path.equals(HostNetwork.HOSTS)
+                      ? network.hostsText()
+                      : FILES.get(path).of(reader));
       if (!text.equals(written.put(path, text))) {
         replace(name, text);
       }

@@ -36,7 +36,7 @@ final class InetAddresses {
   }
 
   /** The same for an address that the host must have. */
-  static InetSocketAddress parseOwn(Kernel kernel, byte[] address) {
+  static InetSocketAddress parseOwn(HostKernel kernel, byte[] address) {
     InetSocketAddress parsed = parse(address);
     if (!kernel.network().has(parsed.getAddress())) {
       throw Errno.EADDRNOTAVAIL.error();

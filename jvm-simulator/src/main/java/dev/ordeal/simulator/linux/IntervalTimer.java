@@ -1,6 +1,5 @@
 package dev.ordeal.simulator.linux;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
@@ -47,7 +46,7 @@ final class IntervalTimer {
       started = true;
       kernel.startThread("timer", this::run);
     } else if (thread != null && !kernel.isEnded()) {
-      LockSupport.unpark(thread);
+      kernel.unpark(thread);
     }
   }
 

@@ -13,7 +13,7 @@ final class IoVector {
   /** Linux moves no more in one call. */
   private static final int MOST_BYTES = 0x7fff_f000;
 
-  private record Part(long address, long length) {}
+  record Part(long address, long length) {}
 
   private final TaskMemory memory;
   private final List<Part> parts;
@@ -57,6 +57,16 @@ final class IoVector {
 
   int length() {
     return length;
+  }
+
+  /** Returns the rest of the buffer in which an offset lies. */
+  Part partAt(long offset) {
+    long skip = offset;
+    int index = 0;
+    while (skip >= parts.get(index).length) {
+      skip -= parts.get(index++).length;
+    }
+    return new Part(parts.get(index).address + skip, parts.get(index).length - skip);
   }
 
   /** Returns all that the buffers hold. */

@@ -1,8 +1,6 @@
 package dev.ordeal.simulator.linux;
 
-import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
 import dev.ordeal.simulator.linux.ptrace.GoClock;
-import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -176,11 +174,7 @@ final class LinuxProcess {
 
   /** Replaces its program, or fails as execve(2) does. */
   void exec(Call call, String path, long arguments, long environment) throws IOException {
-    Executable program = kernel.files().executable(call, path, arguments);
-    Tracee tracee = call.task().tracee();
-    Errno.check(
-        tracee.exec(call.scratch(program.file().name.text()), program.arguments(), environment));
-    hideRealMachine(tracee);
+    kernel.exec(call, path, arguments, environment);
     List.copyOf(tasks).stream().filter(task -> task != call.task()).forEach(this::removeTask);
     call.task().becomeFirst();
     name = Command.nameOf(path);
@@ -188,21 +182,8 @@ final class LinuxProcess {
     isGo = Unsimulated.get(() -> GoClock.isGo(realId));
     monitor = Optional.empty();
     descriptors.closeForExec();
-    files.executed(program.file());
     signals.forgetHandlers();
     kernel.wakeReady();
-  }
-
-  private void hideRealMachine(Tracee tracee) throws IOException {
-    AuxiliaryVector vector =
-        new AuxiliaryVector(tracee.ptrace(), tracee.id(), tracee.registers().get(Registers.STACK));
-    vector.replaceVdso();
-    vector.seed(kernel.random());
-    vector.setUser(Kernel.USER);
-    if (!Tracing.spawner().trapsCycleCounter()) {
-      kernel.loop().note("programs can read this machine's cycle counter, unless they are in Go");
-      Unsimulated.run(() -> GoClock.stop(tracee.ptrace(), tracee.id()));
-    }
   }
 
   /** Ends it, and tells its parent. */

@@ -31,11 +31,13 @@ abstract class LinuxSocket extends Pollable {
   record Message(byte[] data, byte[] sender) {}
 
   final int family;
+  final HostKernel host;
   final int type;
   final SocketSettings settings = new SocketSettings(this);
 
-  LinuxSocket(Kernel kernel, int family, int type) {
+  LinuxSocket(HostKernel kernel, int family, int type) {
     super(kernel);
+    host = kernel;
     this.family = family;
     this.type = type;
   }

@@ -30,7 +30,7 @@ final class MachineCalls {
   /** What {@code getpriority} returns for a nice value of 0. */
   private static final int USUAL_PRIORITY = 20;
 
-  private static final int PR_SET_PDEATHSIG = 1;
+  static final int PR_SET_PDEATHSIG = 1;
   private static final int PR_GET_DUMPABLE = 3;
   private static final int PR_SET_DUMPABLE = 4;
   private static final int PR_SET_NAME = 15;
@@ -53,14 +53,20 @@ final class MachineCalls {
 
   void register(CallTable table) {
     table.simulate(Sys.GETRANDOM, this::random);
-    table.simulate(Sys.UNAME, this::names);
-    table.simulate(Sys.SYSINFO, this::information);
     table.simulate(Sys.SCHED_GETAFFINITY, this::affinity);
     table.simulate(Sys.SCHED_GETPARAM, call -> call.reply(1, Struct.ints(0)));
     table.simulate(Sys.GETCPU, call -> replyToEach(call, 2, 0));
     table.simulate(Sys.GETPRIORITY, call -> USUAL_PRIORITY);
     table.simulate(Sys.GETRUSAGE, call -> call.reply(1, new byte[RUSAGE_BYTES]));
     table.simulate(Sys.TIMES, this::times);
+    table.ignore(Sys.SCHED_SETAFFINITY, Sys.SCHED_GETSCHEDULER, Sys.SCHED_SETSCHEDULER);
+    table.ignore(Sys.SCHED_SETPARAM, Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
+  }
+
+  /** Adds the calls that would show the real machine's name, memory, user and limits. */
+  void registerIdentity(CallTable table) {
+    table.simulate(Sys.UNAME, this::names);
+    table.simulate(Sys.SYSINFO, this::information);
     table.simulate(Sys.GETRLIMIT, call -> call.reply(1, limits(call.intArg(0))));
     table.simulate(Sys.SETRLIMIT, call -> checkLimits(call, 0));
     table.simulate(Sys.PRLIMIT64, this::exchangeLimits);
@@ -78,8 +84,6 @@ final class MachineCalls {
     table.simulate(Sys.SETRESGID, call -> keepUser(call, 3));
     table.harmless(Sys.BRK, Sys.ARCH_PRCTL, Sys.SCHED_GET_PRIORITY_MIN, Sys.SCHED_GET_PRIORITY_MAX);
     table.ignore(Sys.MLOCK, Sys.MLOCK2, Sys.MUNLOCK, Sys.MLOCKALL, Sys.MUNLOCKALL, Sys.GETGROUPS);
-    table.ignore(Sys.SCHED_SETAFFINITY, Sys.SCHED_GETSCHEDULER, Sys.SCHED_SETSCHEDULER);
-    table.ignore(Sys.SCHED_SETPARAM, Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
     table.fail(Errno.EPERM, Sys.SETGROUPS, Sys.PERF_EVENT_OPEN);
     table.fail(Errno.ENOSYS, Sys.GET_MEMPOLICY, Sys.SET_MEMPOLICY, Sys.MBIND);
     table.fail(Errno.ENOSYS, Sys.PKEY_ALLOC, Sys.CAPGET);
@@ -93,8 +97,7 @@ final class MachineCalls {
 
   private long names(Call call) {
     ByteArrayOutputStream struct = new ByteArrayOutputStream();
-    for (String field :
-        List.of("Linux", kernel.network().name(), "6.1.0", "#1", "x86_64", "(none)")) {
+    for (String field : List.of("Linux", kernel.name(), "6.1.0", "#1", "x86_64", "(none)")) {
       struct.writeBytes(Arrays.copyOf(Struct.text(field), UTSNAME_FIELD_BYTES));
     }
     return call.reply(0, struct.toByteArray());
@@ -188,7 +191,7 @@ final class MachineCalls {
     };
   }
 
-  private static long signalAtParentsEnd(LinuxProcess process, int number) {
+  static long signalAtParentsEnd(LinuxProcess process, int number) {
     if (number < 0 || number > Signal.LAST) {
       throw Errno.EINVAL.error();
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.net.HostNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -18,10 +19,10 @@ final class PathResolver {
   private final Mounts mounts;
   private final GeneratedFiles generated;
 
-  PathResolver(HostFiles files, Command command) {
+  PathResolver(HostFiles files, Command command, HostNetwork network) {
     this.files = files;
     mounts = new Mounts(files, command);
-    generated = new GeneratedFiles(files, mounts);
+    generated = new GeneratedFiles(files, mounts, network);
   }
 
   /** Follows all links. */

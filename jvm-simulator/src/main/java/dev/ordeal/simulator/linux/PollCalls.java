@@ -22,7 +22,7 @@ final class PollCalls {
   private static final int POLLWRNORM = 0x100;
   private static final int POLLFD_BYTES = 8;
   private static final int REVENTS = 6;
-  private static final long NO_MASK = 0;
+  static final long NO_MASK = 0;
 
   /** The events for which each of the three sets of {@code select} asks. */
   private static final List<Integer> SETS =
@@ -59,23 +59,21 @@ final class PollCalls {
     table.simulate(
         Sys.PPOLL, call -> poll(call, TimeStruct.TIMESPEC.timeOut(call, 2), call.arg(3)));
     table.simulate(Sys.SELECT, call -> select(call, TimeStruct.TIMEVAL, NO_MASK));
-    table.simulate(
-        Sys.PSELECT6,
-        call ->
-            select(
-                call,
-                TimeStruct.TIMESPEC,
-                call.arg(5) == 0 ? NO_MASK : call.memory().readLong(call.arg(5))));
+    table.simulate(Sys.PSELECT6, call -> select(call, TimeStruct.TIMESPEC, selectMask(call)));
     table.fail(Errno.ENOSYS, Sys.IO_URING_SETUP, Sys.IO_SETUP);
   }
 
-  private static Deadline millis(Call call, int index) {
+  static Deadline millis(Call call, int index) {
     return call.intArg(index) < 0
         ? Deadline.NEVER
         : call.kernel().clocks().timeOut(TimeUnit.MILLISECONDS.toNanos(call.intArg(index)));
   }
 
-  private static void await(Call call, BooleanSupplier ready, Deadline deadline, long maskAddress) {
+  static long selectMask(Call call) {
+    return call.arg(5) == 0 ? NO_MASK : call.memory().readLong(call.arg(5));
+  }
+
+  static void await(Call call, BooleanSupplier ready, Deadline deadline, long maskAddress) {
     if (maskAddress != NO_MASK) {
       call.task().signals().maskDuringCall(call.memory().readLong(maskAddress));
     }

@@ -70,7 +70,7 @@ abstract class Pollable extends Description {
   long ioctl(Call call) {
     switch (call.intArg(1)) {
       case FIONBIO -> nonBlocking = call.memory().readInt(call.arg(2)) != 0;
-      case FIOASYNC -> kernel.loop().note("the simulation accepts FIOASYNC, but sends no SIGIO");
+      case FIOASYNC -> kernel.note("the simulation accepts FIOASYNC, but sends no SIGIO");
       case FIONREAD -> call.memory().writeInt(call.arg(2), available());
       default -> throw unknownIoctl(call);
     }

@@ -36,7 +36,7 @@ final class RouteSocket extends LinuxSocket {
   private final ByteQueue answers = new ByteQueue();
   private final int id;
 
-  RouteSocket(Kernel kernel, int id) {
+  RouteSocket(HostKernel kernel, int id) {
     super(kernel, AF_NETLINK, SOCK_DGRAM);
     this.id = id;
   }
@@ -81,7 +81,7 @@ final class RouteSocket extends LinuxSocket {
     for (Device device :
         List.of(
             new Device(1, "lo", IFF_LOOPBACK, HostNetwork.LOOPBACK, 8),
-            new Device(2, "eth0", IFF_BROADCAST, kernel.network().address(), 24))) {
+            new Device(2, "eth0", IFF_BROADCAST, host.network().address(), 24))) {
       byte[] name = Struct.text(device.name);
       byte[] host = device.address.getAddress();
       if (request.getShort(TYPE) == RTM_GETLINK) {

@@ -67,7 +67,10 @@ final class SharedMemoryCalls {
     }
     Segment segment =
         new Segment(
-            call.kernel().nextId(), key, call.arg(1), Tracing.spawner().createMemory(call.arg(1)));
+            call.kernel().nextId(),
+            key,
+            call.arg(1),
+            call.kernel().spawner().createMemory(call.arg(1)));
     segments.add(segment);
     return segment.id;
   }

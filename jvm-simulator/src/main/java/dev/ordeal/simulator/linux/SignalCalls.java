@@ -34,7 +34,7 @@ final class SignalCalls {
      */
     @Override
     long changes() {
-      return kernel.loop().now();
+      return kernel.now();
     }
 
     @Override
@@ -76,9 +76,12 @@ final class SignalCalls {
     table.simulate(Sys.PAUSE, this::pause);
     table.simulate(Sys.RT_SIGSUSPEND, this::suspend);
     table.simulate(Sys.RT_SIGTIMEDWAIT, this::timedWait);
+    table.harmless(Sys.RT_SIGPROCMASK, Sys.RT_SIGRETURN, Sys.SIGALTSTACK);
+  }
+
+  static void registerDescriptors(CallTable table) {
     table.simulate(Sys.SIGNALFD, call -> reader(call, 0));
     table.simulate(Sys.SIGNALFD4, call -> reader(call, call.intArg(3)));
-    table.harmless(Sys.RT_SIGPROCMASK, Sys.RT_SIGRETURN, Sys.SIGALTSTACK);
   }
 
   private long action(Call call) {
@@ -153,10 +156,12 @@ final class SignalCalls {
     return signal.number();
   }
 
-  private long reader(Call call, int flags) {
+  private static long reader(Call call, int flags) {
     boolean creates = call.intArg(0) == NEW_DESCRIPTOR;
     SignalReader reader =
-        creates ? new SignalReader(kernel) : call.description(0, SignalReader.class, Errno.EINVAL);
+        creates
+            ? new SignalReader(call.kernel())
+            : call.description(0, SignalReader.class, Errno.EINVAL);
     reader.set = call.memory().readLong(call.arg(1));
     return creates ? reader.open(call, flags) : call.intArg(0);
   }

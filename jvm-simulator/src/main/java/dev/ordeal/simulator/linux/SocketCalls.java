@@ -28,10 +28,10 @@ final class SocketCalls {
   private static final int MSG_CONTROLLEN = 40;
   private static final int MSG_FLAGS = 48;
 
-  private final Kernel kernel;
+  private final HostKernel kernel;
   private final Map<String, UnixSocket> unixNames = new TreeMap<>();
 
-  SocketCalls(Kernel kernel) {
+  SocketCalls(HostKernel kernel) {
     this.kernel = kernel;
   }
 

@@ -3,7 +3,6 @@ package dev.ordeal.simulator.linux;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** A thread of a Linux program. A simulated thread runs it, and waits in its place. */
@@ -120,7 +119,7 @@ final class Task {
 
   void wakeIfReady() {
     if (waiting != null && (ended || awaited.getAsBoolean())) {
-      LockSupport.unpark(waiting);
+      kernel().unpark(waiting);
       waiting = null;
     }
   }

@@ -3,18 +3,15 @@ package dev.ordeal.simulator.linux;
 import dev.ordeal.simulator.linux.ptrace.CycleCounter;
 import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import dev.ordeal.simulator.linux.ptrace.Registers;
-import dev.ordeal.simulator.linux.ptrace.SpinProbe;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
 import dev.ordeal.simulator.linux.ptrace.Stop;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
-import dev.ordeal.simulator.thread.Preemption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
@@ -22,20 +19,11 @@ import java.util.function.BiFunction;
  * deals with that.
  */
 final class TaskRunner {
-  private static final long CALL_NANOS = 1_000;
-
-  /** Before one call in so many, other threads get a turn. */
-  private static final int YIELD_ONE_IN = 24;
 
   private static final long YIELD_NANOS = 5_000;
   private static final int MOST_YIELD_DOUBLINGS = 10;
   private static final long SPIN_REST_NANOS = 1_000_000;
 
-  /** A spinning thread's rests double, so these add up to a minute. */
-  private static final int MOST_SPINS = 16;
-
-  private static final long LONGEST_RUN_SECONDS =
-      Unsimulated.get(() -> Long.getLong("ordeal.longest-native-step", 10));
   private static final int SI_CODE = 8;
 
   private final Task task;
@@ -69,6 +57,8 @@ final class TaskRunner {
         stop = atHarmlessCall();
       } else if (stop.signal() == Signal.SIGSTOP) {
         stop = atLongRun();
+      } else if (stop.signal() == Signal.SIGPIPE) {
+        stop = letRun(Tracee::proceed); // RealFileCalls has sent a simulated one.
       } else {
         stop = atFault(stop.signal());
       }
@@ -103,15 +93,9 @@ final class TaskRunner {
     return resume();
   }
 
-  /** Counts a stop as work, which takes time and may end the thread's turn. */
   private void work() {
     endRun();
-    kernel.loop().pass(CALL_NANOS);
-    Preemption.call();
-    kernel.goMonitors().called();
-    if (kernel.random().nextInt(YIELD_ONE_IN) == 0) {
-      Preemption.preempt();
-    }
+    kernel.worked();
   }
 
   private long answer(Call call) {
@@ -143,15 +127,7 @@ final class TaskRunner {
    * The watchdog stops a thread at any place, so nothing may change here unless the thread spins.
    */
   private Stop atLongRun() {
-    if (run.usedNanos() > TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS) || spins == MOST_SPINS) {
-      kernel
-          .loop()
-          .budget()
-          .exhaust(kernel.network() + ": thread " + task + " spins without a system call");
-      throw new TaskEndedException();
-    }
-    boolean spinning = run.usedNanos() > 0 && SpinProbe.spins(task.tracee());
-    if (!spinning) {
+    if (!kernel.mustRest(task, run.usedNanos(), spins)) {
       return letRun(Tracee::proceed);
     }
     endRun();
@@ -223,16 +199,17 @@ final class TaskRunner {
     Tracee tracee = task.tracee();
     if (run == null) {
       kernel.clocks().publish();
-      run = Tracing.watchdog().begin(tracee);
+      run = kernel.watchdog().begin(tracee);
     }
     task.signals().useRealMask();
-    return how.apply(tracee, task.signals().arePending() ? Ptrace.Until.CALL : Ptrace.Until.EVENT);
+    Ptrace.Until until = task.signals().arePending() ? Ptrace.Until.CALL : Ptrace.Until.EVENT;
+    return kernel.inTracer(() -> how.apply(tracee, until));
   }
 
   private void endRun() {
     if (run != null) {
       run = null;
-      Tracing.watchdog().end();
+      kernel.watchdog().end();
       kernel.clocks().collect();
     }
   }

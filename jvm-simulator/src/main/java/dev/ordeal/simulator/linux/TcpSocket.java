@@ -15,7 +15,7 @@ final class TcpSocket extends LinuxSocket {
   /** Whether a {@code connect} is still to tell how the attempt has ended. */
   private boolean connectPending;
 
-  TcpSocket(Kernel kernel, TcpPort port) {
+  TcpSocket(HostKernel kernel, TcpPort port) {
     super(kernel, AF_INET, SOCK_STREAM);
     this.port = port;
     port.observe(this::changed);
@@ -27,7 +27,7 @@ final class TcpSocket extends LinuxSocket {
       throw Errno.EINVAL.error();
     }
     try {
-      port.bind(InetAddresses.parseOwn(kernel, address));
+      port.bind(InetAddresses.parseOwn(host, address));
     } catch (BindException e) {
       throw Errno.EADDRINUSE.error();
     }
@@ -55,7 +55,7 @@ final class TcpSocket extends LinuxSocket {
 
   @Override
   LinuxSocket nextConnection() {
-    return new TcpSocket(kernel, port.accept());
+    return new TcpSocket(host, port.accept());
   }
 
   @Override

@@ -70,13 +70,6 @@ final class TimeCalls {
     table.simulate(Sys.SETITIMER, call -> set(call, realTimer(call), TimeStruct.TIMEVAL, 1, false));
     table.simulate(
         Sys.GETITIMER, call -> call.reply(1, realTimer(call).setting(TimeStruct.TIMEVAL)));
-    table.simulate(
-        Sys.TIMERFD_CREATE,
-        call -> new TimerDescription(kernel, call.intArg(0)).open(call, call.intArg(1)));
-    table.simulate(Sys.TIMERFD_SETTIME, this::setDescription);
-    table.simulate(
-        Sys.TIMERFD_GETTIME,
-        call -> call.reply(1, description(call).timer.setting(TimeStruct.TIMESPEC)));
     table.simulate(Sys.TIMER_CREATE, this::create);
     table.simulate(
         Sys.TIMER_SETTIME,
@@ -85,6 +78,16 @@ final class TimeCalls {
         Sys.TIMER_GETTIME, call -> call.reply(1, timer(call).setting(TimeStruct.TIMESPEC)));
     table.simulate(Sys.TIMER_DELETE, this::delete);
     table.fail(Errno.EPERM, Sys.SETTIMEOFDAY, Sys.CLOCK_SETTIME);
+  }
+
+  static void registerDescriptors(CallTable table) {
+    table.simulate(
+        Sys.TIMERFD_CREATE,
+        call -> new TimerDescription(call.kernel(), call.intArg(0)).open(call, call.intArg(1)));
+    table.simulate(Sys.TIMERFD_SETTIME, TimeCalls::setDescription);
+    table.simulate(
+        Sys.TIMERFD_GETTIME,
+        call -> call.reply(1, description(call).timer.setting(TimeStruct.TIMESPEC)));
   }
 
   private long time(Call call) {
@@ -105,7 +108,7 @@ final class TimeCalls {
     Task task = call.task();
     kernel.goMonitors().beforeSleep(task, nanos);
     if (!task.awaitUninterruptibly(
-            task.signals()::interrupt, clocks.after(nanos + SLEEP_SLACK_NANOS))
+            task.signals()::interrupt, clocks.after(nanos + kernel.slack(SLEEP_SLACK_NANOS)))
         || clocks.until(asked) == 0) {
       return 0;
     }
@@ -158,7 +161,7 @@ final class TimeCalls {
     return call.description(0, TimerDescription.class, Errno.EINVAL);
   }
 
-  private long setDescription(Call call) {
+  private static long setDescription(Call call) {
     description(call).clear();
     return set(call, description(call).timer, TimeStruct.TIMESPEC, 2, call.has(1, TIMER_ABSTIME));
   }

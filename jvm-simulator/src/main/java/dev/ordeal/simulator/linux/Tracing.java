@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.ForeignAccess;
 import dev.ordeal.simulator.linux.ptrace.SeccompFilter;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
@@ -9,8 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What all simulations of this JVM share to trace programs. It is created at the first use. */
+/** What all simulated hosts of this JVM share to trace programs. It is created at the first use. */
 public final class Tracing {
+  private static final int LOOK_NANOS = 100;
+
   private static Spawner spawner;
   private static SpinWatchdog watchdog;
   private static boolean works;
@@ -36,7 +39,7 @@ public final class Tracing {
 
   static Spawner spawner() {
     if (spawner == null) {
-      spawner = Unsimulated.get(Spawner::new);
+      spawner = Unsimulated.get(() -> new Spawner(new ForeignAccess(), LOOK_NANOS));
     }
     return spawner;
   }
@@ -46,7 +49,7 @@ public final class Tracing {
    */
   static SpinWatchdog watchdog() {
     if (watchdog == null) {
-      watchdog = Unsimulated.get(SpinWatchdog::start);
+      watchdog = Unsimulated.get(() -> SpinWatchdog.start(new ForeignAccess()));
     }
     return watchdog;
   }

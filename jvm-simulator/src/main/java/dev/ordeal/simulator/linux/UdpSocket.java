@@ -15,7 +15,7 @@ final class UdpSocket extends LinuxSocket {
 
   private final UdpPort port = new UdpPort(this::changed);
 
-  UdpSocket(Kernel kernel) {
+  UdpSocket(HostKernel kernel) {
     super(kernel, AF_INET, SOCK_DGRAM);
   }
 
@@ -25,7 +25,7 @@ final class UdpSocket extends LinuxSocket {
       throw Errno.EINVAL.error();
     }
     try {
-      port.bind(InetAddresses.parseOwn(kernel, address));
+      port.bind(InetAddresses.parseOwn(host, address));
     } catch (BindException e) {
       throw Errno.EADDRINUSE.error();
     }

@@ -22,14 +22,14 @@ final class UnixSocket extends LinuxSocket {
   private boolean inputOver;
 
   /** Creates a socket; {@code bound} holds those of its program that have names. */
-  UnixSocket(Kernel kernel, int type, Map<String, UnixSocket> bound) {
+  UnixSocket(HostKernel kernel, int type, Map<String, UnixSocket> bound) {
     super(kernel, AF_UNIX, type);
     this.bound = bound;
   }
 
   /** Connects it to a new socket, and returns that. */
   UnixSocket createPeer() {
-    peer = new UnixSocket(kernel, type, bound);
+    peer = new UnixSocket(host, type, bound);
     peer.peer = this;
     return peer;
   }
@@ -45,7 +45,7 @@ final class UnixSocket extends LinuxSocket {
   /** Returns what identifies a name, since several paths can lead to one file. */
   private String key(Call call, String wanted) {
     try {
-      return isPath(wanted) ? Long.toString(kernel.files().find(call, wanted).number) : wanted;
+      return isPath(wanted) ? Long.toString(host.files().find(call, wanted).number) : wanted;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -66,7 +66,7 @@ final class UnixSocket extends LinuxSocket {
     }
     String wanted = nameIn(address);
     if (isPath(wanted)) {
-      kernel.files().createSocketFile(call, wanted);
+      host.files().createSocketFile(call, wanted);
     } else if (bound.containsKey(wanted) && bound.get(wanted).isOpen()) {
       throw Errno.EADDRINUSE.error();
     }

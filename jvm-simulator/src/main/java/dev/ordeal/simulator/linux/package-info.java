@@ -1,5 +1,6 @@
 /**
- * Runs unmodified Linux programs on a simulated host. Read {@code Kernel}, {@code TaskRunner} and
+ * Runs unmodified Linux programs in virtual time: servers on a {@code HostKernel}, and nodes on
+ * standard input and output on a {@code StdioKernel}. Read {@code Kernel}, {@code TaskRunner} and
  * {@code CallTable} first.
  *
  * <p>No thread of a program ever waits in the real kernel. It stops at each system call, and a

@@ -6,7 +6,7 @@ import java.util.SplittableRandom;
 
 /** What the kernel tells a new program on its stack; see getauxval(3). */
 public final class AuxiliaryVector {
-  private static final int AT_IGNORE = 1;
+
   private static final int AT_UID = 11;
   private static final int AT_EGID = 14;
   private static final int AT_RANDOM = 25;
@@ -41,26 +41,21 @@ public final class AuxiliaryVector {
     }
   }
 
-  /** Makes the program read the time by system calls. */
-  public void hideVdso() {
-    replace(AT_SYSINFO_EHDR, AT_IGNORE, 0);
-  }
-
   /** Makes the program read the time from the {@link SharedPages}. */
   public void replaceVdso() {
-    replace(AT_SYSINFO_EHDR, AT_SYSINFO_EHDR, SharedPages.BASE);
+    replace(AT_SYSINFO_EHDR, SharedPages.BASE);
   }
 
   /** Sets the ids of its user and group. */
   public void setUser(int id) {
     for (int type = AT_UID; type <= AT_EGID; type++) {
-      replace(type, type, id);
+      replace(type, id);
     }
   }
 
-  private void replace(int type, int newType, long value) {
+  private void replace(int type, long value) {
     if (places.containsKey(type)) {
-      ptrace.writeMemory(thread, places.get(type), Struct.longs(newType, value));
+      ptrace.writeMemory(thread, places.get(type), Struct.longs(type, value));
     }
   }
 }

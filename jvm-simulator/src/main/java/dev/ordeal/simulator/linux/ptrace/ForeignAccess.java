@@ -35,8 +35,8 @@ public final class ForeignAccess implements NativeAccess {
     }
   }
 
-  /** Calls a function that takes numbers and addresses, and returns an {@code int}. */
-  int callFunction(String name, long... arguments) {
+  @Override
+  public int callFunction(String name, long... arguments) {
     MethodHandle function = functions.computeIfAbsent(name, key -> function(key, false));
     long[] all = Arrays.copyOf(arguments, ARGUMENTS);
     try {

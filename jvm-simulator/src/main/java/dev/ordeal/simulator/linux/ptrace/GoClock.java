@@ -38,21 +38,17 @@ public final class GoClock {
   }
 
   /** Stops the clock in a process that has just begun a program, if this was written in Go. */
-  public static void stop(Ptrace ptrace, int pid) {
+  public static void stop(Ptrace ptrace, int pid) throws IOException {
     Path process = Path.of("/proc/" + pid);
-    try {
-      if (!isGo(pid)) {
-        return;
+    if (!isGo(pid)) {
+      return;
+    }
+    String path = process.resolve("exe").toRealPath().toString();
+    for (String area : Files.readAllLines(process.resolve("maps"))) {
+      if (area.contains(" r-xp ") && area.endsWith(path)) {
+        String[] bounds = area.substring(0, area.indexOf(' ')).split("-", -1);
+        stop(ptrace, pid, Long.parseLong(bounds[0], 16), Long.parseLong(bounds[1], 16));
       }
-      String path = process.resolve("exe").toRealPath().toString();
-      for (String area : Files.readAllLines(process.resolve("maps"))) {
-        if (area.contains(" r-xp ") && area.endsWith(path)) {
-          String[] bounds = area.substring(0, area.indexOf(' ')).split("-", -1);
-          stop(ptrace, pid, Long.parseLong(bounds[0], 16), Long.parseLong(bounds[1], 16));
-        }
-      }
-    } catch (IOException e) {
-      // The process has been killed meanwhile.
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux.ptrace;
 
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 
 /** The way to the real kernel: {@code java.lang.foreign} on JDK 25, or a library on JDK 17. */
 public interface NativeAccess {
@@ -10,6 +11,16 @@ public interface NativeAccess {
   /** The same for a call with at most four arguments. */
   default long call(Sys call, long a, long b, long c, long d) {
     return call(call, a, b, c, d, 0, 0);
+  }
+
+  /**
+   * Calls a function of the C library that takes numbers and addresses, and returns an {@code int}.
+   */
+  int callFunction(String name, long... arguments);
+
+  /** Does work in the thread that traces, if the caller is another one. */
+  default <T> T inTracer(Supplier<T> work) {
+    return work.get();
   }
 
   /** Returns memory of this process as a buffer. */

@@ -3,16 +3,18 @@ package dev.ordeal.simulator.linux.ptrace;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** A page of this process for the arguments of native calls. It is never freed. */
+/** A page of this process for the arguments of native calls. */
 final class NativeBuffer {
-  private static final int BYTES = 4096;
+  static final int BYTES = 4096;
   private static final int READ_AND_WRITE = 3;
   private static final int PRIVATE_AND_ANONYMOUS = 0x22;
 
+  private final NativeAccess linux;
   private final long start;
   private final ByteBuffer page;
 
   NativeBuffer(NativeAccess linux) {
+    this.linux = linux;
     start =
         Ptrace.require(
             linux.call(Sys.MMAP, 0, BYTES, READ_AND_WRITE, PRIVATE_AND_ANONYMOUS, -1, 0), Sys.MMAP);
@@ -37,5 +39,9 @@ final class NativeBuffer {
 
   long longAt(long address) {
     return page.getLong((int) (address - start));
+  }
+
+  void close() {
+    linux.call(Sys.MUNMAP, start, BYTES, 0, 0);
   }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * The calls by which one thread controls other processes; see ptrace(2). Only that thread may use
  * it.
  */
-public final class Ptrace implements AutoCloseable {
+public final class Ptrace {
   /** The option that kills a process when its tracer ends. */
   public static final int KILL_AT_EXIT = 0x10_0000;
 
@@ -22,7 +22,6 @@ public final class Ptrace implements AutoCloseable {
   public static final int SIGNAL_INFO_BYTES = 128;
 
   public static final int SIGKILL = 9;
-  public static final int SIGCONT = 18;
 
   private static final int PEEKTEXT = 1;
   private static final int POKETEXT = 4;
@@ -142,7 +141,7 @@ public final class Ptrace implements AutoCloseable {
 
   // ---- signals
 
-  /** Sends a signal to a process. Any thread may call this. */
+  /** Sends a signal to a process. */
   public void signal(int pid, int signal) {
     linux.call(Sys.KILL, pid, signal, 0, 0);
   }
@@ -175,27 +174,16 @@ public final class Ptrace implements AutoCloseable {
 
   /** Waits for a thread, or for a process group if negative; empty if there is none. */
   Optional<Stop> await(int thread) {
-    return await(thread, thread < 0 ? WALL | WNOTHREAD : WALL);
+    long found;
+    do {
+      found = linux.call(Sys.WAIT4, thread, address, thread < 0 ? WALL | WNOTHREAD : WALL, 0);
+    } while (found == -EINTR);
+    return found > 0 ? Optional.of(new Stop((int) found, buffer.getInt(0))) : Optional.empty();
   }
 
   /** Returns whether a process is a child of this one that has not been reaped. */
   boolean isChild(int pid) {
     return linux.call(Sys.WAITID, P_PID, pid, address, WEXITED | WNOHANG | WNOWAIT | WALL) == 0;
-  }
-
-  private Optional<Stop> await(int thread, int options) {
-    long found;
-    do {
-      found = linux.call(Sys.WAIT4, thread, address, options, 0);
-    } while (found == -EINTR);
-    return found > 0 ? Optional.of(new Stop((int) found, buffer.getInt(0))) : Optional.empty();
-  }
-
-  /**
-   * Returns what has happened to any thread that the caller traces; waits for it if {@code blocks}.
-   */
-  public Optional<Stop> awaitAny(boolean blocks) {
-    return await(-1, WALL | WNOTHREAD | (blocks ? 0 : WNOHANG));
   }
 
   // ---- memory
@@ -298,9 +286,7 @@ public final class Ptrace implements AutoCloseable {
     return bytes;
   }
 
-  /** Frees its buffer. Call it once; only {@link #signal} may follow. */
-  @Override
-  public void close() {
+  void close() {
     linux.call(Sys.MUNMAP, address, BUFFER_BYTES, 0, 0);
   }
 }

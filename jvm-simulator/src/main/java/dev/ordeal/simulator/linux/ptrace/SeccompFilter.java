@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Says which system calls need no tracer. All others stop the thread; see seccomp(2). */
 public final class SeccompFilter {
@@ -28,6 +29,7 @@ public final class SeccompFilter {
   private final Map<Sys, Integer> actions = new EnumMap<>(Sys.class);
 
   private final List<Condition> conditions = new ArrayList<>();
+  private int otherwise = TRACE;
 
   private record Condition(Sys call, int argument, int bits) {}
 
@@ -44,6 +46,16 @@ public final class SeccompFilter {
   /** Skips a call, which fails with this error number, or succeeds if that is 0. */
   public void answer(Sys call, int errno) {
     actions.put(call, ERRNO | errno);
+  }
+
+  /** Lets the kernel run all calls that have no answer, except these. */
+  public void stopOnly(Set<Sys> calls) {
+    calls.forEach(call -> actions.put(call, TRACE));
+    otherwise = ALLOW;
+  }
+
+  boolean stopsByDefault() {
+    return otherwise == TRACE;
   }
 
   byte[] program() {
@@ -71,7 +83,7 @@ public final class SeccompFilter {
           add(code, JUMP_IF_EQUAL, call.number(), 0, 1);
           add(code, RETURN, action, 0, 0);
         });
-    add(code, RETURN, TRACE, 0, 0);
+    add(code, RETURN, otherwise, 0, 0);
     return code.toByteArray();
   }
 

@@ -8,14 +8,11 @@ import java.nio.ByteOrder;
  * room for arguments of system calls. One copy is enough, since one thread runs at a time.
  */
 public final class SharedPages {
-  /** Where programs see it. */
-  static final long BASE = 0x6f00_0000_0000L;
+  /** Where programs see it. ThreadSanitizer accepts no mapping just below. */
+  static final long BASE = 0x7e80_0000_0000L;
 
   static final int BYTES = 1 << 20;
   static final int MAP_SHARED = 1;
-
-  /** What a look at the clock adds to it, in nanoseconds. */
-  public static final int LOOK_NANOS = 100;
 
   private static final int MONOTONIC = 0x1000;
   private static final int LOOKS_LEFT = MONOTONIC + 8;
@@ -23,15 +20,20 @@ public final class SharedPages {
   private static final int SCRATCH = 0x2000;
   private static final int READ_AND_WRITE = 3;
 
+  private final NativeAccess linux;
+  private final MemoryFile memory;
+  private final long address;
   private final ByteBuffer pages;
   private final String file;
 
-  SharedPages(NativeAccess linux, MemoryFile memory) {
-    long address =
+  SharedPages(NativeAccess linux, MemoryFile memory, int lookNanos) {
+    this.linux = linux;
+    this.memory = memory;
+    address =
         Ptrace.require(
             linux.call(Sys.MMAP, 0, BYTES, READ_AND_WRITE, MAP_SHARED, memory.descriptor(), 0),
             Sys.MMAP);
-    pages = linux.view(address, BYTES).order(ByteOrder.LITTLE_ENDIAN).put(0, Vdso.image());
+    pages = linux.view(address, BYTES).order(ByteOrder.LITTLE_ENDIAN).put(0, Vdso.image(lookNanos));
     file = memory.path();
   }
 
@@ -60,5 +62,10 @@ public final class SharedPages {
   public long put(int offset, byte[] data) {
     pages.put(SCRATCH + offset, data);
     return BASE + SCRATCH + offset;
+  }
+
+  void close() {
+    linux.call(Sys.MUNMAP, address, BYTES, 0, 0);
+    memory.close();
   }
 }

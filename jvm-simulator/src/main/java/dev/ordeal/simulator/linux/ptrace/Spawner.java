@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux.ptrace;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -34,22 +35,38 @@ public final class Spawner {
   private static final int STANDARD_STREAMS = 3;
   private static final long ALL_DESCRIPTORS = 0xffff_ffffL;
 
-  private final ForeignAccess linux = new ForeignAccess();
-  private final Ptrace ptrace = new Ptrace(linux);
-  private final NativeBuffer buffer = new NativeBuffer(linux);
-  private final long shell = buffer.add(Struct.text("/bin/sh"));
-  private final long arguments = buffer.add(Struct.longs(shell, 0));
-  private final long environment = buffer.add(Struct.longs(0));
-  private final long noPriority = buffer.add(Struct.ints(0));
-  private final long results = buffer.add(new byte[2 * Integer.BYTES]);
-  private final long memoryName = buffer.add(Struct.text("ordeal"));
-  private final SharedPages pages = new SharedPages(linux, createMemory(SharedPages.BYTES));
-  private final long fileActions = buffer.rest();
+  private final NativeAccess linux;
+  private final Ptrace ptrace;
+  private final NativeBuffer buffer;
+  private final long shell;
+  private final long arguments;
+  private final long zero;
+  private final long results;
+  private final long memoryName;
+  private final SharedPages pages;
+  private final long fileActions;
   private boolean fixesAddresses;
   private boolean trapsCycleCounter;
   private int users;
   private int tracerThread;
   private BitSet processors;
+
+  /**
+   * Creates a spawner. Each look of its programs at the clock adds so many nanoseconds, at most
+   * 127.
+   */
+  public Spawner(NativeAccess linux, int lookNanos) {
+    this.linux = linux;
+    ptrace = new Ptrace(linux);
+    buffer = new NativeBuffer(linux);
+    shell = buffer.add(Struct.text("/bin/sh"));
+    arguments = buffer.add(Struct.longs(shell, 0));
+    zero = buffer.add(Struct.longs(0));
+    results = buffer.add(new byte[2 * Integer.BYTES]);
+    memoryName = buffer.add(Struct.text("ordeal"));
+    pages = new SharedPages(linux, createMemory(SharedPages.BYTES), lookNanos);
+    fileActions = buffer.rest();
+  }
 
   /** Returns the way to the real kernel for the thread that traces. */
   public NativeAccess linux() {
@@ -105,12 +122,13 @@ public final class Spawner {
    */
   private void changePolicy(int from, int to) {
     if (linux.call(Sys.SCHED_GETSCHEDULER, tracerThread, 0, 0, 0) == from) {
-      linux.call(Sys.SCHED_SETSCHEDULER, tracerThread, to, noPriority, 0);
+      linux.call(Sys.SCHED_SETSCHEDULER, tracerThread, to, zero, 0);
     }
   }
 
   /**
-   * Returns a stopped process that has inherited nothing, and is ready for {@link Tracee#exec}.
+   * Returns a stopped process that has inherited no descriptor, and is ready for {@link
+   * Tracee#exec}.
    *
    * @throws TracingException if this machine forbids that
    */
@@ -124,6 +142,9 @@ public final class Spawner {
       try {
         seize(tracee);
         isolate(tracee, directory);
+        if (filter.stopsByDefault()) {
+          fixLimits(tracee);
+        }
         install(tracee, filter);
         return tracee;
       } catch (TracingException e) {
@@ -139,8 +160,7 @@ public final class Spawner {
   private int startShell(int input) {
     linux.callFunction("posix_spawn_file_actions_init", fileActions);
     linux.callFunction("posix_spawn_file_actions_adddup2", fileActions, input, 0);
-    int error =
-        linux.callFunction("posix_spawn", results, shell, fileActions, 0, arguments, environment);
+    int error = linux.callFunction("posix_spawn", results, shell, fileActions, 0, arguments, zero);
     linux.callFunction("posix_spawn_file_actions_destroy", fileActions);
     if (error != 0) {
       throw new TracingException("starting /bin/sh failed with error " + error);
@@ -165,17 +185,30 @@ public final class Spawner {
   private void isolate(Tracee tracee, Path directory) {
     require(tracee, Sys.SETSID);
     require(tracee, Sys.CHDIR, pages.put(0, Struct.text(directory.toString())));
-    require(tracee, Sys.UMASK, USUAL_UMASK);
-    require(tracee, Sys.CLOSE_RANGE, 0, ALL_DESCRIPTORS);
+    closeDescriptors(tracee);
     for (int i = 0; i < STANDARD_STREAMS; i++) {
       require(tracee, Sys.OPEN, pages.put(0, Struct.text("/dev/null")), O_RDWR);
     }
-    limit(tracee, RLIMIT_STACK, STACK_BYTES);
-    limit(tracee, RLIMIT_NOFILE, MOST_DESCRIPTORS);
-    limit(tracee, RLIMIT_CORE, 0);
     fixesAddresses = tracee.runAt(Vdso.RUN_CALL_ADDRESS, Sys.PERSONALITY, ADDR_NO_RANDOMIZE) >= 0;
     require(tracee, Sys.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
     trapsCycleCounter = CycleCounter.faults(tracee, pages);
+  }
+
+  private static void closeDescriptors(Tracee tracee) {
+    if (tracee.runAt(Vdso.RUN_CALL_ADDRESS, Sys.CLOSE_RANGE, 0, ALL_DESCRIPTORS) < 0) {
+      // Linux before 5.9 does not have that call.
+      for (String number : new File("/proc/" + tracee.id() + "/fd").list()) {
+        require(tracee, Sys.CLOSE, Long.parseLong(number));
+      }
+    }
+  }
+
+  /** A program that does not see the real machine must not depend on the caller's settings. */
+  private void fixLimits(Tracee tracee) {
+    require(tracee, Sys.UMASK, USUAL_UMASK);
+    limit(tracee, RLIMIT_STACK, STACK_BYTES);
+    limit(tracee, RLIMIT_NOFILE, MOST_DESCRIPTORS);
+    limit(tracee, RLIMIT_CORE, 0);
   }
 
   private void limit(Tracee tracee, int resource, long value) {
@@ -194,5 +227,12 @@ public final class Spawner {
 
   private static void require(Tracee tracee, Sys call, long... arguments) {
     Ptrace.require(tracee.runAt(Vdso.RUN_CALL_ADDRESS, call, arguments), call);
+  }
+
+  /** Frees its memory. Call it once, when its programs are gone. */
+  public void close() {
+    pages.close();
+    buffer.close();
+    ptrace.close();
   }
 }

@@ -29,15 +29,19 @@ public final class SpinWatchdog {
     }
   }
 
-  private final NativeAccess linux = new ForeignAccess();
-  private final NativeBuffer time = new NativeBuffer(linux);
+  private final NativeAccess linux;
+  private final NativeBuffer time;
+  private volatile boolean closed;
   private volatile Run current;
 
-  private SpinWatchdog() {}
+  private SpinWatchdog(NativeAccess linux) {
+    this.linux = linux;
+    time = new NativeBuffer(linux);
+  }
 
-  /** Starts a watchdog, which lives as long as the JVM. */
-  public static SpinWatchdog start() {
-    SpinWatchdog watchdog = new SpinWatchdog();
+  /** Starts a watchdog, whose thread uses this way to the kernel. */
+  public static SpinWatchdog start(NativeAccess linux) {
+    SpinWatchdog watchdog = new SpinWatchdog(linux);
     Thread thread = new Thread(null, watchdog::watch, "ordeal-spin-watchdog", 0, false);
     thread.setContextClassLoader(null);
     thread.setDaemon(true);
@@ -57,10 +61,15 @@ public final class SpinWatchdog {
     current = null;
   }
 
+  /** Ends its thread. */
+  public void close() {
+    closed = true;
+  }
+
   private void watch() {
     Run seen = null;
     long begun = 0;
-    while (true) {
+    while (!closed) {
       LockSupport.parkNanos(LOOK_NANOS);
       Run run = current;
       if (run == null) {
@@ -75,6 +84,7 @@ public final class SpinWatchdog {
         linux.call(Sys.TGKILL, run.process, run.thread, Tracee.SIGSTOP, 0);
       }
     }
+    time.close();
   }
 
   private long processorNanos(int process) {

@@ -8,9 +8,6 @@ package dev.ordeal.simulator.linux.ptrace;
  */
 public record Stop(int thread, int status) {
   public static final int NO_EVENT = 0;
-  public static final int FORK = 1;
-  public static final int VFORK = 2;
-  public static final int CLONE = 3;
   public static final int EXEC = 4;
   public static final int SECCOMP = 7;
 

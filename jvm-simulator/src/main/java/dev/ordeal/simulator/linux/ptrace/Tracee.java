@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux.ptrace;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ public final class Tracee {
   /** Only the {@link SpinWatchdog} sends it, and no thread ever gets it. */
   static final int SIGSTOP = 19;
 
+  private static final int SIGPIPE = 13;
   private static final byte[] SYSCALL = {0x0f, 0x05};
   private static final int O_RDWR = 2;
   private static final int READ_WRITE_EXECUTE = 7;
@@ -167,6 +169,23 @@ public final class Tracee {
     return register(Registers.RESULT);
   }
 
+  /**
+   * Makes a real call at which the filter stops. Where it would wait, it returns as if a signal had
+   * come.
+   */
+  public long attempt(Sys call, long... arguments) {
+    if (moved
+        || call.number() != registers.get(Registers.CALL)
+        || !Arrays.equals(arguments, registers.arguments())) {
+      prepare(Vdso.RUN_CALL_ADDRESS + Vdso.RUN_CALL.length - SYSCALL.length, call, arguments);
+      nextEvent();
+    }
+    moved = true;
+    ptrace.interrupt(id);
+    nextCallStop();
+    return register(Registers.RESULT);
+  }
+
   private void prepare(long instruction, Sys call, long... arguments) {
     Registers calling = registers.copy();
     calling.set(Registers.CALL, Registers.NO_CALL);
@@ -192,7 +211,10 @@ public final class Tracee {
   }
 
   private static Stop expected(Stop stop) {
-    if (stop.event() == Stop.NO_EVENT && !stop.isAtCall() && stop.signal() != SIGSTOP) {
+    if (stop.event() == Stop.NO_EVENT
+        && !stop.isAtCall()
+        && stop.signal() != SIGSTOP
+        && stop.signal() != SIGPIPE) {
       throw new TracingException("it got signal " + stop.signal() + " from the real kernel");
     }
     return stop;

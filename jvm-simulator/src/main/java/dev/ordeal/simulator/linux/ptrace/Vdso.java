@@ -30,17 +30,18 @@ final class Vdso {
   /**
    * Begins each function. Leaves the monotonic time in rax, ready to be divided by a second in rcx.
    */
-  private static final byte[] LOOK =
-      code(
-          "49b800100000006f0000", // mov r8, the clock in SharedPages
-          "49ff4808", // dec qword [r8+8]
-          "7f07", // jg over the call
-          "b818000000", // mov eax, sched_yield
-          "0f05", // syscall
-          "49830064", // add qword [r8], LOOK_NANOS
-          "498b00", // mov rax, [r8]
-          "31d2", // xor edx, edx
-          "b900ca9a3b"); // mov ecx, 1000000000
+  private static byte[] look(int nanos) {
+    return code(
+        "49b800100000807e0000", // mov r8, the clock in SharedPages
+        "49ff4808", // dec qword [r8+8]
+        "7f07", // jg over the call
+        "b818000000", // mov eax, sched_yield
+        "0f05", // syscall
+        "498300" + HexFormat.of().toHexDigits((byte) nanos), // add qword [r8], nanos
+        "498b00", // mov rax, [r8]
+        "31d2", // xor edx, edx
+        "b900ca9a3b"); // mov ecx, 1000000000
+  }
 
   private static final byte[] CLOCK_GETTIME =
       code(
@@ -110,10 +111,14 @@ final class Vdso {
   private final ByteBuffer names = at(NAMES + 1).put(Struct.text("linux-vdso.so.1"));
   private final ByteBuffer text = at(CODE).put(RUN_CALL);
 
-  private Vdso() {}
+  private final byte[] look;
 
-  static byte[] image() {
-    return new Vdso().build();
+  private Vdso(int lookNanos) {
+    look = look(lookNanos);
+  }
+
+  static byte[] image(int lookNanos) {
+    return new Vdso(lookNanos).build();
   }
 
   private byte[] build() {
@@ -142,9 +147,9 @@ final class Vdso {
 
   private void function(String name, byte[] body) {
     symbols.putInt(names.position() - NAMES).putShort(GLOBAL_FUNCTION).putShort(ANY_SECTION);
-    symbols.putLong(text.position()).putLong(LOOK.length + body.length);
+    symbols.putLong(text.position()).putLong(look.length + body.length);
     names.put(Struct.text(name));
-    text.put(LOOK).put(body);
+    text.put(look).put(body);
   }
 
   private ByteBuffer at(int offset) {

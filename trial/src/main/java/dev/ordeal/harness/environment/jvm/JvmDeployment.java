@@ -26,7 +26,7 @@ import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramEvent;
-import dev.ordeal.simulator.linux.Kernel;
+import dev.ordeal.simulator.linux.HostKernel;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.workload.Client;
@@ -388,7 +388,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   public String blame(String node) {
     return machines.get(node).blame()
         + simulation.notes().stream()
-            .filter(note -> note.startsWith(Kernel.REFUSAL))
+            .filter(note -> note.startsWith(HostKernel.REFUSAL))
             .map(note -> "; but " + note + ", which may be the cause")
             .collect(Collectors.joining());
   }

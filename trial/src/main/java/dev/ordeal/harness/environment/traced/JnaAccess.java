@@ -1,11 +1,13 @@
 package dev.ordeal.harness.environment.traced;
 
+import com.sun.jna.Function;
 import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 import dev.ordeal.simulator.linux.ptrace.NativeAccess;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.nio.ByteBuffer;
+import java.util.stream.LongStream;
 
 /** Reaches the kernel through JNA, which works on JDK 17. */
 final class JnaAccess implements NativeAccess {
@@ -19,6 +21,12 @@ final class JnaAccess implements NativeAccess {
   public long call(Sys call, long a, long b, long c, long d, long e, long f) {
     long result = syscall(call.number(), a, b, c, d, e, f);
     return result == -1 ? -Native.getLastError() : result;
+  }
+
+  @Override
+  public int callFunction(String name, long... arguments) {
+    return Function.getFunction(Platform.C_LIBRARY_NAME, name)
+        .invokeInt(LongStream.of(arguments).boxed().toArray());
   }
 
   @Override

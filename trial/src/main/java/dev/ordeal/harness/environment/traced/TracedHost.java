@@ -5,34 +5,29 @@ import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.harness.environment.stdio.ProgramHost;
 import dev.ordeal.harness.target.Library;
-import dev.ordeal.simulator.linux.ptrace.Ptrace;
+import dev.ordeal.simulator.linux.StdioKernel;
+import dev.ordeal.simulator.linux.TracerThread;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Runs programs that speak over standard input and output, in virtual time. */
 public final class TracedHost implements ProgramHost {
   /** Separates the programs' random numbers from those of the rest of the trial. */
   private static final long PROGRAM_SEED = 0x7472_6163_6564L;
 
-  private static final int THIS_THREAD = 0;
-
   /** Enough for any program to start, even if it is interpreted and large. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final TrialLoop loop;
   private final SplittableRandom seeds;
-  private final Tracer tracer;
+  private final Duration patience;
+  private final TracerThread tracer = new TracerThread(new JnaAccess());
   private final Thread owner = Thread.currentThread();
-  private final int processor;
-  private final Ptrace ptrace = new Ptrace(new JnaAccess());
-  private final BitSet processors = ptrace.processors(THIS_THREAD);
-  private final List<TracedProgram> programs = new ArrayList<>();
-  private final Watchdog watchdog;
+  private final List<TracedProgram> programs = new CopyOnWriteArrayList<>();
   private volatile String failure;
   private boolean closed;
 
@@ -48,11 +43,7 @@ public final class TracedHost implements ProgramHost {
   TracedHost(TrialLoop loop, long seed, Duration patience) {
     this.loop = loop;
     this.seeds = new SplittableRandom(seed ^ PROGRAM_SEED);
-    this.tracer = new Tracer(ptrace, loop::now);
-    this.processor = (int) (owner.getId() % Runtime.getRuntime().availableProcessors());
-    // A program and its tracer take turns, which is quickest on one processor.
-    ptrace.confine(THIS_THREAD, processor);
-    this.watchdog = new Watchdog(patience);
+    this.patience = patience;
   }
 
   /**
@@ -76,24 +67,7 @@ public final class TracedHost implements ProgramHost {
     }
   }
 
-  Ptrace ptrace() {
-    return ptrace;
-  }
-
-  Tracer tracer() {
-    return tracer;
-  }
-
-  Watchdog watchdog() {
-    return watchdog;
-  }
-
-  /** Returns the processor on which all programs run, one at a time. */
-  int processor() {
-    return processor;
-  }
-
-  void failed(String why) {
+  private void failed(String why) {
     failure = failure == null ? why : failure;
   }
 
@@ -114,8 +88,10 @@ public final class TracedHost implements ProgramHost {
 
   @Override
   public NodeProgram program(String node, List<String> command, Path directory) {
-    TracedProgram program =
-        new TracedProgram(this, programs.size(), node, command, directory, seeds.split());
+    StdioKernel.Node settings =
+        new StdioKernel.Node(
+            node, programs.size(), seeds.split(), loop::now, patience, this::failed);
+    TracedProgram program = new TracedProgram(loop, tracer, settings, command, directory);
     programs.add(program);
     return program;
   }
@@ -123,12 +99,11 @@ public final class TracedHost implements ProgramHost {
   /** Only the thread that traces a process can wait for its end. */
   @Override
   public void close() {
-    watchdog.close();
+
     if (Thread.currentThread() == owner && !closed) {
       closed = true;
       programs.forEach(TracedProgram::kill);
-      ptrace.use(THIS_THREAD, processors);
-      ptrace.close();
+      tracer.close();
     } else {
       programs.forEach(TracedProgram::signalKill);
     }

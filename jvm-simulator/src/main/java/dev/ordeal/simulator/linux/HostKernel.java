@@ -1,0 +1,335 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.event.ProgramDefect;
+import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.Spawner;
+import dev.ordeal.simulator.linux.ptrace.SpinProbe;
+import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import dev.ordeal.simulator.linux.ptrace.Tracee;
+import dev.ordeal.simulator.linux.ptrace.TracingException;
+import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.process.HostDisk;
+import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.Preemption;
+import dev.ordeal.simulator.thread.ThreadLoop;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * The kernel of a program on a simulated host. It has the host's disk and network, and nothing of
+ * the real machine.
+ */
+public final class HostKernel extends Kernel {
+
+  /** How the note of a refusal begins. */
+  public static final String REFUSAL = "the simulation refuses ";
+
+  private static final int FIRST_ID = 100;
+  private static final long CALL_NANOS = 1_000;
+
+  /** Before one call in so many, other threads get a turn. */
+  private static final int YIELD_ONE_IN = 24;
+
+  /** A spinning thread's rests double, so these add up to a minute. */
+  private static final int MOST_SPINS = 16;
+
+  private static final long LONGEST_RUN_SECONDS =
+      Unsimulated.get(() -> Long.getLong("ordeal.longest-native-step", 10));
+
+  private final ThreadLoop loop;
+  private final SimulatedProcess owner;
+  private final Command command;
+  private final IntConsumer whenEnded;
+  private final ProgramOutput output;
+  private final int processors;
+  private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
+  private final FileSystem files;
+  private boolean confined;
+  private boolean closed;
+  private String failure;
+  private Optional<String> lastRefusal = Optional.empty();
+
+  /**
+   * Creates a kernel without processes. Its threads pause and end with {@code owner}, after which
+   * it must be closed.
+   *
+   * @param whenEnded told the exit code if the first process ends by itself
+   */
+  public HostKernel(
+      ThreadLoop loop,
+      SimulatedProcess owner,
+      HostFiles hostFiles,
+      Command command,
+      long seed,
+      IntConsumer whenEnded)
+      throws IOException {
+    super(new SplittableRandom(seed), owner.clock(), FIRST_ID);
+    this.command = command;
+    this.whenEnded = whenEnded;
+    this.loop = loop;
+    this.owner = owner;
+    output = new ProgramOutput(owner.out());
+    // A second processor lets goroutines interleave, but idle ones then cost more.
+    processors = random().nextInt(3) == 0 ? 2 : 1;
+    files = new FileSystem(this, hostFiles, command);
+    CallTable table = table();
+    files.register(table);
+    new DescriptorCalls().register(table);
+    new PollCalls().register(table);
+    new SocketCalls(this).register(table);
+    TimeCalls.registerDescriptors(table);
+    SignalCalls.registerDescriptors(table);
+    new MachineCalls(this).registerIdentity(table);
+    sharedMemory.register(table);
+    // The real kernel would not know the owners' ids. Without it, the C library offers no robust
+    // mutexes between processes.
+    table.fail(Errno.ENOSYS, Sys.SET_ROBUST_LIST);
+  }
+
+  /** Starts the first process with the next steps. It prints to the owner's output. */
+  public void start() {
+    start(Collections.nCopies(3, new Console(this, output)));
+  }
+
+  /** The same, with these descriptors 0, 1 and 2. */
+  void start(List<Description> streams) {
+    startThread(
+        command.name(),
+        () -> {
+          if (!closed) {
+            new TaskRunner(launch(streams)).run();
+          }
+        });
+  }
+
+  private Task launch(List<Description> streams) {
+    Tracing.watchdog();
+    Tracing.spawner().confine();
+    confined = true;
+    Tracee tracee = Tracing.spawn(disk().directory(), table().filter());
+    if (!Tracing.spawner().fixesAddresses()) {
+      loop.note(
+          "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unconfined");
+    }
+    LinuxProcess first = new LinuxProcess(this, nextId(), tracee.process());
+    Task task = first.addTask(first.id(), tracee);
+    for (int number = 0; number < streams.size(); number++) {
+      first.descriptors().put(number, streams.get(number), false);
+    }
+    command.exec(files, new Call(task, Sys.EXECVE));
+    return task;
+  }
+
+  @Override
+  void startThread(String name, Runnable body) {
+    loop.start(
+        owner,
+        name,
+        () -> {
+          try {
+            body.run();
+          } catch (TaskEndedException e) {
+            // Its work is done.
+          } catch (TracingException e) {
+            loop.report(owner + ": " + name + " cannot be simulated: " + e.getMessage());
+          } catch (RuntimeException | Error e) {
+            loop.report(owner + ": the simulation of " + name + " has failed: " + e);
+            e.printStackTrace(owner.err());
+          }
+        });
+  }
+
+  @Override
+  void park(long nanos) {
+    if (nanos == Long.MAX_VALUE) {
+      LockSupport.park();
+    } else {
+      LockSupport.parkNanos(nanos);
+    }
+  }
+
+  @Override
+  void unpark(Thread thread) {
+    LockSupport.unpark(thread);
+  }
+
+  @Override
+  long now() {
+    return loop.now();
+  }
+
+  @Override
+  void pass(long nanos) {
+    loop.pass(nanos);
+  }
+
+  @Override
+  long slack(long nanos) {
+    return nanos;
+  }
+
+  @Override
+  void worked() {
+    loop.pass(CALL_NANOS);
+    Preemption.call();
+    goMonitors().called();
+    if (random().nextInt(YIELD_ONE_IN) == 0) {
+      Preemption.preempt();
+    }
+  }
+
+  @Override
+  boolean mustRest(Task task, long usedNanos, int rests) {
+    if (usedNanos > TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS) || rests == MOST_SPINS) {
+      loop.budget().exhaust(name() + ": thread " + task + " spins without a system call");
+      throw new TaskEndedException();
+    }
+    return usedNanos > 0 && SpinProbe.spins(task.tracee());
+  }
+
+  @Override
+  AuxiliaryVector exec(Call call, String path, long arguments, long environment)
+      throws IOException {
+    Executable program = files.executable(call, path, arguments);
+    AuxiliaryVector vector =
+        super.exec(call, program.file().name.text(), program.arguments(), environment);
+    vector.setUser(USER);
+    call.process().files().executed(program.file());
+    return vector;
+  }
+
+  @Override
+  Spawner spawner() {
+    return Tracing.spawner();
+  }
+
+  @Override
+  SpinWatchdog watchdog() {
+    return Tracing.watchdog();
+  }
+
+  @Override
+  void note(String difference) {
+    loop.note(difference);
+  }
+
+  @Override
+  String name() {
+    return network().name();
+  }
+
+  HostDisk disk() {
+    return owner.disk();
+  }
+
+  HostNetwork network() {
+    return owner.network();
+  }
+
+  FileSystem files() {
+    return files;
+  }
+
+  @Override
+  int processors() {
+    return processors;
+  }
+
+  @Override
+  ErrnoException refuse(String what, Errno error) {
+    loop.note(REFUSAL + what + " with " + error);
+    lastRefusal = Optional.of(REFUSAL + what);
+    return error.error();
+  }
+
+  /** Remembers a crash, and ends the program if this was its first process. */
+  @Override
+  void ended(LinuxProcess process, ExitStatus status) {
+    boolean first = process.id() == FIRST_ID;
+    if (status.isCrash() || (first && status.isSignal() && failure == null)) {
+      failure =
+          process.name()
+              + " was killed by "
+              + Signal.name(status.signal())
+              + output.crash().map(line -> ": " + line).orElse("");
+    } else if (first && status.shellCode() != 0 && failure == null) {
+      failure = output.lastWords().orElse(null);
+    }
+    if (status.isCrash()) {
+      crashed(failure);
+    } else {
+      output.panic(status).ifPresent(line -> crashed(process.name() + " ended with: " + line));
+    }
+    if (first) {
+      close();
+      whenEnded.accept(status.shellCode());
+    }
+  }
+
+  /** To abort is a proper answer to an error of the disk. */
+  private void crashed(String how) {
+    if (owner.failedAssert().isEmpty() && !files.hasFailed()) {
+      String doubt = lastRefusal.map(refusal -> "perhaps since " + refusal + ", ").orElse("");
+      owner.setFailedAssert(
+          new ProgramDefect(
+              owner.toString(),
+              ProgramDefect.Kind.CRASH,
+              loop.now(),
+              "on " + owner + ", " + doubt + how));
+    }
+  }
+
+  /** Returns the panic, fatal signal or last error with which the program has ended by itself. */
+  public Optional<String> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** Returns the system call in which each thread stands. */
+  public String threadDump() {
+    return tasks().stream().map(task -> task.inWords() + "\n").collect(Collectors.joining());
+  }
+
+  /** Sends SIGTERM to the first process, with the next steps. */
+  public void terminate() {
+    startThread(
+        "SIGTERM",
+        () -> {
+          if (!processes().isEmpty()) {
+            processes()
+                .get(0)
+                .signals()
+                .send(new Signal(Signal.SIGTERM, Signal.SI_USER, LinuxProcess.INIT, 0));
+          } else if (!closed) {
+            close();
+            whenEnded.accept(ExitStatus.killedBy(Signal.SIGTERM).shellCode());
+          }
+        });
+  }
+
+  /** Kills all its processes. */
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    destroyProcesses();
+    sharedMemory.removeAll();
+    files.programEnded();
+    if (confined) {
+      Tracing.spawner().release();
+    }
+  }
+
+  @Override
+  boolean isEnded() {
+    return owner.isEnded();
+  }
+}
