@@ -44,7 +44,7 @@ final class ProcessCalls {
   private static final int P_PGID = 2;
   private static final int ANY_CHILD = -1;
 
-  /** Keeps a program that forks without end from filling the real machine. */
+  /** Keeps a server from filling the real machine. Other nodes may have a thread per message. */
   private static final int MOST_TASKS = 2000;
 
   private final Kernel kernel;
@@ -83,7 +83,7 @@ final class ProcessCalls {
         || (flags & OF_THREAD) != (isThread ? OF_THREAD : 0)) {
       throw kernel.refuse("clone with the flags 0x" + Long.toHexString(flags), Errno.EINVAL);
     }
-    if (kernel.tasks().size() >= MOST_TASKS) {
+    if (kernel instanceof HostKernel && kernel.tasks().size() >= MOST_TASKS) {
       throw kernel.refuse("more than " + MOST_TASKS + " threads in a program", Errno.EAGAIN);
     }
     // Each real process is a child of this JVM, so programs get no real SIGCHLD and leave no

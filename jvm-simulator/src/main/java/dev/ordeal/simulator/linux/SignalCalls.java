@@ -14,6 +14,8 @@ final class SignalCalls {
   private static final int ALL_PROCESSES = -1;
   private static final int NEW_DESCRIPTOR = -1;
   private static final int SSI_STATUS = 40;
+  private static final int SI_VALUE = 24;
+  private static final int SI_QUEUE = -1;
 
   /** A signalfd(2), which reads the signals of whoever asks. */
   private static final class SignalReader extends Pollable {
@@ -64,7 +66,8 @@ final class SignalCalls {
 
   void register(CallTable table) {
     table.simulate(Sys.RT_SIGACTION, this::action);
-    table.simulate(Sys.KILL, this::kill);
+    table.simulate(Sys.KILL, call -> kill(call, signal(call, 1, Signal.SI_USER)));
+    table.simulate(Sys.RT_SIGQUEUEINFO, this::queue);
     table.simulate(Sys.TKILL, call -> killThread(call, 0));
     table.simulate(Sys.TGKILL, call -> killThread(call, 1));
     table.simulate(
@@ -115,7 +118,14 @@ final class SignalCalls {
     return signal.number() == 0 ? Optional.empty() : Optional.of(signal);
   }
 
-  private long kill(Call call) {
+  private long queue(Call call) {
+    long value = call.memory().readLong(call.arg(2) + SI_VALUE);
+    return kill(
+        call,
+        signal(call, 1, SI_QUEUE).map(it -> new Signal(it.number(), SI_QUEUE, it.sender(), value)));
+  }
+
+  private long kill(Call call, Optional<Signal> sent) {
     int target = call.intArg(0);
     List<LinuxProcess> receivers =
         kernel.processes().stream()
@@ -125,8 +135,7 @@ final class SignalCalls {
                         ? each != call.process()
                         : call.process().means(target, each))
             .toList();
-    signal(call, 1, Signal.SI_USER)
-        .ifPresent(signal -> receivers.forEach(each -> each.signals().send(signal)));
+    sent.ifPresent(signal -> receivers.forEach(each -> each.signals().send(signal)));
     return receivers.isEmpty() ? Errno.ESRCH.result() : 0;
   }
 

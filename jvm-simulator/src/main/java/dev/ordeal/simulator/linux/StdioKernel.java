@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,9 @@ public final class StdioKernel extends Kernel {
   private long changes;
 
   private long announced;
-  private long signalsOfDescriptors;
+
+  /** The signals that a process reads from a signalfd(2), by its id. */
+  private final Map<Integer, Long> readSignals = new HashMap<>();
 
   /** Creates a kernel without processes, which must be used and closed in the tracer's thread. */
   public StdioKernel(TracerThread tracer, Node node) throws IOException {
@@ -97,13 +100,12 @@ public final class StdioKernel extends Kernel {
     budget = new ProcessorBudget(processes(), node.patience);
     CallTable table = table();
     new RealFileCalls(this, input).register(table);
-    for (Sys sys : List.of(Sys.TIMERFD_SETTIME, Sys.RT_SIGQUEUEINFO, Sys.RT_TGSIGQUEUEINFO)) {
-      table.simulate(sys, call -> refuse(sys.toString(), Errno.ENOSYS).result());
-    }
+    table.simulate(Sys.TIMERFD_SETTIME, call -> refuse("timerfd_settime", Errno.ENOSYS).result());
     table.simulate(
         Sys.SIGNALFD4,
         call -> {
-          signalsOfDescriptors |= call.memory().readLong(call.arg(1));
+          readSignals.merge(
+              call.process().id(), call.memory().readLong(call.arg(1)), (a, b) -> a | b);
           return call.pass();
         });
     table.simulate(
@@ -176,12 +178,26 @@ public final class StdioKernel extends Kernel {
         changed();
         printed.writeBytes(part);
       }
+      tasks().forEach(this::passSignals);
       announced = changes;
       wakeReady();
     } while (!ready.isEmpty());
-    if (tasks().stream()
-        .anyMatch(task -> (task.signals().pendingSet() & signalsOfDescriptors) != 0)) {
-      cannotSimulate("signalfd");
+  }
+
+  /**
+   * A real signalfd knows only real signals. Only a thread itself may send one in another's name.
+   */
+  private void passSignals(Task task) {
+    long set = readSignals.getOrDefault(task.process().id(), 0L);
+    Tracee tracee = task.tracee();
+    while (set != 0 && (task.signals().pendingSet() & set & task.signals().mask()) != 0) {
+      Signal signal = task.signals().take(set & task.signals().mask()).orElseThrow();
+      tracee.run(
+          Sys.RT_SIGQUEUEINFO,
+          tracee.id(),
+          signal.number(),
+          spawner().pages().put(0, signal.info()));
+      changed();
     }
   }
 
@@ -290,12 +306,8 @@ public final class StdioKernel extends Kernel {
 
   @Override
   ErrnoException refuse(String what, Errno error) {
-    cannotSimulate(what);
-    return error.error();
-  }
-
-  private void cannotSimulate(String what) {
     node.problems.accept(name() + " uses " + what + ", which cannot be simulated; use --on local");
+    return error.error();
   }
 
   @Override

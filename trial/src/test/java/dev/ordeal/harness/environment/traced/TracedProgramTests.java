@@ -21,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs small programs that do what nodes and their start scripts do. */
@@ -164,18 +163,29 @@ class TracedProgramTests implements NodeProgram.Listener {
     assertThat(lines).containsExactly("0 1 3", "0 1 3", "0 1 3");
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "timerfd_settime | c.timerfd_settime(c.timerfd_create(1, 0), 0, bytes(32), None)",
-        "signalfd | s = bytes([1] * 128); c.sigprocmask(0, s, None); c.signalfd(-1, s, 0); c.kill(c.getpid(), 1)"
-      })
-  void what_cannot_be_simulated_is_named(String call, String script) throws Exception {
-    python("import ctypes; c = ctypes.CDLL(None); " + script);
+  @Test
+  void a_timer_in_real_time_is_refused() throws Exception {
+    python(
+        "import ctypes; c = ctypes.CDLL(None); c.timerfd_settime(c.timerfd_create(1, 0), 0, bytes(32), None)");
 
     assertThat(host.failure())
-        .hasValue("n0 uses " + call + ", which cannot be simulated; use --on local");
+        .hasValue("n0 uses timerfd_settime, which cannot be simulated; use --on local");
+  }
+
+  @Test
+  void a_queued_signal_reaches_a_descriptor() throws Exception {
+    python(
+        """
+        import ctypes, os, struct
+        c, hangup = ctypes.CDLL(None), bytes([1]) + bytes(127)
+        c.sigprocmask(0, hangup, None)
+        reader = c.signalfd(-1, hangup, 0)
+        c.sigqueue(os.getpid(), 1, 42)
+        info = struct.unpack('32i', os.read(reader, 128))
+        print(info[0], info[3] == os.getpid(), info[11])
+        """);
+
+    assertThat(lines).containsExactly("1 True 42");
   }
 
   /** A program that looks at the clock often lets a little time pass, but is not at rest. */
