@@ -28,7 +28,10 @@ public final class JdkObjects {
   private record Kind(boolean hasState, boolean hasSteps, Optional<Field> backing) {}
 
   private static final Kind OTHER = new Kind(false, false, Optional.empty());
-  private static final Map<Class<?>, Kind> KINDS = new HashMap<>();
+
+  /** By name, since all classes have the same hash code in this JVM. */
+  private static final Map<String, Kind> KINDS = new HashMap<>();
+
   private static Consumer<Class<?>> rewriter;
 
   private JdkObjects() {}
@@ -65,7 +68,7 @@ public final class JdkObjects {
     Class<?> type = jdkClass(object);
     return type.isHidden() || Modifier.isAbstract(type.getModifiers()) || object instanceof Enum
         ? OTHER
-        : KINDS.computeIfAbsent(type, JdkObjects::examine);
+        : KINDS.computeIfAbsent(type.getName(), any -> examine(type));
   }
 
   /** A program may extend a collection, as for a cache. */

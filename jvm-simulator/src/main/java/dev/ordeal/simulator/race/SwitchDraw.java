@@ -25,8 +25,12 @@ final class SwitchDraw {
     this.seed = seed;
   }
 
+  boolean isDone() {
+    return drawn == MOST;
+  }
+
   Optional<Switch> at(PlaceState at, Conflict conflict) {
-    if (drawn == MOST || !at.switches.isEmpty()) {
+    if (isDone() || !at.switches.isEmpty()) {
       return Optional.empty();
     }
     SplittableRandom random =

@@ -138,7 +138,7 @@ public final class Switcher {
       if (!stops.isEmpty()) {
         stops.pass(at.place, objectOf(at, subject));
       }
-      if (mode != Mode.REPLAY) {
+      if (mode != Mode.REPLAY && !draw.isDone()) {
         sharing.pass(at, pass, subject);
       }
     } finally {
