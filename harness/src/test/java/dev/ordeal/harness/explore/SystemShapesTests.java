@@ -144,7 +144,7 @@ class SystemShapesTests {
         new FailureStore(space, store, 200).keep(finding, () -> false, SIMULATOR);
 
     assertThat(kept.scenario().orElseThrow().switches()).hasSize(1);
-    assertThat(kept.scenario().orElseThrow().steps()).hasSizeLessThan(3);
+    assertThat(kept.scenario().orElseThrow().steps()).hasSizeBetween(1, 2);
     assertThat(kept.directory().resolve(FailureStore.SCENARIO))
         .content()
         .contains("expect " + kind)

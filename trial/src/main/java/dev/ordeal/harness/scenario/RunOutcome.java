@@ -5,12 +5,14 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.StartSwitches;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.race.Switch;
 import java.util.List;
 import java.util.Optional;
@@ -85,8 +87,14 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
         run.map(
                 done ->
                     Scenario.of(repeating(done), done).withSwitches(done.course().races().lines()))
-            .orElseGet(() -> new Scenario(plan, List.of(), List.of(), Optional.empty()));
+            .orElseGet(this::start);
     return failure.map(lines::expecting).orElse(lines);
+  }
+
+  /** A walk must stay one: other trials ask who leads while the nodes start, which shifts them. */
+  private Scenario start() {
+    Scenario empty = new Scenario(plan, List.of(), List.of(), Optional.empty());
+    return NemesisText.walks(plan) ? empty.withSteps(List.of(new WalkStep.Wait(0))) : empty;
   }
 
   private TrialPlan repeating(SimulatedTrial done) {
