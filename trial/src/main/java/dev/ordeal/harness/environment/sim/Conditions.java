@@ -177,7 +177,7 @@ public record Conditions(
    */
   Map<String, Object> settings() {
     if (equals(DEFAULT)) {
-      return Map.of();
+      return new LinkedHashMap<>();
     }
     Map<String, Object> settings = differences(DEFAULT);
     for (Map.Entry<String, Conditions> base : bases().entrySet()) {
