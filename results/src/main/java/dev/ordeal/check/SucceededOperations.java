@@ -21,6 +21,7 @@ public final class SucceededOperations {
 
   private final Map<String, Integer> succeeded = new HashMap<>();
   private final Map<String, Integer> errors = new TreeMap<>();
+  private Optional<Event> damaged = Optional.empty();
 
   /** Begins without operations. */
   public SucceededOperations() {}
@@ -53,15 +54,24 @@ public final class SucceededOperations {
       succeeded.merge(event.operation().f(), 1, Integer::sum);
     } else if (event.error() != null) {
       errors.merge(event.error(), 1, Integer::sum);
+      if (damaged.isEmpty() && event.error().startsWith(Call.DAMAGED)) {
+        damaged = Optional.of(event);
+      }
     }
   }
 
   /**
-   * Returns why too few succeeded for a verdict, if that is so.
+   * Returns why the history cannot be called valid: too few succeeded, or one met a damaged value.
    *
    * @param evidence how many operations of a function must succeed at least
    */
   public Optional<String> missing(Map<String, Integer> evidence) {
+    if (damaged.isPresent()) {
+      return damaged.map(
+          event ->
+              "An operation on %s at %s could not be checked, since it met a %.200s"
+                  .formatted(event.operation().key(), event.node(), event.error()));
+    }
     if (succeeded.isEmpty()) {
       String most =
           errors.entrySet().stream()

@@ -83,8 +83,8 @@ public record BankWorkload(Settings settings) implements WorkloadPlan {
       throws RefusedException {
     Map<String, Object> balances = new TreeMap<>();
     ACCOUNTS.forEach(account -> balances.put(account, BALANCE));
-    if (present instanceof Map<?, ?> known) {
-      known.forEach((account, balance) -> balances.put((String) account, balance));
+    if (present != null) {
+      ((Map<?, ?>) present).forEach((account, balance) -> balances.put((String) account, balance));
     }
     if (operation.f().equals(READ)) {
       return Emulation.Change.none(balances);

@@ -49,6 +49,8 @@ public record EmulatedClient(Client registers, Emulation emulation) implements C
       change = emulation.apply(present, operation);
     } catch (RefusedException e) {
       return completed(Completion.fail(operation.value(), Call.REFUSED + e.getMessage()));
+    } catch (ClassCastException e) {
+      return completed(Completion.fail(operation.value(), Call.DAMAGED + present));
     }
     if (change.next() == null || Objects.equals(change.next(), present)) {
       return completed(Completion.ok(change.result()));

@@ -121,8 +121,8 @@ public final class TransactionWorkloads {
   /** The value of a key is a map from the names of its lists or registers to their values. */
   private static Emulation.Change emulate(Object present, Operation operation) {
     Map<String, Object> state = new TreeMap<>();
-    if (present instanceof Map<?, ?> known) {
-      known.forEach((name, value) -> state.put((String) name, value));
+    if (present != null) {
+      ((Map<?, ?>) present).forEach((name, value) -> state.put((String) name, value));
     }
     boolean changed = false;
     List<Object> results = new ArrayList<>();

@@ -82,4 +82,19 @@ class EmulatedClientTests {
     assertThat(add.type()).isEqualTo(EventType.FAIL);
     assertThat(register.value.toString()).doesNotContain("99");
   }
+
+  @Test
+  void a_value_of_another_type_is_named_as_damaged() {
+    register.value = "[1,";
+    for (WorkloadPlan plan :
+        List.of(
+            new SetWorkload(),
+            new BankWorkload(),
+            new CounterWorkload(),
+            new AppendTxnWorkload())) {
+      Client client = new EmulatedClient(register, plan.draw(1).emulation().orElseThrow());
+      assertThat(client.invoke(new Operation("read", "k", null)).toCompletableFuture().join())
+          .isEqualTo(Completion.fail(null, "damaged value: [1,"));
+    }
+  }
 }

@@ -87,6 +87,18 @@ class WritesTests {
   }
 
   @Test
+  void a_trial_that_met_a_damaged_value_is_not_valid() {
+    call("write", 1, EventType.OK, 1);
+    call("read", null, EventType.OK, 1);
+    Operation read = new Operation("read", "k", null);
+    events.add(new Event(4, 4, 4, EventType.INVOKE, read, "n1", null));
+    events.add(new Event(5, 5, 4, EventType.FAIL, read, "n1", "damaged value: [1,"));
+
+    assertThat(verdict("register").status()).isEqualTo(Verdict.Status.UNKNOWN);
+    assertThat(verdict("register").reason()).contains("n1", "[1,");
+  }
+
+  @Test
   void an_invalid_history_stays_invalid() {
     call("write", 1, EventType.FAIL, 1);
     call("read", null, EventType.OK, 1);

@@ -112,8 +112,8 @@ final class ZooKeeperClient implements Client {
     }
     try {
       return JsonValue.canonical(json.readValue(read.content(), Object.class));
-    } catch (IOException e) {
-      throw new IllegalStateException("a znode has a value that no client wrote", e);
+    } catch (IOException damaged) {
+      return read.content();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.Call;
@@ -20,10 +21,14 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   private static final String SINGLE_KEY = "x";
 
   private final JsonMapper json =
-      JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+      JsonMapper.builder()
+          .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
   /**
-   * Returns the text under a key, or null if there is none.
+   * Returns the text under a key, or null if there is none. A text that is not JSON counts as a
+   * wrong value, so throw if the answer is an error.
    *
    * @throws Exception as {@link #execute}
    */
@@ -73,7 +78,13 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
         if (storesEmptyText() && "".equals(text)) {
           return text;
         }
-        return text == null ? null : JsonValue.canonical(json.readValue(text, Object.class));
+        try {
+          return text == null ? null : JsonValue.canonical(json.readValue(text, Object.class));
+        } catch (JsonProcessingException | IllegalArgumentException damaged) {
+          // This throws if the text was only cut short by the end of the connection.
+          read(connection, key);
+          return text;
+        }
       }
       case "write" -> write(connection, key, text(operation.value()));
       case "delete" -> deleteKey(connection, key);

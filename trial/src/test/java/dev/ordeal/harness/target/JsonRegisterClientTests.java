@@ -6,6 +6,7 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,12 +18,15 @@ import org.junit.jupiter.api.Test;
 
 /** How JSON values are stored as texts. */
 class JsonRegisterClientTests {
+  private static final String CUT_SHORT = "\"cut sh";
+
   private final Map<String, String> store = new ConcurrentHashMap<>();
   private final Client client = new StoreClient(store);
 
   /** A client of a map in this process. */
   private static final class StoreClient extends JsonRegisterClient<AutoCloseable> {
     private final Map<String, String> store;
+    private boolean isClosed;
 
     private StoreClient(Map<String, String> store) {
       this.store = store;
@@ -34,7 +38,11 @@ class JsonRegisterClientTests {
     }
 
     @Override
-    protected String read(AutoCloseable connection, String key) {
+    protected String read(AutoCloseable connection, String key) throws IOException {
+      if (isClosed) {
+        throw new IOException("closed");
+      }
+      isClosed = CUT_SHORT.equals(store.get(key));
       return store.get(key);
     }
 
@@ -94,5 +102,19 @@ class JsonRegisterClientTests {
     assertThat(invoke("write", null).type()).isEqualTo(EventType.FAIL);
     assertThat(invoke("cas", Arrays.asList(7L, null)).type()).isEqualTo(EventType.FAIL);
     assertThat(invoke("read", null)).isEqualTo(Completion.ok(7L));
+  }
+
+  @Test
+  void a_damaged_text_is_read_as_it_is() throws Exception {
+    for (String damaged : List.of("", "garbage", "[1,", "[1]]", "5\0\0", "1e999")) {
+      store.put("k", damaged);
+      assertThat(invoke("read", null)).isEqualTo(Completion.ok(damaged));
+    }
+  }
+
+  @Test
+  void a_text_that_a_closed_connection_has_cut_short_is_not_damaged() throws Exception {
+    store.put("k", CUT_SHORT);
+    assertThat(invoke("read", null)).isEqualTo(Completion.fail(null, "closed"));
   }
 }
