@@ -45,6 +45,14 @@ static void operations(void) {
   SHOW(futex(&second, FUTEX_WAKE_BITSET, 1, NULL, 1));
   SHOW(futex(&second, FUTEX_WAKE_BITSET, 1, NULL, 2));
   pthread_join(waiter, NULL);
+
+  waiter = start(wait_for_bit);
+  while (futex(&word, FUTEX_CMP_REQUEUE, 0, (void *) 1, 0) == 0) usleep(100);
+  for (int change = FUTEX_OP_SET; change <= FUTEX_OP_XOR; change++) {
+    SHOW(futex(&word, FUTEX_WAKE_OP, 1, (void *) 1, FUTEX_OP(change, (change + 5), FUTEX_OP_CMP_GT, 10)));
+    SHOW(second);
+  }
+  pthread_join(waiter, NULL);
 }
 
 int main(void) {

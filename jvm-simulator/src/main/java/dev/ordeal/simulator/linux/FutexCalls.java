@@ -14,10 +14,12 @@ final class FutexCalls {
   private static final int WAKE = 1;
   private static final int REQUEUE = 3;
   private static final int CMP_REQUEUE = 4;
+  private static final int WAKE_OP = 5;
   private static final int LOCK_PI = 6;
   private static final int UNLOCK_PI = 7;
   private static final int WAIT_BITSET = 9;
   private static final int WAKE_BITSET = 10;
+  private static final int LOCK_PI2 = 13;
   private static final int OPERATION_BITS = 0x7f;
   private static final int PRIVATE = 0x80;
   private static final int CLOCK_REALTIME = 0x100;
@@ -66,7 +68,9 @@ final class FutexCalls {
       case WAKE_BITSET -> wake(word(call, 0), call.intArg(5), Math.max(1, call.intArg(2)));
       case REQUEUE -> requeue(call);
       case CMP_REQUEUE -> holds(call, 5) ? requeue(call) : Errno.EAGAIN.result();
-      case LOCK_PI -> lock(call);
+      case WAKE_OP -> changeAndWake(call);
+      case LOCK_PI -> lock(call, absoluteDeadline(call, true));
+      case LOCK_PI2 -> lock(call, absoluteDeadline(call, call.has(1, CLOCK_REALTIME)));
       case UNLOCK_PI -> unlock(call);
       default -> throw call.kernel().refuse("the futex operation " + operation, Errno.ENOSYS);
     };
@@ -107,7 +111,10 @@ final class FutexCalls {
       if (deadline.isNever()) {
         call.task().await(() -> waiter.woken);
       } else {
-        call.task().await(() -> waiter.woken, deadline);
+        Clocks clocks = call.kernel().clocks();
+        Deadline end =
+            clocks.until(deadline) == 0 ? clocks.after(call.kernel().shortestWait()) : deadline;
+        call.task().await(() -> waiter.woken, end);
       }
       return waiter.woken ? 0 : Errno.ETIMEDOUT.result();
     } finally {
@@ -118,8 +125,7 @@ final class FutexCalls {
   /**
    * Takes a lock with priority inheritance, which is a plain one where threads have no priorities.
    */
-  private long lock(Call call) throws IOException {
-    Deadline deadline = absoluteDeadline(call, true);
+  private long lock(Call call, Deadline deadline) throws IOException {
     for (int owner = owner(call); owner != 0; owner = owner(call)) {
       call.memory().writeInt(call.arg(0), owner | HAS_WAITERS);
       Waiter waiter = new Waiter(call.task(), word(call, 0), ANY_BIT);
@@ -162,6 +168,40 @@ final class FutexCalls {
       }
     }
     return count;
+  }
+
+  /**
+   * The last argument has four bits each for a change and a comparison, and twelve for each
+   * operand.
+   */
+  private long changeAndWake(Call call) throws IOException {
+    int code = call.intArg(5);
+    int given = (code << 8) >> 20;
+    int operand = code < 0 ? 1 << given : given;
+    int compared = (code << 20) >> 20;
+    int old = call.memory().readInt(call.arg(4));
+    int changed =
+        switch ((code >> 28) & 7) {
+          case 0 -> operand;
+          case 1 -> old + operand;
+          case 2 -> old | operand;
+          case 3 -> old & ~operand;
+          case 4 -> old ^ operand;
+          default -> throw Errno.ENOSYS.error();
+        };
+    call.memory().writeInt(call.arg(4), changed);
+    boolean wakesSecond =
+        switch ((code >> 24) & 15) {
+          case 0 -> old == compared;
+          case 1 -> old != compared;
+          case 2 -> old < compared;
+          case 3 -> old <= compared;
+          case 4 -> old > compared;
+          case 5 -> old >= compared;
+          default -> throw Errno.ENOSYS.error();
+        };
+    long woken = wake(word(call, 0), ANY_BIT, Math.max(1, call.intArg(2)));
+    return wakesSecond ? woken + wake(word(call, 4), ANY_BIT, Math.max(1, call.intArg(3))) : woken;
   }
 
   private long requeue(Call call) throws IOException {

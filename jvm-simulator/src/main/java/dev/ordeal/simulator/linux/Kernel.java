@@ -74,6 +74,11 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     return 0;
   }
 
+  /** Returns the least length of a sleep, or of a wait at a futex. */
+  long shortestWait() {
+    return 0;
+  }
+
   /** Called at each stop of a thread. It may take time, and end the thread's turn. */
   abstract void worked();
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
@@ -18,6 +19,8 @@ import java.util.stream.LongStream;
  * other threads have run.
  */
 final class RealFileCalls {
+  private static final Pattern TASK_ID = Pattern.compile("(?<=/proc/|/task/)\\d{1,9}\\b");
+
   /** Each JVM names a file there after its process id, which nodes of two trials have in common. */
   private static final String JVM_FILES = "/tmp/hsperfdata_";
 
@@ -70,9 +73,27 @@ final class RealFileCalls {
   }
 
   private static long open(Call call, int index) {
-    return call.memory().readText(call.arg(index)).startsWith(JVM_FILES)
-        ? Errno.EACCES.result()
-        : call.pass();
+    String path = call.memory().readText(call.arg(index));
+    if (path.startsWith(JVM_FILES)) {
+      return Errno.EACCES.result();
+    }
+    String real = path.startsWith("/proc/") ? withRealIds(call.kernel(), path) : path;
+    if (real.equals(path)) {
+      return call.pass();
+    }
+    call.setArg(index, call.scratch(real));
+    return call.run();
+  }
+
+  private static String withRealIds(Kernel kernel, String path) {
+    return TASK_ID
+        .matcher(path)
+        .replaceAll(
+            id ->
+                kernel
+                    .task(Integer.parseInt(id.group()))
+                    .map(task -> String.valueOf(task.tracee().id()))
+                    .orElse(id.group()));
   }
 
   /**

@@ -252,6 +252,12 @@ public final class StdioKernel extends Kernel {
             }));
   }
 
+  /** Only a wait ends a thread's turn and lets time pass, so even one of no length must wait. */
+  @Override
+  long shortestWait() {
+    return 1;
+  }
+
   @Override
   void park(long nanos) {
     parked.put(Thread.currentThread(), now() + Math.min(nanos, Long.MAX_VALUE - now()));

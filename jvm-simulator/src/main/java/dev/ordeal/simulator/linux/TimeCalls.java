@@ -107,8 +107,8 @@ final class TimeCalls {
     Deadline asked = clocks.after(nanos);
     Task task = call.task();
     kernel.goMonitors().beforeSleep(task, nanos);
-    if (!task.awaitUninterruptibly(
-            task.signals()::interrupt, clocks.after(nanos + kernel.slack(SLEEP_SLACK_NANOS)))
+    long length = Math.max(kernel.shortestWait(), nanos + kernel.slack(SLEEP_SLACK_NANOS));
+    if (!task.awaitUninterruptibly(task.signals()::interrupt, clocks.after(length))
         || clocks.until(asked) == 0) {
       return 0;
     }
