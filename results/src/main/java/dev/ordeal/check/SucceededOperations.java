@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Counts the operations of clients that succeeded. Without them, a valid history proves nothing,
@@ -26,14 +27,18 @@ public final class SucceededOperations {
   /** Begins without operations. */
   public SucceededOperations() {}
 
-  /** Returns a checker's verdict, or unknown if it is valid although no operation succeeded. */
+  /**
+   * Returns a checker's verdict, or unknown if it is valid although no operation succeeded, or one
+   * met a damaged value.
+   */
   public static Verdict proven(Verdict seen, History history) {
-    if (seen.status() != Verdict.Status.VALID || anyIn(history.calls())) {
+    if (seen.status() != Verdict.Status.VALID
+        || (anyIn(history.calls()) && !anyDamaged(history.calls()))) {
       return seen;
     }
-    SucceededOperations none = new SucceededOperations();
-    history.events().forEach(none::accept);
-    return new Verdict.Unknown(none.missing(Map.of()).orElseThrow());
+    SucceededOperations counted = new SucceededOperations();
+    history.events().forEach(counted::accept);
+    return new Verdict.Unknown(counted.missing(Map.of()).orElseThrow());
   }
 
   static boolean anyIn(Calls calls) {
@@ -43,6 +48,13 @@ public final class SucceededOperations {
       }
     }
     return false;
+  }
+
+  private static boolean anyDamaged(Calls calls) {
+    return IntStream.range(0, calls.size())
+        .filter(call -> calls.outcome(call) != Call.Outcome.OK && !calls.refused(call))
+        .mapToObj(call -> calls.get(call).error())
+        .anyMatch(error -> error != null && error.startsWith(Call.DAMAGED));
   }
 
   /** Counts the next event. */

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Budget;
+import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
@@ -90,12 +91,15 @@ class WritesTests {
   void a_trial_that_met_a_damaged_value_is_not_valid() {
     call("write", 1, EventType.OK, 1);
     call("read", null, EventType.OK, 1);
+    Verdict valid = verdict("register");
     Operation read = new Operation("read", "k", null);
     events.add(new Event(4, 4, 4, EventType.INVOKE, read, "n1", null));
     events.add(new Event(5, 5, 4, EventType.FAIL, read, "n1", "damaged value: [1,"));
 
     assertThat(verdict("register").status()).isEqualTo(Verdict.Status.UNKNOWN);
     assertThat(verdict("register").reason()).contains("n1", "[1,");
+    assertThat(SucceededOperations.proven(valid, new History(events)).status())
+        .isEqualTo(Verdict.Status.UNKNOWN);
   }
 
   @Test

@@ -1,13 +1,11 @@
 package dev.ordeal.target.etcd;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
-import dev.ordeal.history.Call;
-import dev.ordeal.history.JsonValue;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import dev.ordeal.workload.TransactionWorkloads;
@@ -108,18 +106,10 @@ final class TransactionClient extends BlockingClient<JsonHttp> {
     Map<Object, Held> held = new LinkedHashMap<>();
     for (int i = 0; i < names.size(); i++) {
       JsonNode found = answers.path(i).path("response_range").path("kvs").path(0);
-      Object value = found.isMissingNode() ? null : value(EtcdClient.text(found));
+      Object value = found.isMissingNode() ? null : StoredText.json(json, EtcdClient.text(found));
       held.put(names.get(i), new Held(value, found.path("mod_revision").asLong()));
     }
     return held;
-  }
-
-  private Object value(String text) throws RefusedException {
-    try {
-      return JsonValue.canonical(json.readValue(text, Object.class));
-    } catch (JsonProcessingException e) {
-      throw new RefusedException(Call.DAMAGED + text);
-    }
   }
 
   /** Writes all changes if the conditions hold, and returns the revision. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.JsonHttp;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import dev.ordeal.workload.WatchWorkload;
@@ -88,7 +89,7 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
         pair.path("mod_revision").asLong(),
         event.path("type").asText().equals("DELETE")
             ? OptionalLong.empty()
-            : OptionalLong.of(Long.parseLong(EtcdClient.text(pair))));
+            : OptionalLong.of(StoredText.number(EtcdClient.text(pair))));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.ordeal.target.nats;
 
 import dev.ordeal.harness.target.BlockingClient;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import io.nats.client.JetStreamApiException;
@@ -30,6 +31,6 @@ final class SetClient extends BlockingClient<DataStream> {
       return operation.value();
     }
     List<String> numbers = stream.all(operation.key());
-    return numbers.stream().map(Long::valueOf).toList();
+    return numbers.stream().map(StoredText::number).toList();
   }
 }

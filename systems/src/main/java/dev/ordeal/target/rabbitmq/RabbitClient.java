@@ -6,6 +6,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.GetResponse;
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class RabbitClient extends BlockingClient<Channels> {
         return null;
       }
       channel.basicAck(message.getEnvelope().getDeliveryTag(), false);
-      return Long.valueOf(new String(message.getBody(), UTF_8));
+      return StoredText.number(new String(message.getBody(), UTF_8));
     }
     byte[] body = operation.value().toString().getBytes(UTF_8);
     channels.publish(queue, body);

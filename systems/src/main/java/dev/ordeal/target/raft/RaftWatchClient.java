@@ -2,6 +2,7 @@ package dev.ordeal.target.raft;
 
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import dev.ordeal.workload.WatchWorkload;
@@ -56,6 +57,8 @@ public final class RaftWatchClient extends BlockingClient<NodeConnection> {
     String[] parts = text.split("=", 2);
     return new Watched.Change(
         Long.parseLong(parts[0]),
-        parts[1].equals("null") ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(parts[1])));
+        parts[1].equals("null")
+            ? OptionalLong.empty()
+            : OptionalLong.of(StoredText.number(parts[1])));
   }
 }

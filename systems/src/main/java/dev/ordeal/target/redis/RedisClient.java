@@ -2,6 +2,7 @@ package dev.ordeal.target.redis;
 
 import dev.ordeal.harness.target.BlockingClient;
 import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
@@ -80,7 +81,7 @@ final class RedisClient extends BlockingClient<RedisNode> {
   private Object execute(Jedis master, Operation operation) throws RefusedException {
     String key = operation.key();
     return switch (operation.f()) {
-      case "read" -> master.smembers(key).stream().map(Long::valueOf).sorted().toList();
+      case "read" -> master.smembers(key).stream().map(StoredText::number).sorted().toList();
       case "add" -> {
         master.sadd(key, operation.value().toString());
         yield operation.value();

@@ -2,10 +2,8 @@ package dev.ordeal.target.sql;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.ordeal.history.Call;
-import dev.ordeal.history.JsonValue;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
-import dev.ordeal.workload.RefusedException;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -42,7 +40,7 @@ final class TransactionClient extends IsolatedClient {
   }
 
   private Object execute(Connection connection, String key, List<?> step)
-      throws SQLException, JsonProcessingException, RefusedException {
+      throws SQLException, JsonProcessingException {
     String row = key + "/" + step.get(1);
     if (step.get(0).equals("r")) {
       return Arrays.asList("r", step.get(1), read(connection, row));
@@ -53,14 +51,8 @@ final class TransactionClient extends IsolatedClient {
     return step;
   }
 
-  private Object read(Connection connection, String row) throws SQLException, RefusedException {
+  private Object read(Connection connection, String row) throws SQLException {
     String text = Statements.readRegister(connection, row);
-    try {
-      return text == null
-          ? null
-          : JsonValue.canonical(json.readValue(lists ? "[" + text + "]" : text, Object.class));
-    } catch (JsonProcessingException e) {
-      throw new RefusedException(Call.DAMAGED + text);
-    }
+    return text == null ? null : StoredText.json(json, lists ? "[" + text + "]" : text);
   }
 }

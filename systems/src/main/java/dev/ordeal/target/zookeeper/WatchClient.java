@@ -3,7 +3,9 @@ package dev.ordeal.target.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.target.BlockingClient;
+import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import dev.ordeal.workload.WatchWorkload;
@@ -128,12 +130,16 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
           (number, any, context, data, stat) -> {
             KeeperException.Code code = KeeperException.Code.get(number);
             if (code == KeeperException.Code.OK) {
-              state.complete(
-                  new Watched.Change(
-                      stat.getMzxid(),
-                      data.length == 0
-                          ? OptionalLong.empty()
-                          : OptionalLong.of(Long.parseLong(new String(data, UTF_8)))));
+              try {
+                state.complete(
+                    new Watched.Change(
+                        stat.getMzxid(),
+                        data.length == 0
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(StoredText.number(new String(data, UTF_8)))));
+              } catch (DamagedValueException e) {
+                state.completeExceptionally(e);
+              }
             } else if (code == KeeperException.Code.NONODE) {
               state.complete(new Watched.Change(0, OptionalLong.empty()));
             } else {
@@ -144,6 +150,9 @@ final class WatchClient extends BlockingClient<WatchClient.Connection> {
       try {
         return state.get();
       } catch (ExecutionException e) {
+        if (e.getCause() instanceof DamagedValueException damaged) {
+          throw damaged;
+        }
         throw (KeeperException) e.getCause();
       }
     }

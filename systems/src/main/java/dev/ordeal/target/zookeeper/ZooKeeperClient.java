@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.StoredText;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.target.zookeeper.Session.Reply;
@@ -111,8 +113,8 @@ final class ZooKeeperClient implements Client {
       return "";
     }
     try {
-      return JsonValue.canonical(json.readValue(read.content(), Object.class));
-    } catch (IOException damaged) {
+      return StoredText.json(json, read.content());
+    } catch (DamagedValueException e) {
       return read.content();
     }
   }

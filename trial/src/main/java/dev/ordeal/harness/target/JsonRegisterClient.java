@@ -1,7 +1,6 @@
 package dev.ordeal.harness.target;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.Call;
@@ -21,10 +20,7 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   private static final String SINGLE_KEY = "x";
 
   private final JsonMapper json =
-      JsonMapper.builder()
-          .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
+      JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
 
   /**
    * Returns the text under a key, or null if there is none. A text that is not JSON counts as a
@@ -79,8 +75,8 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
           return text;
         }
         try {
-          return text == null ? null : JsonValue.canonical(json.readValue(text, Object.class));
-        } catch (JsonProcessingException | IllegalArgumentException damaged) {
+          return text == null ? null : StoredText.json(json, text);
+        } catch (DamagedValueException e) {
           // This throws if the text was only cut short by the end of the connection.
           read(connection, key);
           return text;

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.target.file;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.file.HttpAnswers.Meaning;
@@ -89,7 +90,7 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
           ? new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8)
           : text;
     } catch (IllegalArgumentException e) {
-      throw new IOException("the value is not base64", e);
+      throw new DamagedValueException(text + ", which is not base64", e);
     }
   }
 
