@@ -7,4 +7,6 @@ RUN apt-get update \
 
 # Maven's downloads stay in the mounted source tree, where any user can write.
 ENV HOME=/work/target/home LANG=C.UTF-8
+# For root, Java takes the home folder from this file.
+RUN sed -i "s|:/root:|:$HOME:|" /etc/passwd
 WORKDIR /work
