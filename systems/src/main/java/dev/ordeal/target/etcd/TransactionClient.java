@@ -25,6 +25,7 @@ import java.util.Map;
  */
 final class TransactionClient extends BlockingClient<JsonHttp> {
   private final JsonMapper json = new JsonMapper();
+  private final StoredText stored = new StoredText();
   private final HostPort node;
   private final boolean serializableReads;
   private final boolean lists;
@@ -106,7 +107,7 @@ final class TransactionClient extends BlockingClient<JsonHttp> {
     Map<Object, Held> held = new LinkedHashMap<>();
     for (int i = 0; i < names.size(); i++) {
       JsonNode found = answers.path(i).path("response_range").path("kvs").path(0);
-      Object value = found.isMissingNode() ? null : StoredText.json(json, EtcdClient.text(found));
+      Object value = found.isMissingNode() ? null : stored.json(EtcdClient.text(found));
       held.put(names.get(i), new Held(value, found.path("mod_revision").asLong()));
     }
     return held;

@@ -18,6 +18,7 @@ import java.util.List;
  */
 final class TransactionClient extends IsolatedClient {
   private final JsonMapper json = new JsonMapper();
+  private final StoredText stored = new StoredText();
   private final boolean lists;
 
   /**
@@ -53,6 +54,6 @@ final class TransactionClient extends IsolatedClient {
 
   private Object read(Connection connection, String row) throws SQLException {
     String text = Statements.readRegister(connection, row);
-    return text == null ? null : StoredText.json(json, lists ? "[" + text + "]" : text);
+    return text == null ? null : stored.json(lists ? "[" + text + "]" : text);
   }
 }

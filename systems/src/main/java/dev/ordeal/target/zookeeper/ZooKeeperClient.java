@@ -37,6 +37,7 @@ final class ZooKeeperClient implements Client {
   private static final int ATTEMPTS = 20;
 
   private final ObjectMapper json = new ObjectMapper();
+  private final StoredText stored = new StoredText();
   private final HostPort server;
   private final Reads reads;
   private final Writes writes;
@@ -113,7 +114,7 @@ final class ZooKeeperClient implements Client {
       return "";
     }
     try {
-      return StoredText.json(json, read.content());
+      return stored.json(read.content());
     } catch (DamagedValueException e) {
       return read.content();
     }

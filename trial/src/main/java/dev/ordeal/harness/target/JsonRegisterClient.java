@@ -21,6 +21,7 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
 
   private final JsonMapper json =
       JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+  private final StoredText stored = new StoredText();
 
   /**
    * Returns the text under a key, or null if there is none. A text that is not JSON counts as a
@@ -75,7 +76,7 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
           return text;
         }
         try {
-          return text == null ? null : StoredText.json(json, text);
+          return text == null ? null : stored.json(text);
         } catch (DamagedValueException e) {
           // This throws if the text was only cut short by the end of the connection.
           read(connection, key);

@@ -2,7 +2,7 @@ package dev.ordeal.harness.target;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.JsonValue;
 
 /**
@@ -11,15 +11,17 @@ import dev.ordeal.history.JsonValue;
  * <p>This type is internal.
  */
 public final class StoredText {
-  private StoredText() {}
+  // A simulated client may have another copy of Jackson, so no method may take one of its types.
+  private final JsonMapper json =
+      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+
+  /** Creates a reader for one client. */
+  public StoredText() {}
 
   /** Reads one JSON value, with nothing after it. */
-  public static Object json(ObjectMapper json, String text) {
+  public Object json(String text) {
     try {
-      return JsonValue.canonical(
-          json.readerFor(Object.class)
-              .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-              .readValue(text));
+      return JsonValue.canonical(json.readValue(text, Object.class));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw new DamagedValueException(text, e);
     }
