@@ -8,7 +8,7 @@ import dev.ordeal.history.JsonValue;
 /**
  * Reads the texts that clients have stored, or throws a {@link DamagedValueException}.
  *
- * <p>This type is internal.
+ * <p>This type is API.
  */
 public final class StoredText {
   // A simulated client may have another copy of Jackson, so no method may take one of its types.
