@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FoundScenariosTests {
   static List<Path> files() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("../docs/found"))) {
-      return files.sorted().toList();
+      // Those of the subfolder need newer servers than Debian has.
+      return files.filter(Files::isRegularFile).sorted().toList();
     }
   }
 
