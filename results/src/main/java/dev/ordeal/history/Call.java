@@ -44,9 +44,7 @@ public record Call(
   /** How the error of any other operation begins that the state of its object did not allow. */
   public static final String REFUSED = "refused: ";
 
-  /**
-   * How the error of an operation begins that met a stored value which no client can have written.
-   */
+  /** The prefix of the error when an operation reads a value that no client can have written. */
   public static final String DAMAGED = "damaged value: ";
 
   /** How an operation ended. */

@@ -35,7 +35,7 @@ public final class HostKernel extends Kernel {
   private static final int FIRST_ID = 100;
   private static final long CALL_NANOS = 1_000;
 
-  /** Before one call in so many, other threads get a turn. */
+  /** A thread yields before a system call with a probability of one in this number. */
   private static final int YIELD_ONE_IN = 24;
 
   /** A spinning thread's rests double, so these add up to a minute. */

@@ -53,7 +53,7 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
    */
   abstract void startThread(String name, Runnable body);
 
-  /** Lets the calling thread wait for {@link #unpark}, for so much virtual time at most. */
+  /** Blocks the calling thread until {@link #unpark}, or for {@code nanos} of virtual time. */
   abstract void park(long nanos);
 
   abstract void unpark(Thread thread);
@@ -66,10 +66,10 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
   /** Returns the virtual time. */
   abstract long now();
 
-  /** Lets the time pass that looks at the clock have taken, if they take any. */
+  /** Advances virtual time by the cost of a thread's clock reads. By default they are free. */
   void pass(long nanos) {}
 
-  /** Returns how late a wait ends that may be so late. */
+  /** Returns the timer slack to add to a wait, at most {@code nanos}. */
   long slack(long nanos) {
     return 0;
   }
@@ -83,8 +83,8 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
   abstract void worked();
 
   /**
-   * Returns whether a thread that has computed for so long without a call must let the others run.
-   * Ends it if that is too long.
+   * Returns whether a thread must yield after computing for {@code usedNanos} without a system
+   * call. Ends the thread if it is over its budget.
    */
   abstract boolean mustRest(Task task, long usedNanos, int rests);
 

@@ -75,7 +75,7 @@ public final class StdioKernel extends Kernel {
   private final Deque<ByteBuffer> unwritten = new ArrayDeque<>();
   private final Deque<Thread> ready = new ArrayDeque<>();
 
-  /** With the times at which they wake. */
+  /** The parked threads and their wake-up times. */
   private final Map<Thread, Long> parked = new LinkedHashMap<>();
 
   private final ProcessorBudget budget;
@@ -141,8 +141,8 @@ public final class StdioKernel extends Kernel {
   }
 
   /**
-   * Returns that of this JVM as bytes, since {@link System#getenv} loses what the locale cannot
-   * decode.
+   * Returns this JVM's environment as bytes, since {@link System#getenv} loses what the locale
+   * cannot decode.
    */
   private static Stream<byte[]> environment() throws IOException {
     return Stream.of(Files.readString(Path.of("/proc/self/environ"), ISO_8859_1).split("(?<=\0)"))
@@ -201,7 +201,7 @@ public final class StdioKernel extends Kernel {
     }
   }
 
-  /** Such a thread lets time pass, but may be in an endless loop. */
+  /** A thread in sched_yield lets time pass, but may be in an endless loop. */
   private static boolean yields(Task task) {
     return task.tracee().registers().get(Registers.CALL) == Sys.SCHED_YIELD.number();
   }

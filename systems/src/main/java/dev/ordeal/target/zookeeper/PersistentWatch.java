@@ -17,7 +17,7 @@ import org.apache.zookeeper.Watcher;
  */
 final class PersistentWatch implements Watcher {
 
-  /** The first state that was read after so many disconnects. */
+  /** The first state read on a connection, and the session's disconnect count at that time. */
   private record Start(Watched.Change state, int disconnects) {}
 
   private final List<Watched.Change> events = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 record SwitchPasses(Shrinker shrinker) {
   private static final int VARIANTS = 4;
 
-  /** All stops of a widened switch take no longer, or they would cause a stall themselves. */
+  /** Limits the total length of a widened switch's stops, which could otherwise cause a stall. */
   private static final long WIDEST_NANOS = 5_000_000_000L;
 
   /**

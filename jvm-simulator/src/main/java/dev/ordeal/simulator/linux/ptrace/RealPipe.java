@@ -2,7 +2,7 @@ package dev.ordeal.simulator.linux.ptrace;
 
 import java.nio.ByteBuffer;
 
-/** A pipe between this JVM, which never waits at it, and a program. */
+/** A pipe between this JVM and a program. The JVM's reads and writes never block. */
 public final class RealPipe implements AutoCloseable {
   private static final int O_NONBLOCK_CLOEXEC = 0x8_0800;
   private static final int FIONREAD = 0x541b;
@@ -28,7 +28,7 @@ public final class RealPipe implements AutoCloseable {
     return "/proc/" + ProcessHandle.current().pid() + "/fd/" + reading;
   }
 
-  /** Returns whether all that was written has been read. */
+  /** Returns whether the pipe has no unread bytes. */
   public boolean isEmpty() {
     linux.call(Sys.IOCTL, reading, FIONREAD, buffer.rest(), 0);
     return buffer.intAt(buffer.rest()) == 0;
@@ -43,7 +43,7 @@ public final class RealPipe implements AutoCloseable {
     return written > 0;
   }
 
-  /** Reads the next part of what it holds. */
+  /** Reads up to one page; returns no bytes if the pipe is empty. */
   public byte[] read() {
     long count = linux.call(Sys.READ, reading, buffer.rest(), NativeBuffer.BYTES, 0);
     byte[] data = new byte[(int) Math.max(0, count)];

@@ -52,8 +52,8 @@ public final class Spawner {
   private BitSet processors;
 
   /**
-   * Creates a spawner. Each look of its programs at the clock adds so many nanoseconds, at most
-   * 127.
+   * Creates a spawner. Each time a program reads the clock, the clock advances by {@code
+   * lookNanos}, which is at most 127.
    */
   public Spawner(NativeAccess linux, int lookNanos) {
     this.linux = linux;

@@ -71,7 +71,7 @@ final class IncidentDraw {
     return incidents;
   }
 
-  /** Swarm testing: with all kinds in one run, one would repair what another has broken. */
+  /** Picks a few kinds of faults (swarm testing), because one kind can hide another's damage. */
   private List<TestFault> few(List<TestFault> harms) {
     return Stream.generate(() -> any(harms)).limit(SWARM_KINDS_MAX).toList();
   }
