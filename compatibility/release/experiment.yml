@@ -9,6 +9,7 @@ target: paxos
 workload: register
 environment: sim
 trial:
+  share: backups
   node: ./node.py
   plant: M01
   nodes: 3

@@ -34,6 +34,20 @@ matrix:
   - environments: [sim]
     trial: {twice: true, date: "2027-02-03"}
   - environments: [docker]
-    trial: {compose: compose.yml, project: shop, services: "db1,db2"}
+    trial: {compose: compose.yml, project: shop, services: "db1,db2", share: backups}
+searches:
+  - name: all-keys
+    target: paxos
+    workload: register
+    nemesis: kill
+    plant: M01
+    known: known
+    set: {reads: log}
+    nodes: 3
+    seeds: 10
+    time-limit: 1m
+    stop-after: 2
+    threads: 1
+  - {name: messages, node: ./node.py, workload: echo}
 compare: {nights: 14, at-least: 5, deviations: 5, share: 0.05, fail: true}
 regressions: {keep-nights: 5}

@@ -13,3 +13,14 @@ node:
     - --data-dir=${data}/etcd
     - --listen-client-urls=http://${host}:${port}
     - --initial-cluster=${nodes:%=http://%:2380}
+    - --log-outputs=${folder}/etcd.log
+upgrade:
+  command: [etcd-next, "--data-dir=${data}/etcd"]
+  rollback: true
+maintenance:
+  compact: {request: POST /compact, headers: {Accept: text/plain}, body: all, ok: 200}
+  defragment: {command: [etcdctl, defrag, "${host}", "${port}"]}
+members:
+  change: {command: [members, "${host}", "${members}", "${change}"]}
+  join: [--initial-cluster-state=existing]
+  start-first: false

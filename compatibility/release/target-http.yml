@@ -1,7 +1,9 @@
 # The files target-*.yml have every key that releases read. Add keys; never remove one.
 version: 1
 port: 8080
+ports: {replica: 7002}
 values: any
+value-bytes: 5000
 ready: GET /health
 start-limit: 90s
 http:
@@ -21,6 +23,9 @@ http:
   write:
     request: PUT /kv/${key}
     body: ${value}
+  delete:
+    request: DELETE /kv/${key}
+    absent: 404
   cas:
     request: POST /kv/${key}?index=${version}
     json: {from: "${expected}", to: "${value:base64}"}

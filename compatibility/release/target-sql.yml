@@ -1,5 +1,5 @@
 # The files target-*.yml have every key that releases read. Add keys; never remove one.
-port: 5432
+port: ${STORE_PORT:-5432}
 values: numbers
 ready: port
 sql:
@@ -12,5 +12,6 @@ sql:
     - CREATE TABLE registers (k VARCHAR(200) PRIMARY KEY, v BIGINT)
   read: SELECT v FROM registers WHERE k = ${key}
   write: INSERT INTO registers VALUES (${key}, ${value}) ON CONFLICT (k) DO UPDATE SET v = ${value}
+  delete: DELETE FROM registers WHERE k = ${key}
   cas: UPDATE registers SET v = ${value} WHERE k = ${key} AND v = ${expected}
   create: INSERT INTO registers VALUES (${key}, ${value})

@@ -108,7 +108,8 @@ class CommandLineTests {
   @Test
   void the_properties_and_variables_of_the_release_are_named_in_the_code() throws IOException {
     StringBuilder code = new StringBuilder(Files.readString(Path.of("../ordeal")));
-    for (String module : List.of("harness", "trial", "jvm-simulator", "systems")) {
+    for (String module :
+        List.of("harness", "trial", "jvm-simulator", "systems", "results", "workloads")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           code.append(Files.readString(file));

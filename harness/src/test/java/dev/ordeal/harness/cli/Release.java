@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 enum Release {
   FIRST("3eb57d82"),
   SECOND("e7b52026"),
-  THIRD("5dab7b42");
+  THIRD("5dab7b42"),
+  FOURTH("c6a8d1a8");
 
   /** The trial of {@code night.yml} that fails. */
   static final String INVALID = "small-paxos-F01-register-partition-leader-500ms-2s-sim";

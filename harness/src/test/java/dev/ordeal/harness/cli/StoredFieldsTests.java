@@ -152,7 +152,7 @@ class StoredFieldsTests {
   }
 
   /** Returns each field of a file as {@code /seed}, and unless null as {@code /seed: whole}. */
-  private static Set<String> fields(Path file) throws IOException {
+  static Set<String> fields(Path file) throws IOException {
     Set<String> fields = new TreeSet<>();
     if (file.toString().endsWith(".yml")) {
       Load yaml = new Load(LoadSettings.builder().build());

@@ -53,7 +53,8 @@ class StoredFilesTests {
   @CsvSource({
     "FIRST, 14, 7240b0e1a5a27600, 673",
     "SECOND, 28, fbb9e4ad628c536d, 712",
-    "THIRD, 25, fbb9e4ad628c536d, 712"
+    "THIRD, 25, fbb9e4ad628c536d, 712",
+    "FOURTH, 25, fbb9e4ad628c536d, 712"
   })
   void a_run_is_listed(Release release, long millis, String hash, long events) throws IOException {
     RunDirectory run = RunDirectory.open(release.run("valid"));
@@ -196,8 +197,8 @@ class StoredFilesTests {
     assertThat(text.replaceAll("(?m) for \\S+$", "").lines())
         .containsExactlyInAnyOrderElementsOf(
             Files.readString(stored)
-                .replaceAll("at \\S+ end \\d+\n", "")
-                .replaceAll("(?m)^(at \\S+)( begin \\d+)?", "$1:")
+                .replaceAll("(?m)at \\S+ end \\d+\n| for \\S+$", "")
+                .replaceAll("(?m)^(at [^\\s:]+):?( begin \\d+)?", "$1:")
                 .lines()
                 .toList());
   }
@@ -205,7 +206,11 @@ class StoredFilesTests {
   @ParameterizedTest
   @EnumSource
   void a_night_is_listed(Release release) throws IOException {
-    PastNight night = PastNight.list(release.file("store")).get(0);
+    PastNight night =
+        PastNight.list(release.file("store")).stream()
+            .filter(past -> past.directory().path().getParent().endsWith("small"))
+            .findFirst()
+            .orElseThrow();
 
     assertThat(night.trouble()).isEmpty();
     assertThat(night.counts())
@@ -239,7 +244,7 @@ class StoredFilesTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"FIRST, 2", "SECOND, 3", "THIRD, 3"})
+  @CsvSource({"FIRST, 2", "SECOND, 3", "THIRD, 3", "FOURTH, 3"})
   void an_experiment_is_planned_and_listed(Release release, int conditions) throws IOException {
     ExperimentFile file = ExperimentFile.read(release.file("experiment.yml"));
     PastExperiment past = PastExperiment.list(release.file("store")).get(0);
@@ -273,11 +278,14 @@ class StoredFilesTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"SECOND, ./ordeal, 1 2 2.3 3", "THIRD, ordeal, 1 2 2.3"})
-  void a_search_corpus_is_written_as_it_was_read(Release release, String launcher, String paths)
+  @CsvSource({
+    "SECOND, ./ordeal replay --target paxos, 1 2 2.3 3",
+    "THIRD, ordeal replay --target paxos, 1 2 2.3",
+    "FOURTH, ordeal replay --target paxos --plant M22, 1 2 2.3 3"
+  })
+  void a_search_corpus_is_written_as_it_was_read(Release release, String command, String paths)
       throws IOException {
     Path stored = release.file("corpus/paxos.txt");
-    String command = launcher + " replay --target paxos";
     SeedFile copy = new SeedFile(directory.resolve("paxos.txt"), command);
 
     List<SeedPath> seeds = new SeedFile(stored, command).read();

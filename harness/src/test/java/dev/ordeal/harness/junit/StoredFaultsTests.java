@@ -8,6 +8,7 @@ import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.example.till.EveryEventExample;
@@ -20,12 +21,17 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** Runs the texts that 5dab7b42 printed for {@code -Dordeal.faults}: every fault and event. */
+/** Runs the texts that the releases printed for {@code -Dordeal.faults}: every fault and event. */
 class StoredFaultsTests {
   @TempDir private Path directory;
 
   static List<String> texts() throws IOException {
-    return Files.readAllLines(Path.of("src/test/resources/releases/5dab7b42/faults.txt"));
+    List<String> texts = new ArrayList<>();
+    for (String release : List.of("5dab7b42", "c6a8d1a8")) {
+      texts.addAll(
+          Files.readAllLines(Path.of("src/test/resources/releases", release, "faults.txt")));
+    }
+    return texts;
   }
 
   /** A simulation test fails if a fault that it was given does not land. */
@@ -39,7 +45,8 @@ class StoredFaultsTests {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"faults", "seed", "seeds", "budget", "timeLimit"})
+  @ValueSource(
+      strings = {"faults", "seed", "seeds", "budget", "timeLimit", "threads", "hold", "races"})
   void a_property_of_the_release_is_read(String name) {
     assertThat(failureWith("ordeal." + name, "nonsense").orElseThrow())
         .hasMessageContaining("nonsense");
