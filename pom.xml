@@ -29,21 +29,21 @@
   </scm>
 
   <modules>
-    <module>bom</module>
-    <module>testing</module>
+    <module>support/bom</module>
+    <module>support/testing</module>
     <module>results</module>
     <module>nemesis</module>
     <module>target-node</module>
     <module>workloads</module>
     <module>jvm-simulator</module>
-    <module>resolver</module>
+    <module>support/resolver</module>
     <module>trial</module>
     <module>systems</module>
     <module>harness</module>
     <module>targets</module>
     <module>distribution</module>
     <module>benchmarks</module>
-    <module>compatibility</module>
+    <module>support/compatibility</module>
   </modules>
 
   <properties>

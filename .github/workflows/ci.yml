@@ -50,5 +50,6 @@ jobs:
           name: reports
           path: |
             */target/surefire-reports
+            support/*/target/surefire-reports
             results/runs
           if-no-files-found: ignore

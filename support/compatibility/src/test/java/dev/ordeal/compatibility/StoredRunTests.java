@@ -17,7 +17,7 @@ class StoredRunTests {
   void a_run_with_steps_and_a_trap_is_replayed(@TempDir Path store) {
     Needs.tool(SimulatorJvm::find);
     String run =
-        "../harness/src/test/resources/releases/5dab7b42/store/scenario/20261229T121023.288Z";
+        "../../harness/src/test/resources/releases/5dab7b42/store/scenario/20261229T121023.288Z";
 
     assertThat(OrdealAccess.run("replay", run, "--store=" + store))
         .contains("cannot-start", "n3 exited again", "is older than the last zxid");

@@ -107,10 +107,10 @@ class CommandLineTests {
   /** Finds a name that is gone; what each one does is tested with the code that reads it. */
   @Test
   void the_properties_and_variables_of_the_release_are_named_in_the_code() throws IOException {
-    StringBuilder code = new StringBuilder(Files.readString(Path.of("../ordeal")));
+    StringBuilder code = new StringBuilder(Files.readString(Path.of("../../ordeal")));
     for (String module :
         List.of("harness", "trial", "jvm-simulator", "systems", "results", "workloads")) {
-      try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+      try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           code.append(Files.readString(file));
         }
@@ -133,7 +133,7 @@ class CommandLineTests {
   }
 
   private static Map<String, Value> actionInputs() {
-    return Yaml.read(Path.of("../action.yml")).entries().get("inputs").entries();
+    return Yaml.read(Path.of("../../action.yml")).entries().get("inputs").entries();
   }
 
   private static void require(String name, List<String> known) {

@@ -31,7 +31,7 @@ class JavaApiTests {
   @BeforeAll
   static void read() throws IOException {
     // A module's entry is MODULE/target/classes or MODULE/target/NAME.jar.
-    Path root = Path.of("..").toRealPath();
+    Path root = Path.of("../..").toRealPath();
     List<Path> classPath = new ArrayList<>();
     List<Path> sources = new ArrayList<>();
     for (String each : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

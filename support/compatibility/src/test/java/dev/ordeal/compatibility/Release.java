@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the last release offered, as the files in {@code compatibility/release} say. */
+/** What the last release offered, as the files in {@code release} say. */
 final class Release {
   static final Path FILES = Path.of("release");
 
@@ -39,7 +39,7 @@ final class Release {
         broken.add(line + "   <- " + e.getMessage());
       }
     }
-    failOn(broken, "These lines of compatibility/release/" + list + " no longer work");
+    failOn(broken, "These lines of support/compatibility/release/" + list + " no longer work");
   }
 
   /** Fails unless there are no problems. */
