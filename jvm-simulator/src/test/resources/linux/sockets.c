@@ -116,6 +116,17 @@ static void unix_domain(void) {
   SHOW(write(pair[0], "ab", 2), write(pair[0], "cde", 3), read(pair[1], data, 9));
 }
 
+static void sharing_a_port(int reuse) {
+  int first = bound(SOCK_STREAM), second = socket(AF_INET, SOCK_STREAM, 0);
+  setsockopt(first, SOL_SOCKET, SO_REUSEADDR, &reuse, sizeof reuse);
+  setsockopt(second, SOL_SOCKET, SO_REUSEADDR, &reuse, sizeof reuse);
+  SHOW(bind(second, &address, size));
+  SHOW(listen(first, 1));
+  SHOW(reuse ? listen(second, 1) : 0);
+  close(first);
+  SHOW(reuse ? listen(second, 1) : bind(second, &address, size));
+}
+
 static void interfaces(void) {
   struct ifaddrs *each;
   SHOW(getifaddrs(&each));
@@ -135,5 +146,7 @@ int main(void) {
   resets();
   datagrams();
   unix_domain();
+  sharing_a_port(0);
+  sharing_a_port(1);
   interfaces();
 }

@@ -588,6 +588,14 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               PASS_RESULT,
               "ClassHooks.defined"),
 
+          // So do objects that no constructor of their own class has made.
+          first("sun/misc/Unsafe", "allocateInstance", PASS_RETURN, "ClassHooks.made"),
+          first(
+              "java/lang/reflect/Constructor",
+              "newInstanceWithCaller",
+              PASS_RETURN,
+              "ClassHooks.made"),
+
           // So do the keys of identity tables.
           at(
               "java/util/IdentityHashMap",

@@ -81,7 +81,9 @@ final class ProgramRewriter {
     @Override
     public void visitMethodInsn(
         int opcode, String owner, String name, String descriptor, boolean isInterface) {
-      HookMethod hook = replacements.find(opcode, owner, name, descriptor);
+      // NewObjects has prepared a call of hashCode, which stays fast only if it stays here.
+      boolean isPrepared = opcode != Opcodes.INVOKESTATIC && name.equals("hashCode");
+      HookMethod hook = isPrepared ? null : replacements.find(opcode, owner, name, descriptor);
       if (hook == null) {
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
       } else {

@@ -2,6 +2,7 @@ package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.kept.ClassHeaders;
+import dev.ordeal.simulator.kept.HashKind;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
 import dev.ordeal.simulator.kept.LateHashes;
@@ -10,6 +11,8 @@ import dev.ordeal.simulator.thread.Preemption;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
 
 /**
  * Gives each class a hash code of its own, from its name and process. The JVM is told to give all
@@ -24,6 +27,7 @@ public final class ClassHooks {
 
   /** Called by the agent before the first simulation. */
   public static void prepare() {
+    HashKind.prepare();
     prepared = ClassHeaders.areKnown();
   }
 
@@ -48,15 +52,54 @@ public final class ClassHooks {
     }
   }
 
+  /**
+   * Gives a new object of a program's class a hash code from the seed, unless its constructor has.
+   * Clones, {@code Unsafe} and deserialization run none. The JDK's caches decide whether it makes
+   * the proxy of an annotation, so proxies draw nothing.
+   */
+  public static Object made(Object fresh) {
+    if (needsHash(fresh) && HashKind.isOfProgram(fresh.getClass()) && !(fresh instanceof Proxy)) {
+      ClassHeaders.identify(fresh, Identities.nextUnconstructed());
+    }
+    return fresh;
+  }
+
+  private static boolean needsHash(Object object) {
+    return prepared && object != null && ClassHeaders.lacksHash(object) && Running.loop() != null;
+  }
+
+  /** A program is about to call {@code hashCode}, which may be that of {@link Object}. */
+  public static void hashing(Object object) {
+    if (!(object instanceof String || object instanceof Number)
+        && needsHash(object)
+        && HashKind.of(object) == HashKind.IDENTITY) {
+      LateHashes.identify(object);
+    }
+  }
+
+  /** {@link Object#hashCode}, for method references. */
+  @Replaces(type = "java/lang/Object", method = "hashCode")
+  public static int hashCodeOfPresent(Object object) {
+    hashing(object);
+    return object.hashCode();
+  }
+
+  /** {@link Objects#hashCode}. */
+  @Replaces(type = "java/util/Objects", method = "hashCode")
+  public static int hashCodeOf(Object object) {
+    hashing(object);
+    return Objects.hashCode(object);
+  }
+
   /** Counts an exception that a program has just created. */
   public static void createdException() {
     Preemption.createException();
   }
 
-  /** {@link System#identityHashCode}, which is from the seed for the JDK's data too. */
+  /** {@link System#identityHashCode}, which is from the seed for most of the JDK's objects too. */
   @Replaces(type = "java/lang/System")
   public static int identityHashCode(Object object) {
-    if (prepared && object != null && ClassHeaders.lacksHash(object) && Running.loop() != null) {
+    if (needsHash(object)) {
       LateHashes.identify(object);
     }
     return System.identityHashCode(object);

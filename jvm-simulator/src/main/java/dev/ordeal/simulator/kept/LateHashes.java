@@ -3,12 +3,11 @@ package dev.ordeal.simulator.kept;
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.Identities;
 import java.lang.ref.WeakReference;
-import java.nio.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Gives the JDK's objects an identity hash code when a program first asks for it. Some of them,
+ * Gives an object without an identity hash code one when a program first asks for it. Some objects,
  * such as interned strings, outlive the simulation, so they lose it again at its end.
  *
  * <p>No lambdas here: the JDK may ask while it links one.
@@ -23,7 +22,7 @@ public final class LateHashes {
 
   /** Gives an object without a hash code one from the seed, unless it must get the JVM's. */
   public static void identify(Object object) {
-    if (isData(object)) {
+    if (HashKind.of(object) != HashKind.COMMON) {
       ClassHeaders.changeHash(object, Identities.nextLate());
       if (given.size() == limit) {
         given = living();
@@ -34,21 +33,6 @@ public final class LateHashes {
       given.add(new WeakReference<>(object));
       CurrentLoop.endForJvm();
     }
-  }
-
-  /**
-   * Returns whether programs make many of its kind. The JDK's other objects are often keys of its
-   * own tables, which outlive the simulation.
-   */
-  private static boolean isData(Object object) {
-    Class<?> type = object.getClass();
-    return type.isArray()
-        || object instanceof String
-        || object instanceof Number
-        || object instanceof Buffer
-        || (type.getName().startsWith("java.util.")
-            && !type.isHidden()
-            && !(object instanceof Enum));
   }
 
   private static List<WeakReference<Object>> living() {

@@ -8,7 +8,6 @@ import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
@@ -137,12 +136,9 @@ final class Endpoint extends Waiters implements Awaited {
     return remoteHost == other;
   }
 
-  void bind(InetSocketAddress address) {
-    HostNetwork here = HostNetwork.here();
-    InetAddress at = address == null ? null : address.getAddress();
-    int port = address == null || address.getPort() == 0 ? here.freePort() : address.getPort();
-    boolean any = at == null || at.isAnyLocalAddress();
-    local = new InetSocketAddress(any ? here.address() : at, port);
+  /** Gives it the address from which it connects; its socket releases that. */
+  void bind(Binding binding) {
+    local = binding.address();
   }
 
   // ---- connecting
@@ -159,8 +155,9 @@ final class Endpoint extends Waiters implements Awaited {
           "No route to host: the simulated network has no " + to.getAddress().getHostAddress());
     }
     Events.before(ProgramEvent.Kind.CONNECT, remoteHost.name());
-    if (local == null) {
-      local = new InetSocketAddress(host.addressTowards(to.getAddress()), host.freePort());
+    if (local == null || local.getAddress().isAnyLocalAddress()) {
+      int port = local == null ? host.freePort() : local.getPort();
+      local = new InetSocketAddress(host.addressTowards(to.getAddress()), port);
     }
     remote =
         to.getAddress().isLoopbackAddress()

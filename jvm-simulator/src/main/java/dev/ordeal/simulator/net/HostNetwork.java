@@ -39,6 +39,7 @@ public final class HostNetwork {
   private final int index;
   private final InetAddress address;
   private final List<Link> links = new ArrayList<>();
+  private final List<Binding> bindings = new ArrayList<>();
   private final List<Listener> listeners = new ArrayList<>();
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<DatagramPort> datagramPorts = new ArrayList<>();
@@ -179,16 +180,33 @@ public final class HostNetwork {
     }
   }
 
-  Listener listen(InetAddress at, int port, int backlog, SocketOptionValues options)
-      throws BindException {
-    int chosen = port == 0 ? freePort() : port;
+  /** Reserves an address for a TCP socket: any address for null, and a free port for 0. */
+  Binding bind(InetSocketAddress wanted, SocketOptionValues options) throws BindException {
+    InetAddress at = wanted == null ? null : wanted.getAddress();
+    int port = wanted == null || wanted.getPort() == 0 ? freePort() : wanted.getPort();
     if (at != null && !has(at)) {
       throw new BindException("Cannot assign requested address: " + at);
     }
-    Listener listener = new Listener(this, new InetSocketAddress(at, chosen), backlog, options);
-    if (listeners.stream().anyMatch(listener::conflictsWith)) {
+    Binding binding = new Binding(this, new InetSocketAddress(at, port), options);
+    checkFree(binding);
+    bindings.add(binding);
+    return binding;
+  }
+
+  private void checkFree(Binding binding) throws BindException {
+    if (bindings.stream().anyMatch(binding::conflictsWith)) {
       throw new BindException("Address already in use");
     }
+  }
+
+  void released(Binding binding) {
+    bindings.remove(binding);
+  }
+
+  Listener listen(Binding binding, int backlog) throws BindException {
+    checkFree(binding);
+    binding.markListening();
+    Listener listener = new Listener(this, binding, backlog);
     listeners.add(listener);
     listeners.sort(Comparator.comparingInt(Listener::port));
     return listener;
@@ -201,7 +219,7 @@ public final class HostNetwork {
   int freePort() {
     do {
       nextPort = nextPort == LAST_PORT ? FIRST_FREE_PORT : nextPort + 1;
-    } while (listens(nextPort)
+    } while (bindings.stream().anyMatch(binding -> binding.address().getPort() == nextPort)
         || datagramPorts.stream().anyMatch(port -> port.local().getPort() == nextPort));
     return nextPort;
   }
@@ -277,6 +295,7 @@ public final class HostNetwork {
     for (Endpoint endpoint : List.copyOf(endpoints)) {
       endpoint.close(false);
     }
+    bindings.clear();
     datagramPorts.clear();
   }
 
@@ -285,6 +304,7 @@ public final class HostNetwork {
     setDown(true);
     List.copyOf(listeners).forEach(Listener::vanish);
     List.copyOf(endpoints).forEach(Endpoint::vanish);
+    bindings.clear();
     listeners.clear();
     endpoints.clear();
     datagramPorts.clear();

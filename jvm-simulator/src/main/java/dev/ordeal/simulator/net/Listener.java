@@ -1,7 +1,6 @@
 package dev.ordeal.simulator.net;
 
 import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -14,43 +13,31 @@ final class Listener extends Waiters {
   private static final int LARGEST_BACKLOG = 4096;
 
   private final HostNetwork host;
-  private final InetSocketAddress address;
+  private final Binding binding;
   private final Deque<Endpoint> backlog = new ArrayDeque<>();
   private final int limit;
-  private final SocketOptionValues options;
   private boolean closed;
 
-  Listener(HostNetwork host, InetSocketAddress address, int limit, SocketOptionValues options) {
+  Listener(HostNetwork host, Binding binding, int limit) {
     this.host = host;
-    this.address = address;
+    this.binding = binding;
     this.limit = limit < 1 ? USUAL_BACKLOG : Math.min(limit, LARGEST_BACKLOG);
-    this.options = options;
   }
 
   SocketOptionValues options() {
-    return options;
+    return binding.options();
   }
 
   int port() {
-    return address.getPort();
+    return address().getPort();
   }
 
   InetSocketAddress address() {
-    return address;
+    return binding.address();
   }
 
   boolean isAtAllAddresses() {
-    return address.getAddress().isAnyLocalAddress();
-  }
-
-  boolean conflictsWith(Listener other) {
-    return port() == other.port()
-        && (isAtAllAddresses() || other.isAtAllAddresses() || address.equals(other.address))
-        && !(sharesPort() && other.sharesPort());
-  }
-
-  private boolean sharesPort() {
-    return options.get(StandardSocketOptions.SO_REUSEPORT);
+    return binding.isAtAllAddresses();
   }
 
   /** Linux queues one connection more than it was asked to. */
@@ -87,6 +74,7 @@ final class Listener extends Waiters {
     if (!closed) {
       closed = true;
       host.closed(this);
+      binding.release();
       backlog.forEach(endpoint -> endpoint.close(true));
       backlog.clear();
       changed();

@@ -16,21 +16,34 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits until one of several channels can do something. */
+/**
+ * Waits until one of several channels can do something. As {@link Selector} promises, selecting and
+ * closing lock the selector and then its selected keys, so only one thread waits here.
+ */
 final class SimulatedSelector extends AbstractSelector {
   private static final long NOW = -1;
   private static final int NOTHING = -1;
 
   private final List<SimulatedSelectionKey> registered = new ArrayList<>();
-  private final Set<SelectionKey> selected = new SelectedKeys();
+  private final SelectedKeys selected = new SelectedKeys();
   private Thread waiting;
   private boolean woken;
 
   /** Programs may remove keys, but not add them. */
   private static final class SelectedKeys extends LinkedHashSet<SelectionKey> {
     private static final long serialVersionUID = 1;
+
+    @Override
+    public boolean add(SelectionKey key) {
+      throw new UnsupportedOperationException();
+    }
+
+    void select(SelectionKey key) {
+      super.add(key);
+    }
   }
 
   SimulatedSelector(SelectorProvider provider) {
@@ -39,6 +52,7 @@ final class SimulatedSelector extends AbstractSelector {
 
   @Override
   protected SelectionKey register(AbstractSelectableChannel channel, int ops, Object attachment) {
+    checkOpen();
     SimulatedSelectionKey key = new SimulatedSelectionKey(this, channel, ops);
     key.attach(attachment);
     registered.add(key);
@@ -82,7 +96,7 @@ final class SimulatedSelector extends AbstractSelector {
         int before = selected.contains(key) ? key.ready() : 0;
         changed = Math.max(changed, 0) + ((found & ~before) != 0 ? 1 : 0);
         key.setReady(before | found);
-        selected.add(key);
+        selected.select(key);
       }
     }
     return changed;
@@ -99,8 +113,14 @@ final class SimulatedSelector extends AbstractSelector {
     }
   }
 
-  private int await(long timeoutNanos) {
+  private synchronized int lockAndAwait(long timeoutNanos) {
     checkOpen();
+    synchronized (selected) {
+      return await(timeoutNanos);
+    }
+  }
+
+  private int await(long timeoutNanos) {
     ThreadLoop loop = CurrentLoop.get();
     Thread thread = Thread.currentThread();
     long deadline = timeoutNanos > 0 ? loop.later(timeoutNanos) : 0;
@@ -128,17 +148,20 @@ final class SimulatedSelector extends AbstractSelector {
 
   @Override
   public int selectNow() {
-    return await(NOW);
+    return lockAndAwait(NOW);
   }
 
   @Override
   public int select() {
-    return await(0);
+    return lockAndAwait(0);
   }
 
   @Override
   public int select(long timeoutMillis) {
-    return await(timeoutMillis * 1_000_000);
+    if (timeoutMillis < 0) {
+      throw new IllegalArgumentException("Negative timeout");
+    }
+    return lockAndAwait(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
   }
 
   @Override
@@ -158,9 +181,13 @@ final class SimulatedSelector extends AbstractSelector {
   @Override
   protected void implCloseSelector() {
     wakeup();
-    for (SimulatedSelectionKey key : List.copyOf(registered)) {
-      key.cancel();
-      deregister(key);
+    synchronized (this) {
+      synchronized (selected) {
+        for (SimulatedSelectionKey key : List.copyOf(registered)) {
+          key.cancel();
+          deregister(key);
+        }
+      }
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
 
 /** A channel that accepts connections in the simulated network. */
 final class SimulatedServerSocketChannel extends ServerSocketChannel implements Selectable {
-  private final SocketOptionValues options = new SocketOptionValues();
+  private final SocketOptionValues options = SocketOptionValues.ofJavaServer();
   private final Waiters beforeBinding = new Waiters();
   private Listener listener;
   private ServerSocket socket;
@@ -45,14 +45,8 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
     if (listener != null) {
       throw new AlreadyBoundException();
     }
-    InetSocketAddress at = (InetSocketAddress) address;
-    listener =
-        HostNetwork.here()
-            .listen(
-                at == null ? null : at.getAddress(),
-                at == null ? 0 : at.getPort(),
-                backlog,
-                options);
+    HostNetwork host = HostNetwork.here();
+    listener = host.listen(host.bind((InetSocketAddress) address, options), backlog);
     beforeBinding.moveTo(listener);
     return this;
   }

@@ -22,7 +22,7 @@ public final class SimulatedSocket extends SocketImpl {
   private boolean urgentInline;
   private Endpoint endpoint;
   private Listener listener;
-  private InetAddress bound;
+  private Binding binding;
   private boolean closed;
 
   /** Creates a socket that is neither bound nor connected. */
@@ -42,17 +42,16 @@ public final class SimulatedSocket extends SocketImpl {
   }
 
   @Override
-  protected void bind(InetAddress host, int port) {
-    bound = host;
-    localport = port;
+  protected void bind(InetAddress host, int port) throws IOException {
+    binding = HostNetwork.here().bind(new InetSocketAddress(host, port), options);
+    localport = binding.address().getPort();
   }
 
   @Override
   protected void listen(int backlog) throws IOException {
-    listener = HostNetwork.here().listen(bound, localport, backlog, options);
-    localport = listener.port();
+    listener = HostNetwork.here().listen(binding, backlog);
     // For a server, this is its own address.
-    address = bound;
+    address = binding.address().getAddress();
   }
 
   @Override
@@ -71,8 +70,8 @@ public final class SimulatedSocket extends SocketImpl {
       throw new SocketException("Socket closed");
     }
     endpoint = new Endpoint(options);
-    if (localport != 0) {
-      endpoint.bind(new InetSocketAddress(bound, localport));
+    if (binding != null) {
+      endpoint.bind(binding);
     }
     endpoint.connect((InetSocketAddress) to, timeoutMillis);
     showAddresses();
@@ -172,6 +171,9 @@ public final class SimulatedSocket extends SocketImpl {
     if (listener != null) {
       listener.close();
     }
+    if (binding != null) {
+      binding.release();
+    }
   }
 
   @Override
@@ -220,12 +222,18 @@ public final class SimulatedSocket extends SocketImpl {
   @Override
   public Object getOption(int option) {
     return switch (option) {
-      case SocketOptions.SO_BINDADDR ->
-          endpoint == null || endpoint.local() == null ? bound : endpoint.local().getAddress();
+      case SocketOptions.SO_BINDADDR -> localAddress();
       case SocketOptions.SO_TIMEOUT -> timeoutMillis;
       case SocketOptions.SO_OOBINLINE -> urgentInline;
       default -> options.get(named(option));
     };
+  }
+
+  private InetAddress localAddress() {
+    if (endpoint != null && endpoint.local() != null) {
+      return endpoint.local().getAddress();
+    }
+    return binding == null ? null : binding.address().getAddress();
   }
 
   @Override

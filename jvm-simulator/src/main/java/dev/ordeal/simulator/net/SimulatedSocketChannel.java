@@ -26,6 +26,7 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
   private final SocketOptionValues options;
   private final Endpoint endpoint;
+  private Binding binding;
   private Socket socket;
 
   /** Whether {@link #finishConnect} is still to come; the connection may stand already. */
@@ -78,7 +79,8 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
     if (endpoint.local() != null) {
       throw new AlreadyBoundException();
     }
-    endpoint.bind((InetSocketAddress) local);
+    binding = HostNetwork.here().bind((InetSocketAddress) local, options);
+    endpoint.bind(binding);
     return this;
   }
 
@@ -301,6 +303,9 @@ final class SimulatedSocketChannel extends SocketChannel implements Selectable {
 
   @Override
   protected void implCloseSelectableChannel() {
+    if (binding != null) {
+      binding.release();
+    }
     endpoint.close(options.resetsAtClose());
   }
 

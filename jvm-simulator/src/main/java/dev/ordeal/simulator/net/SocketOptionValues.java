@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
-/** A socket's options. TCP ignores TCP_NODELAY, TCP_QUICKACK, SO_REUSEADDR and IP_TOS. */
+/** A socket's options. TCP ignores TCP_NODELAY, TCP_QUICKACK and IP_TOS. */
 final class SocketOptionValues {
   static final Set<SocketOption<?>> SUPPORTED =
       Set.of(
@@ -47,6 +47,12 @@ final class SocketOptionValues {
   private final Map<String, Object> values = new HashMap<>();
   private Set<SocketOption<?>> supported = SUPPORTED;
   private Runnable changed = () -> {};
+
+  static SocketOptionValues ofJavaServer() {
+    SocketOptionValues options = new SocketOptionValues();
+    options.set(StandardSocketOptions.SO_REUSEADDR, true);
+    return options;
+  }
 
   static SocketOptionValues ofDatagrams() {
     SocketOptionValues options = new SocketOptionValues();

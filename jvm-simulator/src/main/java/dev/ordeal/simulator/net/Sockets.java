@@ -29,7 +29,9 @@ public final class Sockets {
   /** Creates a socket, for a server or a client. */
   public static SocketImpl create(boolean server) {
     if (isSimulated()) {
-      return new SimulatedSocket();
+      return server
+          ? new SimulatedSocket(SocketOptionValues.ofJavaServer())
+          : new SimulatedSocket();
     }
     try {
       return (SocketImpl) REAL.invoke(server);

@@ -24,7 +24,7 @@ public final class TcpPort {
   private final HostNetwork host = HostNetwork.here();
   private Endpoint endpoint;
   private Runnable observer = () -> {};
-  private InetSocketAddress bound;
+  private Binding binding;
   private Listener listener;
 
   /** Creates a socket that is neither bound nor connected. */
@@ -51,7 +51,7 @@ public final class TcpPort {
 
   /** Returns its address; empty unless it is bound or connected. */
   public Optional<InetSocketAddress> local() {
-    return Optional.ofNullable(endpoint.local() == null ? bound : endpoint.local());
+    return Optional.ofNullable(endpoint.local());
   }
 
   /** Returns the address to which it has begun to connect. */
@@ -59,17 +59,16 @@ public final class TcpPort {
     return Optional.ofNullable(endpoint.remote());
   }
 
-  /** Gives it an address on which no other socket listens. */
+  /** Gives it an address that no other socket holds, unless their options let both share it. */
   public void bind(InetSocketAddress address) throws BindException {
-    Listener attempt = host.listen(address.getAddress(), address.getPort(), 1, endpoint.options());
-    bound = attempt.address();
-    attempt.close();
+    binding = host.bind(address, endpoint.options());
+    endpoint.bind(binding);
   }
 
   /** Lets a bound socket accept connections. */
   public void listen(int backlog) throws BindException {
     if (listener == null) {
-      listener = host.listen(bound.getAddress(), bound.getPort(), backlog, endpoint.options());
+      listener = host.listen(binding, backlog);
       listener.observe(observer);
     }
   }
@@ -91,9 +90,6 @@ public final class TcpPort {
 
   /** Begins to connect; fails if no host has the address. */
   public void connect(InetSocketAddress to) throws IOException {
-    if (bound != null) {
-      endpoint.bind(bound);
-    }
     endpoint.open(to);
   }
 
@@ -102,6 +98,9 @@ public final class TcpPort {
     endpoint.close(false);
     endpoint = new Endpoint(endpoint.options().copy());
     endpoint.observe(observer);
+    if (binding != null) {
+      endpoint.bind(binding);
+    }
   }
 
   /**
@@ -183,6 +182,9 @@ public final class TcpPort {
   public void close() {
     if (listens()) {
       listener.close();
+    }
+    if (binding != null) {
+      binding.release();
     }
     endpoint.close(endpoint.options().resetsAtClose());
   }

@@ -12,12 +12,16 @@ public final class Identities {
   /** That of {@link #nextLate}, whose number of draws can depend on the JDK's caches. */
   private static long lateState;
 
+  /** That of {@link #nextUnconstructed}, so that a clone does not shift the other hash codes. */
+  private static long unconstructedState;
+
   private Identities() {}
 
   static void begin(long seed, long now) {
     long mixed = (seed + now) * 0x9E3779B97F4A7C15L;
     state = mixed ^ (mixed >>> Integer.SIZE);
     lateState = ~state;
+    unconstructedState = Long.reverse(state);
   }
 
   /** Returns 31 bits, by Knuth's linear congruential generator. */
@@ -30,6 +34,12 @@ public final class Identities {
   public static int nextLate() {
     lateState = after(lateState);
     return (int) (lateState >>> 33);
+  }
+
+  /** The same for a new object that got none from a constructor. */
+  public static int nextUnconstructed() {
+    unconstructedState = after(unconstructedState);
+    return (int) (unconstructedState >>> 33);
   }
 
   private static long after(long before) {

@@ -45,7 +45,9 @@ public final class Facts {
     Path folder = Path.of(arguments[0]);
     JdkFacts.print(folder);
     MachineFacts.print(folder);
+    HashFacts.print();
     ChannelFacts.print();
+    SelectorFacts.print();
     SocketStateFacts.print();
     if (Boolean.parseBoolean(arguments[1])) {
       try (ServerSocket done = new ServerSocket(PORT)) {

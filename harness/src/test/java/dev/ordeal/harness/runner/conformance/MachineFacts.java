@@ -23,13 +23,9 @@ import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** What a program sees of its machine: memory, date, interfaces, other programs and folders. */
 final class MachineFacts {
@@ -37,9 +33,6 @@ final class MachineFacts {
 
   static void print(Path folder) {
     fact("date", () -> LocalDate.now(ZoneOffset.UTC).isAfter(LocalDate.of(2026, 1, 1)));
-    fact("identity hash codes", () -> differ(() -> new Object()) && differ(MachineFacts::new));
-    fact("identities of data", () -> differ(() -> new int[0]) && differ(ArrayDeque::new));
-    fact("hash codes of JDK objects", () -> new AtomicLong().hashCode() == 1);
     fact("garbage collection", MachineFacts::isCollected);
     fact(
         "machine figures",
@@ -60,11 +53,6 @@ final class MachineFacts {
     fact("other programs", () -> thrown(() -> output("ls", folder.toString())));
     fact("changes of a folder", () -> watch(Files.createDirectory(folder.resolve("watched"))));
     fact("`WatchService`", () -> seesShortLife(Files.createDirectory(folder.resolve("brief"))));
-  }
-
-  private static boolean differ(Supplier<Object> make) {
-    return Stream.generate(make).limit(1_000).map(System::identityHashCode).distinct().count()
-        > 990;
   }
 
   private static boolean isCollected() throws InterruptedException {

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -46,6 +49,31 @@ final class SocketStateFacts {
     inEachState("channel.finishConnect", SocketChannel::finishConnect);
     inEachState("channel.shutdownOutput", SocketChannel::shutdownOutput);
     Facts.fact("server socket", SocketStateFacts::server);
+    Facts.fact("bound port", () -> boundPort(false));
+    Facts.fact("bound port with SO_REUSEADDR", () -> boundPort(true));
+  }
+
+  private static List<Object> boundPort(boolean reuse) throws IOException {
+    List<Object> seen = new ArrayList<>();
+    try (ServerSocket early = new ServerSocket();
+        ServerSocketChannel late = ServerSocketChannel.open();
+        Socket third = new Socket()) {
+      SocketAddress address;
+      try (Socket first = new Socket();
+          SocketChannel second = SocketChannel.open()) {
+        first.setReuseAddress(reuse);
+        second.socket().setReuseAddress(reuse);
+        first.bind(ANY_PORT);
+        address = first.getLocalSocketAddress();
+        seen.add(first.getLocalPort() > 0);
+        seen.add(Facts.thrown(() -> second.bind(address)));
+        seen.add(Facts.thrown(() -> early.bind(address)));
+      }
+      seen.add(Facts.thrown(() -> late.bind(address)));
+      third.setReuseAddress(reuse);
+      seen.add(Facts.thrown(() -> third.bind(address)));
+    }
+    return seen;
   }
 
   private static void inEachState(String name, Call call) {
