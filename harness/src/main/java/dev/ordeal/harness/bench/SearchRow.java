@@ -3,10 +3,10 @@ package dev.ordeal.harness.bench;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.target.FixedBug;
@@ -40,7 +40,7 @@ public record SearchRow(
   private static final String PLANT = "plant";
   private static final String SIMULATE = "simulate";
   private static final List<String> STANDSTILLS =
-      List.of(Standstill.NO_ANSWER, Standstill.LEFT_BEHIND, "deadlock", "spin");
+      List.of(LivenessFailure.NO_ANSWER, LivenessFailure.LEFT_BEHIND, "deadlock", "spin");
 
   /** What the bugs of one row have in common. */
   private record Key(String fails, String fixed, Symptom symptom) {}
@@ -137,7 +137,7 @@ public record SearchRow(
     String kind = failure.kind();
     return switch (symptom) {
       case WRONG_ANSWER -> failure.isWrongAnswer();
-      case CANNOT_START -> kind.equals(Standstill.CANNOT_START);
+      case CANNOT_START -> kind.equals(LivenessFailure.CANNOT_START);
       case STANDSTILL -> STANDSTILLS.contains(kind);
       case ANY -> true;
     };

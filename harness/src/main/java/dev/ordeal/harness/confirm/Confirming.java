@@ -7,6 +7,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -18,7 +19,6 @@ import dev.ordeal.harness.environment.local.WatchedProcesses;
 import dev.ordeal.harness.environment.real.NodeEvents;
 import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.Inspection;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -250,7 +250,7 @@ public final class Confirming {
           .filter(rehearsal.wanted()::isShownBy)
           .map(Failure::words);
     }
-    List<String> exceptions = Standstill.exceptions(rehearsal.standstill().get());
+    List<String> exceptions = LivenessFailure.exceptions(rehearsal.standstill().get());
     Optional<RealStandstill.Seen> real = performance.standstill();
     if (real.isEmpty() || exceptions.isEmpty()) {
       return real.map(RealStandstill.Seen::words);

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.confirm;
 
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
-import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;

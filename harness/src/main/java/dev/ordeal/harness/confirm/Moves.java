@@ -1,6 +1,6 @@
 package dev.ordeal.harness.confirm;
 
-import dev.ordeal.harness.runner.Victims;
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;

@@ -2,12 +2,12 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.confirm.HeldThreads.Armed;
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
-import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.confirm;
 
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.runner.SimulatedState;
-import dev.ordeal.harness.runner.Victims;
 import dev.ordeal.nemesis.FaultInjection;
 import java.util.ArrayList;
 import java.util.HashMap;

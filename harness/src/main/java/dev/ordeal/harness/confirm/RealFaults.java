@@ -1,6 +1,6 @@
 package dev.ordeal.harness.confirm;
 
-import dev.ordeal.harness.runner.Victims;
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.confirm;
 
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.target.Violation;
 import java.util.Iterator;
 import java.util.List;
@@ -28,9 +28,9 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
   Optional<Seen> watch(Violation simulated, List<Move.Call> unanswered)
       throws InterruptedException {
     List<String> nodes =
-        Standstill.nodes(simulated, cast.parts()).stream().map(cast::player).toList();
+        LivenessFailure.nodes(simulated, cast.parts()).stream().map(cast::player).toList();
     String names = String.join(" ", nodes);
-    if (simulated.invariant().equals(Standstill.CANNOT_START)) {
+    if (simulated.invariant().equals(LivenessFailure.CANNOT_START)) {
       return keepsExiting(nodes)
           ? Optional.of(
               new Seen(nodes, "%s exited again at each of %d starts.".formatted(names, STARTS)))
@@ -39,7 +39,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
     if (!staySilent(nodes, unanswered)) {
       return Optional.empty();
     }
-    boolean alone = simulated.invariant().equals(Standstill.LEFT_BEHIND);
+    boolean alone = simulated.invariant().equals(LivenessFailure.LEFT_BEHIND);
     if (alone && !anyServes(cast.players().stream().filter(n -> !nodes.contains(n)).toList())) {
       return Optional.empty();
     }

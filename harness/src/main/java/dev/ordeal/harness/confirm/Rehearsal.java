@@ -1,10 +1,10 @@
 package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
@@ -42,7 +42,7 @@ record Rehearsal(
     if (failure.isEmpty()) {
       return Optional.empty();
     }
-    boolean stopped = Standstill.isOne(failure.get().kind());
+    boolean stopped = LivenessFailure.isOne(failure.get().kind());
     long until = stopped ? run.violations().get(0).timeNanos() : Long.MAX_VALUE;
     Moves moves = Moves.of(run.history(), until, scenario.plan().clients(), faults);
     List<Hold> holds = List.of();

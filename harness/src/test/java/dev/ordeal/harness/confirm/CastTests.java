@@ -2,7 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.runner.Victims;
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
-import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.history.Event;
@@ -94,9 +96,14 @@ class TrialRunnerTests {
 
   private static final long SECOND = 1_000_000_000L;
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
-  private static final TrialRunner.Limits LIMITS =
-      new TrialRunner.Limits(
-          10, 60 * SECOND, 2 * SECOND, 60 * SECOND, 30 * SECOND, Liveness.DEFAULT);
+  private static final TrialPlan PLAN =
+      Trial.named("runner")
+          .target(new PaxosTarget())
+          .on(new SimEnvironment())
+          .clients(10)
+          .timeLimit(Duration.ofMinutes(1))
+          .clientTimeout(Duration.ofSeconds(2))
+          .plan();
 
   private final VirtualLoop scheduler = new VirtualLoop();
   private final List<Event> events = new ArrayList<>();
@@ -164,12 +171,10 @@ class TrialRunnerTests {
         };
     TrialRunner run =
         new TrialRunner(
-            scheduler,
-            new PaxosTarget(),
+            PLAN,
+            conduct,
             deployment,
             history,
-            conduct,
-            LIMITS,
             listener,
             end -> ended.add(end == null ? null : end.getMessage()));
     run.begin();

@@ -1,8 +1,12 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.LivenessFailure;
+import dev.ordeal.harness.drive.walk.TakenStep;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.simulator.race.RaceReport;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -45,10 +49,35 @@ public record Course(
   }
 
   /** A line of a scenario, and when its step began. */
-  public record Taken(String line, long atNanos) {}
+  public record Taken(String line, long atNanos) {
+    /** Returns a step as text. */
+    public static Taken of(TakenStep taken) {
+      return new Taken(StepText.of(taken.step()), taken.atNanos());
+    }
+  }
 
   /** Returns the course of a trial without a walk and without doubts. */
   static Course of(List<ObservedViolation> violations) {
     return new Course(violations, List.of(), List.of(), List.of(), List.of());
+  }
+
+  /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
+  Course withConfirmedStalls(Liveness liveness) {
+    List<ObservedViolation> confirmed = new ArrayList<>();
+    List<String> more = new ArrayList<>(doubts);
+    for (ObservedViolation each : violations) {
+      if (liveness.onStall() != Liveness.OnStall.DOUBT
+          || !LivenessFailure.isStall(each.violation().invariant())) {
+        confirmed.add(each);
+      } else {
+        more.add(
+            0,
+            "The cluster stalled, and with onStall=doubt the trial did not wait: "
+                + each.violation().observed()
+                + ".");
+      }
+    }
+    return new Course(
+        confirmed, more, steps, eventKinds, struckKinds, lateRecoveries, serving, races);
   }
 }

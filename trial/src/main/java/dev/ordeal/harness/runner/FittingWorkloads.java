@@ -1,16 +1,20 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
+import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Finds the registered workloads that a target can run. */
+/** Finds the workloads that a target can run, and says why it cannot run the others. */
 public final class FittingWorkloads {
   private FittingWorkloads() {}
 
@@ -21,10 +25,57 @@ public final class FittingWorkloads {
 
   /** Returns why a target cannot run a workload with its settings, in one line. */
   public static Optional<String> refusal(Target target, WorkloadPlan workload) {
-    return WorkloadClients.refusalOfData(target, workload)
-        .or(
-            () ->
-                WorkloadClients.refusal(target, WorkloadClients.fitted(target, workload.draw(0))));
+    return refusalOfData(target, workload)
+        .or(() -> refusal(target, WorkloadClients.fitted(target, workload.draw(0))));
+  }
+
+  /** Returns why the target lacks what a setting of the register workload asks for. */
+  static Optional<String> refusalOfData(Target target, WorkloadPlan workload) {
+    if (!(workload instanceof RegisterWorkload)) {
+      return Optional.empty();
+    }
+    if (workload.settings().get(RegisterWorkload.DELETES)
+        && !target.functions().contains("delete")) {
+      return Optional.of(
+          "deletes=true needs the function delete, but clients of '%s' know only %s"
+              .formatted(target.name(), words(target.functions())));
+    }
+    if (!workload.settings().get(RegisterWorkload.OVERWRITES)
+        && !workload.settings().get(RegisterWorkload.DELETES)) {
+      return Optional.of("overwrites=false needs deletes=true");
+    }
+    return workload.settings().get(RegisterWorkload.VALUE_BYTES) > 0 && !target.storesAnyValue()
+        ? Optional.of(
+            "value-bytes needs a store of texts, but '%s' stores only numbers"
+                .formatted(target.name()))
+        : Optional.empty();
+  }
+
+  /** Returns why the target cannot run the workload, in one line; empty if it can. */
+  static Optional<String> refusal(Target target, Workload workload) {
+    Optional<String> refused = target.refusal(workload.name());
+    if (refused.isPresent()) {
+      return refused;
+    }
+    return WorkloadClients.canExecute(target, workload)
+        ? Optional.empty()
+        : Optional.of(
+            "the workload '%s' needs %s, but clients of '%s' know only %s%s"
+                .formatted(
+                    workload.name(),
+                    words(workload.functions()),
+                    target.name(),
+                    words(target.functions()),
+                    others(target)));
+  }
+
+  private static String others(Target target) {
+    String names = names(target);
+    return names.isEmpty() ? "" : "; its workloads: " + names;
+  }
+
+  private static String words(Set<String> functions) {
+    return String.join(", ", new TreeSet<>(functions));
   }
 
   private static List<WorkloadPlan> of(Target target) {

@@ -39,12 +39,10 @@ final class RunLoop {
     TrialLoop loop = deployment.loop();
     TrialRunner run =
         new TrialRunner(
-            loop,
-            plan.target(),
+            plan,
+            script,
             deployment,
             history,
-            script,
-            TrialRunner.Limits.of(plan),
             listener,
             reason -> {
               why.set(reason);

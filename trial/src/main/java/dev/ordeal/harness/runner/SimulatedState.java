@@ -39,12 +39,10 @@ public record SimulatedState(
       CompletableFuture<SimulatedState> state = new CompletableFuture<>();
       TrialRunner run =
           new TrialRunner(
-              loop,
-              plan.target(),
+              plan,
+              script,
               deployment,
               new Recording.Memory(),
-              script,
-              TrialRunner.Limits.of(plan),
               TrialListener.NONE,
               over -> look(deployment, worthKeeping(events), state));
       loop.execute(
@@ -53,7 +51,7 @@ public record SimulatedState(
             if (deployment instanceof SimulatedPrograms programs) {
               programs.watch(
                   event -> {
-                    boolean sprung = run.traps().test(event);
+                    boolean sprung = run.hear(event);
                     events.add(new TimedEvent(loop.now(), event, sprung));
                     return sprung;
                   });

@@ -1,5 +1,8 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.ClientThreads;
+import dev.ordeal.harness.drive.NemesisProcess;
+import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
@@ -22,16 +25,11 @@ public final class Stage {
   /** Used only in the scheduler's thread. */
   private boolean directed = true;
 
-  Stage(
-      Scheduler scheduler,
-      Deployment deployment,
-      ClientThreads clients,
-      NemesisProcess nemesis,
-      Consumer<String> doubts) {
-    this.scheduler = scheduler;
-    this.deployment = deployment;
-    this.clients = clients;
-    this.nemesis = nemesis;
+  Stage(RunningTrial trial, Consumer<String> doubts) {
+    this.scheduler = trial.scheduler();
+    this.deployment = trial.deployment();
+    this.clients = trial.clients();
+    this.nemesis = trial.nemesis();
     this.doubts = doubts;
   }
 

@@ -1,75 +1,13 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.target.Violation;
-import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import dev.ordeal.harness.drive.LivenessFailure;
 
-/** The ways in which a cluster stops for good, each with its sentence. */
-public final class Standstill {
-  /** A majority runs and is connected, but does not answer. */
-  public static final String NO_ANSWER = "no-answer";
-
-  /** A node exits at every start. */
-  public static final String CANNOT_START = "cannot-start";
-
-  /** A node runs, but never serves again although others do. */
-  public static final String LEFT_BEHIND = "left-behind";
-
-  /** A node that has exited is started again so often, as a supervisor would. */
-  static final int RESTARTS = 3;
-
+/**
+ * The ways in which a cluster stops for good.
+ *
+ * @deprecated use {@link LivenessFailure}
+ */
+@Deprecated
+public final class Standstill extends LivenessFailure {
   private Standstill() {}
-
-  /** Returns whether a failure of this kind is one of them. */
-  public static boolean isOne(String kind) {
-    return List.of(NO_ANSWER, CANNOT_START, LEFT_BEHIND).contains(kind);
-  }
-
-  /** Returns whether a failure of this kind rests on how long the trial waited. */
-  public static boolean isStall(String kind) {
-    return kind.equals(NO_ANSWER) || kind.equals(LEFT_BEHIND);
-  }
-
-  /** Returns the nodes that have stopped, of all these. Each sentence here begins with them. */
-  public static List<String> nodes(Violation standstill, List<String> all) {
-    return Arrays.stream(standstill.observed().split(" ", -1)).takeWhile(all::contains).toList();
-  }
-
-  /** Returns the exception that keeps a node from starting, and its causes; empty if unknown. */
-  public static List<String> exceptions(Violation standstill) {
-    int colon = standstill.observed().indexOf(": ");
-    return standstill.invariant().equals(CANNOT_START) && colon >= 0
-        ? List.of(standstill.observed().substring(colon + 2).split(", caused by ", -1))
-        : List.of();
-  }
-
-  static Violation noAnswer(List<String> in, String what, long nanos) {
-    return new Violation(
-        NO_ANSWER,
-        "a majority that runs and is connected serves its clients",
-        "%s ran and were connected, but served no %s for %s s"
-            .formatted(String.join(" ", in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
-  }
-
-  static Violation leftBehind(List<String> nodes, long nanos) {
-    return new Violation(
-        LEFT_BEHIND,
-        "a node that runs and is connected to a majority catches up",
-        "%s ran and was connected, but did not serve for %s s, while other nodes did"
-            .formatted(String.join(" ", nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
-  }
-
-  static Violation cannotStart(String node, Deployment deployment) {
-    String why =
-        deployment instanceof SimulatedPrograms programs
-            ? programs.lastException(node).map(line -> ": " + line).orElse("")
-            : "";
-    return new Violation(
-        CANNOT_START,
-        "a node starts from its own files",
-        "%s exited again at each of %s starts%s".formatted(node, RESTARTS, why));
-  }
 }

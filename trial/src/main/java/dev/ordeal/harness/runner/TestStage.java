@@ -1,5 +1,7 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.walk.ScheduledFaults;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.walk.WalkStep;
@@ -11,32 +13,23 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The parts of a running trial that a {@link SelfDriven} uses, in the scheduler's thread. */
+@SuppressWarnings("deprecation") // A release offered faults() with its type.
 public final class TestStage {
+  private final RunningTrial trial;
   private final JvmDeployment deployment;
-  private final Recorder recorder;
-  private final Readiness readiness;
   private final WalkFaults faults;
-  private final TrialScript script;
-  private final long limitNanos;
+  private final List<WalkStep> given;
 
-  TestStage(
-      JvmDeployment deployment,
-      Recorder recorder,
-      Readiness readiness,
-      WalkFaults faults,
-      TrialScript script,
-      long limitNanos) {
-    this.limitNanos = limitNanos;
-    this.deployment = deployment;
-    this.recorder = recorder;
-    this.readiness = readiness;
-    this.faults = faults;
-    this.script = script;
+  TestStage(RunningTrial trial, List<WalkStep> given) {
+    this.trial = trial;
+    this.deployment = (JvmDeployment) trial.deployment();
+    this.faults = new WalkFaults(trial);
+    this.given = given;
   }
 
   /** Returns how much simulated time the test may take. */
   public long limitNanos() {
-    return limitNanos;
+    return trial.limitNanos();
   }
 
   /** Returns the simulation. */
@@ -44,20 +37,19 @@ public final class TestStage {
     return deployment;
   }
 
-  /** Returns what injects and records faults. */
+  /** Returns the injector of faults. */
   public WalkFaults faults() {
     return faults;
   }
 
   /** Returns a new injector for faults of the search, which counts time and events by itself. */
   public ScheduledFaults newSchedule() {
-    return new ScheduledFaults(deployment.loop(), recorder, deployment, faults);
+    return new ScheduledFaults(trial, faults);
   }
 
   /** Returns the faults of the trial's scenario. */
   public List<WalkStep.Scheduled> given() {
-    return script.walk().stream()
-        .flatMap(walk -> ((GivenFaults) walk).lines().stream())
+    return given.stream()
         .filter(WalkStep.Scheduled.class::isInstance)
         .map(WalkStep.Scheduled.class::cast)
         .toList();
@@ -65,7 +57,7 @@ public final class TestStage {
 
   /** Returns the time since the trial began. */
   public long now() {
-    return recorder.now();
+    return trial.recorder().now();
   }
 
   /** Runs a task after the given delay. */
@@ -75,8 +67,10 @@ public final class TestStage {
 
   /** Records an operation that takes no time. */
   public void record(Operation operation, Completion end) {
-    recorder.record(0, EventType.INVOKE, operation, TestBed.HOST, null);
-    recorder.record(0, end.type(), operation.withValue(end.value()), TestBed.HOST, end.error());
+    trial.recorder().record(0, EventType.INVOKE, operation, TestBed.HOST, null);
+    trial
+        .recorder()
+        .record(0, end.type(), operation.withValue(end.value()), TestBed.HOST, end.error());
   }
 
   /**
@@ -86,6 +80,8 @@ public final class TestStage {
    *     empty if all are
    */
   public void awaitReady(List<String> nodes, long nanos, Consumer<Map<String, String>> then) {
-    readiness.await(nodes, deployment.loop().now() + nanos, () -> then.accept(Map.of()), then);
+    trial
+        .readiness()
+        .await(nodes, deployment.loop().now() + nanos, () -> then.accept(Map.of()), then);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.report.secret.Secrets;
@@ -70,7 +71,7 @@ final class TrialEventLog implements TrialListener, AutoCloseable {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("time", first.timeNanos());
     line.put("broken", Secrets.masked(first.violation().rule()));
-    if (Standstill.isOne(first.violation().invariant())) {
+    if (LivenessFailure.isOne(first.violation().invariant())) {
       line.put("standstill", true);
     }
     write(line);

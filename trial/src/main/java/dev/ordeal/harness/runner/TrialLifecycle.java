@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
@@ -17,22 +18,15 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.history.Operation;
-import dev.ordeal.nemesis.Capability;
-import dev.ordeal.nemesis.ClockFault;
-import dev.ordeal.nemesis.DiskFault;
-import dev.ordeal.nemesis.Fault;
-import dev.ordeal.nemesis.ProgramFault;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunLock;
 import dev.ordeal.report.RunStore;
@@ -47,7 +41,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -208,102 +201,7 @@ public final class TrialLifecycle {
 
   /** Returns why a plan with this script is impossible on any machine. */
   public static Optional<String> refusal(TrialPlan plan, TrialScript script) {
-    Optional<String> impossible =
-        FileTargets.refusal(plan).or(() -> plan.environment().refusal(plan.target()));
-    if (impossible.isPresent()) {
-      return impossible;
-    }
-    if (ChosenImage.name(plan.target().settings()).isPresent()
-        && (!(plan.environment() instanceof DockerEnvironment) || usesCompose(plan))) {
-      return Optional.of(
-          "the setting 'image' is for containers that Ordeal starts: use --on docker, without Compose");
-    }
-    if (plan.nodes() > 1 && !plan.target().replicates()) {
-      return Optional.of(
-          "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
-              .formatted(plan.target().name(), plan.nodes()));
-    }
-    Optional<String> ofNodes =
-        SingleNode.refusal(plan)
-            .or(() -> Aims.refusal(plan))
-            .or(() -> WalkActions.refusal(plan, script));
-    if (ofNodes.isPresent()) {
-      return ofNodes;
-    }
-    Set<Capability> capabilities = plan.environment().capabilities(plan.target());
-    for (Fault fault : SingleNode.nemesis(plan).faults()) {
-      Optional<String> refused = plan.target().refusal(fault);
-      if (refused.isPresent()) {
-        return refused;
-      }
-      for (Capability need : fault.needs()) {
-        if (need == Capability.UPGRADE && plan.target().upgraded().isEmpty()) {
-          return Optional.of(
-              "the fault '%s' needs a later version to upgrade to, which target %s does not have"
-                  .formatted(fault.family(), plan.target().name()));
-        }
-        if (need == Capability.LEAVE && !plan.target().changesMembers()) {
-          return Optional.of(
-              "the fault '%s' needs a system whose members can change, and target %s does not say how"
-                  .formatted(fault.family(), plan.target().name()));
-        }
-        boolean movesData = need == Capability.LEAVE || need == Capability.WIPE;
-        if (movesData && !plan.heal().isOfAll()) {
-          return Optional.of(
-              "the fault '%s' moves data between nodes, so all must recover: use --heal all"
-                  .formatted(fault.family()));
-        }
-        if (!capabilities.contains(need)) {
-          return Optional.of(
-              need == Capability.MACHINES
-                  ? "the fault '%s' needs several machines: name their container engines with --engines"
-                      .formatted(fault.family())
-                  : "the fault '%s' needs '%s', which the environment '%s' cannot do%s"
-                          .formatted(
-                              fault.family(),
-                              need.word(),
-                              plan.environment().name(),
-                              usesCompose(plan) ? " to containers of Compose" : "")
-                      + otherVariants(fault, capabilities));
-        }
-      }
-      if (fault instanceof ProgramFault program) {
-        Optional<String> refusal = program.refusal(plan.target().programs());
-        if (refusal.isPresent()) {
-          return Optional.of("target " + plan.target().name() + " has " + refusal.get());
-        }
-      }
-    }
-    if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
-      return Optional.of(
-          "--heal %s needs '%s', which the environment '%s' cannot do: only sim can"
-              .formatted(
-                  plan.heal().words(), Capability.HEAL_CORE.word(), plan.environment().name()));
-    }
-    if (script.walk().isPresent()) {
-      Optional<String> refused = Walker.refusal(plan, script.walk().get());
-      if (refused.isPresent()) {
-        return refused;
-      }
-    }
-    return WorkloadClients.refusalOfData(plan.target(), plan.workload())
-        .or(() -> WorkloadClients.refusal(plan.target(), script.workload()));
-  }
-
-  static boolean usesCompose(TrialPlan plan) {
-    Set<String> settings = plan.environment().settings().keySet();
-    return settings.contains(DockerEnvironment.COMPOSE)
-        || settings.contains(DockerEnvironment.PROJECT);
-  }
-
-  private static String otherVariants(Fault fault, Set<Capability> capabilities) {
-    List<String> possible = List.of();
-    if (fault instanceof DiskFault disk) {
-      possible = disk.possible(capabilities);
-    } else if (fault instanceof ClockFault && capabilities.contains(Capability.WALL_CLOCK)) {
-      possible = List.of("clock:wall");
-    }
-    return possible.isEmpty() ? "" : "; choose from " + String.join(", ", possible);
+    return PlanRefusals.of(plan, script);
   }
 
   private void refuseWhatCannotBe() throws TrialException {
@@ -396,7 +294,7 @@ public final class TrialLifecycle {
       remarks.addAll(driven.remarks());
       remarks.addAll(driven.course().races().inWords());
       SingleNode.remark(plan).ifPresent(remarks::add);
-      WalkActions.remark(plan).ifPresent(remarks::add);
+      PlanRefusals.unusedUpgrade(plan).ifPresent(remarks::add);
       remarks.forEach(events::remark);
       Optional<Trace> trace = cluster.deployment().trace();
       if (trace.isPresent()) {
@@ -473,7 +371,7 @@ public final class TrialLifecycle {
 
   private TrialResult judge(RunDirectory run, Seen seen) throws TrialException, IOException {
 
-    Course course = Stalls.confirmedOnly(seen.course(), Liveness.of(plan.environment()));
+    Course course = seen.course().withConfirmedStalls(Liveness.of(plan.environment()));
     List<ObservedViolation> violations = new ArrayList<>(course.violations());
     violations.addAll(examine(run));
     maskNodes(run); // Only now, so that the target has judged what its nodes really wrote.

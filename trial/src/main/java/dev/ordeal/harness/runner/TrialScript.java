@@ -1,7 +1,9 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
@@ -53,6 +55,18 @@ public record TrialScript(
 
   TrialScript with(Inspection other) {
     return new TrialScript(workload, schedule, heal, walk, other, director);
+  }
+
+  /** Returns a new driver for one run on a cluster with these nodes. */
+  Driver driver(Target target, List<String> nodes) {
+    if (target instanceof SelfDriven test) {
+      return new TestDriver(
+          test, walk.map(given -> ((GivenFaults) given).lines()).orElse(List.of()));
+    }
+    if (director.isPresent()) {
+      return new DirectedDriver(director.get());
+    }
+    return walk.isPresent() ? new WalkDriver(walk.get(), nodes) : new ScheduleDriver(schedule);
   }
 
   /** Draws the script from the plan's seed. */

@@ -121,7 +121,7 @@ public final class TrialSimulator implements AutoCloseable {
       throws TrialException {
     TrialPlan plan = trial.plan();
     // Shrinking may have taken away a setting or a step that an action needs.
-    Optional<String> refusal = WalkActions.refusal(plan, trial.script());
+    Optional<String> refusal = PlanRefusals.ofActions(plan, trial.script());
     if (refusal.isPresent()) {
       throw new TrialException(TrialException.Kind.REFUSED, refusal.get());
     }

@@ -3,10 +3,10 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.runner.LostWrites;
 import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.History;
 import java.util.List;
@@ -48,7 +48,7 @@ public record Failure(String kind, String words, String cause) {
 
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
-      List.of(Standstill.CANNOT_START, "assert", "deadlock", "spin", CRASH);
+      List.of(LivenessFailure.CANNOT_START, "assert", "deadlock", "spin", CRASH);
 
   /** Creates a failure that only its kind tells from others. */
   public Failure(String kind, String words) {
@@ -90,7 +90,7 @@ public record Failure(String kind, String words, String cause) {
 
   /** Returns whether it rests on how long the trial waited for an answer. */
   public boolean isStall() {
-    return Standstill.isStall(kind);
+    return LivenessFailure.isStall(kind);
   }
 
   /**
@@ -156,7 +156,7 @@ public record Failure(String kind, String words, String cause) {
       Verdict clients = parts.isEmpty() ? verdict : parts.get(parts.size() - 1);
       // A wrong answer is worse than a standstill, and must not hide behind one.
       boolean ofProgram =
-          Standstill.isOne(first.invariant()) || QUOTING.contains(first.invariant());
+          LivenessFailure.isOne(first.invariant()) || QUOTING.contains(first.invariant());
       if (ofProgram && clients.status() == Verdict.Status.INVALID) {
         return of(List.of(), clients);
       }

@@ -2,13 +2,13 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.StartSwitches;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.Target;
@@ -64,7 +64,7 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
     boolean stalled =
         seen.run.stream()
             .flatMap(each -> each.violations().stream())
-            .anyMatch(each -> Standstill.isStall(each.violation().invariant()));
+            .anyMatch(each -> LivenessFailure.isStall(each.violation().invariant()));
     return stalled && !seen.isStall() ? seen : seen.onStall(OnStall.WAIT);
   }
 

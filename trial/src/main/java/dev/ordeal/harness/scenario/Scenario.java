@@ -2,11 +2,11 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
-import dev.ordeal.harness.runner.Standstill;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.WalkStep;
@@ -107,7 +107,7 @@ public record Scenario(
    * Returns the same lines; if they expect a stall, they fail without waiting for a late recovery.
    */
   public Scenario failingAtStall() {
-    return expected.filter(Standstill::isStall).isPresent()
+    return expected.filter(LivenessFailure::isStall).isPresent()
         ? with(plan.with(Liveness.onStall(plan.environment(), Liveness.OnStall.FAIL)))
         : this;
   }

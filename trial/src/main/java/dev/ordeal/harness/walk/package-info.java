@@ -1,7 +1,8 @@
 /**
  * The walk: a nemesis that goes from majority to majority, waits for the cluster instead of the
  * clock, and reads from those who know least. Read first: {@link dev.ordeal.harness.walk.WalkStep},
- * then {@link dev.ordeal.harness.walk.RandomWalk}. The runner carries the steps out.
+ * then {@link dev.ordeal.harness.walk.RandomWalk}. The package {@code drive.walk} carries the steps
+ * out.
  *
  * <p>This package is internal.
  */

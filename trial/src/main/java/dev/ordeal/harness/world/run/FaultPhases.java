@@ -1,7 +1,7 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.drive.walk.ScheduledFaults;
 import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.ScheduledFaults;
 import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.StepText;
@@ -82,6 +82,11 @@ final class FaultPhases {
     }
     counts.forEach(
         (kind, n) -> moments.add(new Trigger.AtEvent(kind.node(), kind.kind(), n).words()));
-    return new Course(List.of(), scheduled.missed(given), scheduled.landed(), moments, List.of());
+    return new Course(
+        List.of(),
+        scheduled.missed(given),
+        scheduled.landed().stream().map(Course.Taken::of).toList(),
+        moments,
+        List.of());
   }
 }

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.drive.walk.ScheduledFaults;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.ScheduledFaults;
 import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;

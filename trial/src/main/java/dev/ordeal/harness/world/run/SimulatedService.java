@@ -1,6 +1,6 @@
 package dev.ordeal.harness.world.run;
 
-import dev.ordeal.harness.runner.WalkFaults;
+import dev.ordeal.harness.drive.walk.FaultInjector;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Role;
@@ -58,7 +58,7 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
     return role.target() instanceof Server server ? server.url(first) : "http://" + first;
   }
 
-  private WalkFaults faults() {
+  private FaultInjector faults() {
     return world.test().stage().faults();
   }
 

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.drive.walk.ScheduledFaults;
 import dev.ordeal.harness.runner.Course;
-import dev.ordeal.harness.runner.ScheduledFaults;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.shell.Shell;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.world.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.ordeal.harness.runner.Victims;
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;

@@ -1,0 +1,188 @@
+package dev.ordeal.harness.drive;
+
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.drive.client.ClientCheck;
+import dev.ordeal.harness.drive.client.LoginWatch;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.workload.Workload;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The first phase of a trial: checks the target's client, and waits until all nodes are ready. */
+public final class ClusterStartup {
+  private static final long NOTICE_NANOS = 5_000_000_000L;
+
+  private final Scheduler scheduler;
+  private final Deployment deployment;
+  private final Readiness readiness;
+  private final Stalls stalls;
+  private final long limitNanos;
+  private final Consumer<String> notice;
+  private final Consumer<TrialException> giveUp;
+  private final LoginWatch logins = new LoginWatch();
+  private Optional<ClientCheck> check = Optional.empty();
+  private boolean isCheckingClient;
+
+  /**
+   * Prepares the phase.
+   *
+   * @param limitNanos how long the cluster may take to become ready
+   */
+  public ClusterStartup(
+      Scheduler scheduler,
+      Deployment deployment,
+      Readiness readiness,
+      Stalls stalls,
+      long limitNanos,
+      Consumer<String> notice,
+      Consumer<TrialException> giveUp) {
+    this.scheduler = scheduler;
+    this.deployment = deployment;
+    this.readiness = readiness;
+    this.stalls = stalls;
+    this.limitNanos = limitNanos;
+    this.notice = notice;
+    this.giveUp = giveUp;
+  }
+
+  /** Begins, and runs {@code ready} once clients can begin. */
+  public void begin(Target target, Workload workload, Runnable ready) {
+    if (TargetFile.hasBuiltInClient(target)) { // Its probe may create what the client needs.
+      awaitNodes(scheduler.now() + limitNanos, () -> checkClient(target, workload, ready));
+    } else if (target instanceof CheckedTarget
+        && (deployment.trace().isEmpty() || TargetFile.describes(target))) {
+      checkClient(target, workload, () -> awaitNodesAfterCheck(ready));
+    } else {
+      awaitNodes(scheduler.now() + limitNanos, ready);
+    }
+  }
+
+  /** Returns what it waits for, in the words of the progress line. */
+  public String phase() {
+    return isCheckingClient ? "checking the client" : "awaiting readiness";
+  }
+
+  /** Gives up if a node has exited, since nothing restarts it in this phase. */
+  public void checkNodesRun() {
+    if (!deployment.endings().isEmpty()) {
+      neverReady(
+          "the cluster cannot become ready: " + deployment.endings().get(0), deployment.exited());
+    }
+  }
+
+  public void close() {
+    check.ifPresent(ClientCheck::close);
+  }
+
+  private void checkClient(Target target, Workload workload, Runnable passed) {
+    isCheckingClient = true;
+    check =
+        Optional.of(
+            new ClientCheck(
+                scheduler,
+                deployment,
+                target,
+                workload,
+                notice,
+                why -> why.ifPresentOrElse(this::refuse, passed)));
+    check.get().begin();
+  }
+
+  /** The client works, so a long wait is probably a mistake in what counts as ready. */
+  private void awaitNodesAfterCheck(Runnable ready) {
+    isCheckingClient = false;
+    long deadline = scheduler.now() + limitNanos;
+    if (limitNanos <= NOTICE_NANOS) {
+      awaitNodes(deadline, ready);
+      return;
+    }
+    readiness.await(
+        deployment.cluster().nodes(),
+        endOfWaiting(scheduler.now() + NOTICE_NANOS),
+        ready,
+        unready -> {
+          notice.accept("not ready yet: " + Unready.text(unready));
+          awaitNodes(deadline, ready);
+        });
+  }
+
+  private void awaitNodes(long deadline, Runnable ready) {
+    readiness.await(
+        deployment.cluster().nodes(),
+        endOfWaiting(deadline),
+        ready,
+        unready -> {
+          String why = Unready.text(unready);
+          if (RefusedLogin.isIn(why)) {
+            refuse(why.replaceAll("\\s+", " "));
+          } else if (deployment instanceof SimulatedPrograms programs) {
+            notice.accept("not ready yet, waiting ten times as long: " + why);
+            programs.extendBudget(Liveness.CONFIRMING_FACTOR);
+            awaitLateStart(ready);
+          } else {
+            timeOut(unready, limitNanos);
+          }
+        });
+  }
+
+  /**
+   * A search counts a cluster that never starts as a failure, so a slow one must not look like it.
+   */
+  private void awaitLateStart(Runnable ready) {
+    long limit = Liveness.CONFIRMING_FACTOR * limitNanos;
+    readiness.await(
+        deployment.cluster().nodes(),
+        scheduler.now(),
+        () -> {
+          stalls.startedLate(scheduler.now());
+          ready.run();
+        },
+        unready -> {
+          if (scheduler.now() < limit) {
+            scheduler.schedule(scheduler.now() + NOTICE_NANOS, () -> awaitLateStart(ready));
+          } else {
+            timeOut(unready, limit);
+          }
+        });
+  }
+
+  private Predicate<Map<String, String>> endOfWaiting(long deadline) {
+    return unready -> scheduler.now() >= deadline || logins.keepsRefusing(unready, scheduler.now());
+  }
+
+  private void refuse(String why) {
+    giveUp.accept(new TrialException(TrialException.Kind.REFUSED, why));
+  }
+
+  private void timeOut(Map<String, String> unready, long nanos) {
+    List<String> endings = deployment.endings();
+    neverReady(
+        "the cluster did not become ready within "
+            + nanos / 1_000_000_000L
+            + " s ("
+            + Unready.text(unready)
+            + ")"
+            + (endings.isEmpty() ? "" : "; " + endings.get(0)),
+        List.copyOf(unready.keySet()));
+  }
+
+  private void neverReady(String why, List<String> nodes) {
+    String blame =
+        deployment instanceof SimulatedPrograms programs && !nodes.isEmpty()
+            ? ". " + programs.blame(nodes.get(0))
+            : "";
+    giveUp.accept(
+        new TrialException(TrialException.Kind.NEVER_READY, why + blame + "; see the nodes' logs"));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.ordeal.harness.drive;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.target.Violation;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The ways in which a cluster stops for good, each with its sentence. */
+public class LivenessFailure {
+  /** A majority runs and is connected, but does not answer. */
+  public static final String NO_ANSWER = "no-answer";
+
+  /** A node exits at every start. */
+  public static final String CANNOT_START = "cannot-start";
+
+  /** A node runs, but never serves again although others do. */
+  public static final String LEFT_BEHIND = "left-behind";
+
+  /** A node that has exited is restarted this many times, as a supervisor would do. */
+  static final int RESTARTS = 3;
+
+  /** Only the deprecated {@code Standstill} extends this class. */
+  protected LivenessFailure() {}
+
+  /** Returns whether a failure of this kind is a liveness failure. */
+  public static boolean isOne(String kind) {
+    return List.of(NO_ANSWER, CANNOT_START, LEFT_BEHIND).contains(kind);
+  }
+
+  /** Returns whether a failure of this kind rests on how long the trial waited. */
+  public static boolean isStall(String kind) {
+    return kind.equals(NO_ANSWER) || kind.equals(LEFT_BEHIND);
+  }
+
+  /**
+   * Returns the nodes that have stopped. The sentence of each liveness failure begins with them.
+   */
+  public static List<String> nodes(Violation failure, List<String> all) {
+    return Arrays.stream(failure.observed().split(" ", -1)).takeWhile(all::contains).toList();
+  }
+
+  /** Returns the exception that keeps a node from starting, and its causes; empty if unknown. */
+  public static List<String> exceptions(Violation failure) {
+    int colon = failure.observed().indexOf(": ");
+    return failure.invariant().equals(CANNOT_START) && colon >= 0
+        ? List.of(failure.observed().substring(colon + 2).split(", caused by ", -1))
+        : List.of();
+  }
+
+  static Violation noAnswer(List<String> in, String what, long nanos) {
+    return new Violation(
+        NO_ANSWER,
+        "a majority that runs and is connected serves its clients",
+        "%s ran and were connected, but served no %s for %s s"
+            .formatted(String.join(" ", in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  }
+
+  static Violation leftBehind(List<String> nodes, long nanos) {
+    return new Violation(
+        LEFT_BEHIND,
+        "a node that runs and is connected to a majority catches up",
+        "%s ran and was connected, but did not serve for %s s, while other nodes did"
+            .formatted(String.join(" ", nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  }
+
+  static Violation cannotStart(String node, Deployment deployment) {
+    String why =
+        deployment instanceof SimulatedPrograms programs
+            ? programs.lastException(node).map(line -> ": " + line).orElse("")
+            : "";
+    return new Violation(
+        CANNOT_START,
+        "a node starts from its own files",
+        "%s exited again at each of %s starts%s".formatted(node, RESTARTS, why));
+  }
+}

@@ -1,0 +1,25 @@
+package dev.ordeal.harness.drive;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.workload.Workload;
+
+/**
+ * A trial whose cluster is ready, as a driver sees it.
+ *
+ * @param limitNanos how long clients and nemesis are active
+ */
+public record RunningTrial(
+    Scheduler scheduler,
+    Target target,
+    Workload workload,
+    Deployment deployment,
+    Recorder recorder,
+    ClientThreads clients,
+    NemesisProcess nemesis,
+    Readiness readiness,
+    Stalls stalls,
+    Liveness liveness,
+    long limitNanos) {}

@@ -1,0 +1,90 @@
+package dev.ordeal.harness.drive;
+
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.target.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Decides whether a cluster that is silent for long has stopped, or only recovers late. */
+public final class Stalls {
+  private final Liveness liveness;
+  private final Deployment deployment;
+  private final List<String> lateRecoveries = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private Optional<ObservedViolation> failure = Optional.empty();
+
+  public Stalls(Liveness liveness, Deployment deployment) {
+    this.liveness = liveness;
+    this.deployment = deployment;
+  }
+
+  /** Returns whether to keep waiting after this much silence; if so, extends the step budget. */
+  public boolean waitsOn(long silentNanos) {
+    boolean waits = silentNanos < liveness.stoppedAfterNanos();
+    if (waits && isLong(silentNanos) && deployment instanceof SimulatedPrograms programs) {
+      programs.extendBudget(Liveness.CONFIRMING_FACTOR);
+    }
+    return waits;
+  }
+
+  boolean isLong(long silentNanos) {
+    return silentNanos >= liveness.patienceNanos();
+  }
+
+  /** Notes that a silence has ended. */
+  public void recovered(List<String> nodes, long silentNanos) {
+    if (isLong(silentNanos)) {
+      lateRecoveries.add(
+          "late recovery: %s served again only after %s s"
+              .formatted(String.join(" ", nodes), TimeUnit.NANOSECONDS.toSeconds(silentNanos)));
+    }
+  }
+
+  void startedLate(long nanos) {
+    lateRecoveries.add(
+        "late start: the cluster became ready only after %s s"
+            .formatted(TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  }
+
+  /** Returns the failure of nodes that never served again, while the others did or did not. */
+  public Violation stopped(List<String> silent, boolean othersServe, String what) {
+    long nanos = liveness.stoppedAfterNanos();
+    return othersServe
+        ? LivenessFailure.leftBehind(silent, nanos)
+        : LivenessFailure.noAnswer(silent, what, nanos);
+  }
+
+  /**
+   * Notes that the cluster has stopped. In real time that cannot be told from a slow machine, so it
+   * only leaves the verdict unknown.
+   */
+  public void stoppedForGood(Violation how) {
+    Optional<Trace> trace = deployment.trace();
+    if (trace.isEmpty()) {
+      doubts.add("The cluster did not recover: " + how.observed() + ".");
+    } else if (failure.isEmpty()) {
+      failure =
+          Optional.of(new ObservedViolation(how, deployment.loop().now(), trace.get().events()));
+    }
+  }
+
+  public List<String> lateRecoveries() {
+    return List.copyOf(lateRecoveries);
+  }
+
+  /** Returns the first failure that {@link #stoppedForGood} has noted in a simulation. */
+  public Optional<ObservedViolation> failure() {
+    return failure;
+  }
+
+  /** Returns a sentence for each time that real nodes did not recover. */
+  public List<String> doubts() {
+    return List.copyOf(doubts);
+  }
+}

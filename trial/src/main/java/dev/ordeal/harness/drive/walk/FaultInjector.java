@@ -1,0 +1,471 @@
+package dev.ordeal.harness.drive.walk;
+
+import dev.ordeal.harness.drive.NemesisProcess;
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.environment.machine.MachineCluster;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.FaultInjection;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.nemesis.Grudge;
+import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.nemesis.OperatorAction;
+import dev.ordeal.nemesis.ProcessFault;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * Takes nodes out and brings them back. The history gets ordinary faults: one for each process and
+ * disk, and at most one partition and one delay at a time.
+ */
+public class FaultInjector {
+  private static final long MILLI = 1_000_000;
+  private static final String PARTITION = Way.CUT.fault();
+  private static final String DELAY = "delay";
+  private static final String SHUTDOWN = ProcessFault.Kind.SHUTDOWN.word();
+  private static final String DISK_OF = "disk of ";
+
+  private static final String FAILED_DISK_OF = "failed disk of ";
+
+  private static final String INJECTED = "injected ";
+
+  private record InForce(int number, FaultInjection injection, Cluster on) {}
+
+  private record Link(String from, String to) {}
+
+  /** A fault that is only recorded, because it is over already. */
+  private record Past(String family, List<String> nodes, CompletionStage<Evidence> seen)
+      implements FaultInjection {
+    @Override
+    public String what() {
+      return String.join(" ", nodes);
+    }
+
+    @Override
+    public Map<String, Object> details() {
+      return Map.of("nodes", nodes);
+    }
+
+    @Override
+    public CompletionStage<Evidence> inject(Cluster cluster) {
+      return seen;
+    }
+
+    @Override
+    public CompletionStage<Evidence> heal(Cluster cluster) {
+      return seen;
+    }
+  }
+
+  private final NemesisProcess nemesis;
+  private final Deployment deployment;
+
+  /** The cluster that gets the faults. In a simulation, they take no time there. */
+  private final Cluster cluster;
+
+  private final Set<String> cut = new TreeSet<>();
+  private final Set<Link> held = new LinkedHashSet<>();
+
+  /** The faults in force, by their place: a node, its disk, or the links. */
+  private final Map<String, InForce> inForce = new TreeMap<>();
+
+  /** The nodes whose membership is unknown or has ended. They do not count as in. */
+  private final Set<String> nonMembers = new TreeSet<>();
+
+  /** The nodes that no step starts, since they were removed. */
+  private final Set<String> retired = new TreeSet<>();
+
+  private int numbers;
+
+  protected FaultInjector(RunningTrial trial) {
+    this.deployment = trial.deployment();
+    this.nemesis = trial.nemesis();
+    this.cluster =
+        deployment.trace().isPresent() && deployment.cluster() instanceof MachineCluster<?> machines
+            ? machines.prompt()
+            : deployment.cluster();
+  }
+
+  /** Returns the nodes that are not taken out. */
+  public List<String> in() {
+    return cluster.nodes().stream()
+        .filter(node -> runs(node) && !cut.contains(node) && !hasFailedDisk(node))
+        .filter(this::isMember)
+        .toList();
+  }
+
+  boolean isMember(String node) {
+    return !nonMembers.contains(node);
+  }
+
+  void setMember(String node, boolean isMember) {
+    if (isMember) {
+      nonMembers.remove(node);
+    } else {
+      nonMembers.add(node);
+    }
+  }
+
+  /** Kills a node, which then stays down until {@link #reinstate}. */
+  void retire(String node, Runnable then) {
+    retired.add(node);
+    out(new WalkStep.Out(Way.KILL, List.of(node)), then);
+  }
+
+  void reinstate(String node, Runnable then) {
+    retired.remove(node);
+    back(List.of(node), then);
+  }
+
+  /** Shuts a node down, applies a change, and starts it unless a fault keeps it down. */
+  void whileStopped(String node, Consumer<Runnable> change, Runnable then) {
+    List<String> alone = List.of(node);
+    if (!lives(node)) {
+      change.accept(then);
+      return;
+    }
+    if (!runs(node)) { // A paused process cannot shut down.
+      goOn(alone, () -> whileStopped(node, change, then));
+      return;
+    }
+    FaultInjection stop = injection(SHUTDOWN, node, Map.of("nodes", alone));
+    Runnable start =
+        () ->
+            goOn(
+                !runs(node) && inForce.get(node).injection().equals(stop) ? alone : List.of(),
+                then);
+    Join stopped = new Join(() -> change.accept(start));
+    begin(node, stop, deployment.cluster(), stopped);
+    inForce.put(node, new InForce(numbers, stop, cluster));
+    stopped.run();
+  }
+
+  /** Runs an operator's action, and passes on its observed effect. */
+  void act(OperatorAction action, Consumer<Evidence.Effect> then) {
+    int number = ++numbers;
+    CompletableFuture<Evidence> seen = action.inject(deployment.cluster()).toCompletableFuture();
+    Evidence late =
+        Evidence.same(List.of(action.node()), Evidence.Status.UNOBSERVED, "it did not end");
+    nemesis.begin(
+        number,
+        action,
+        () -> seen,
+        () ->
+            nemesis.end(
+                number,
+                () -> action.heal(cluster),
+                () -> then.accept(seen.getNow(late).effects().get(action.node()))));
+  }
+
+  boolean hasFailedDisk(String node) {
+    return inForce.containsKey(FAILED_DISK_OF + node);
+  }
+
+  /** A system may well refuse all writes while one of its disks is full. */
+  boolean isAnyDiskFull() {
+    return inForce.values().stream()
+        .anyMatch(
+            each -> DiskFault.Kind.FULL.word().equals(each.injection().details().get("kind")));
+  }
+
+  /** Returns whether clients may get an answer from a node, now or when it resumes. */
+  public boolean lives(String node) {
+    return runs(node) || inForce.get(node).injection().family().equals(Way.PAUSE.fault());
+  }
+
+  boolean runs(String node) {
+    return !inForce.containsKey(node);
+  }
+
+  /** Injects the fault of a step. */
+  public void inject(WalkStep fault, Runnable then) {
+    if (fault instanceof WalkStep.Out out) {
+      out(out, then);
+    } else if (fault instanceof WalkStep.Slow slow) {
+      slow(slow, then);
+    } else if (fault instanceof WalkStep.Inject any) {
+      heal(
+          any,
+          () -> {
+            Join all = new Join(then);
+            begin(place(any), any.injection(), deployment.cluster(), all);
+            all.run();
+          });
+    } else {
+      int count =
+          fault.nodes().stream().mapToInt(((SimulatedPrograms) deployment)::resetConnections).sum();
+      if (count > 0) {
+        note("reset", fault.nodes(), count + " connections were reset");
+      }
+      then.run();
+    }
+  }
+
+  /** Ends the fault of a step. */
+  void heal(WalkStep fault, Runnable then) {
+    if (fault instanceof WalkStep.Out) {
+      back(fault.nodes(), then);
+      return;
+    }
+    Join all = new Join(then);
+    if (fault instanceof WalkStep.Inject any) {
+      end(place(any), all);
+    } else {
+      endSlow(all);
+    }
+    all.run();
+  }
+
+  private static String place(WalkStep.Inject fault) {
+    return INJECTED + fault.injection().family();
+  }
+
+  /** Takes nodes out. */
+  public void out(WalkStep.Out step, Runnable then) {
+    Join all = new Join(then);
+    if (step.way().isOfDisk()) {
+      String kind = (step.way() == Way.FULL ? DiskFault.Kind.FULL : DiskFault.Kind.EIO).word();
+      for (String node : step.nodes().stream().filter(each -> !hasFailedDisk(each)).toList()) {
+        Map<String, Object> details = Map.of("kind", kind, "nodes", List.of(node));
+        begin(FAILED_DISK_OF + node, injection(DiskFault.FAMILY, kind + ": " + node, details), all);
+      }
+    } else if (step.way() != Way.CUT) {
+      for (String node : step.nodes().stream().filter(each -> adds(step.way(), each)).toList()) {
+        begin(
+            node,
+            step.way() == Way.VANISH
+                ? new VanishFault((JvmDeployment) deployment, node)
+                : injection(step.way().fault(), node, Map.of("nodes", List.of(node))),
+            all);
+      }
+    } else if (cluster.nodes().size() > 1 && cut.addAll(step.nodes())) {
+      cutAnew(all);
+    }
+    all.run();
+  }
+
+  /** A paused node can still be killed, and a killed one can still lose its power. */
+  private boolean adds(Way way, String node) {
+    List<String> severity =
+        List.of(
+            Way.PAUSE.fault(), SHUTDOWN, Way.KILL.fault(), Way.VANISH.fault(), Way.POWER.fault());
+    return runs(node)
+        || severity.indexOf(way.fault()) > severity.indexOf(inForce.get(node).injection().family());
+  }
+
+  /** Brings nodes back, however they were taken out. */
+  public void back(List<String> nodes, Runnable then) {
+    List<String> failed = nodes.stream().filter(this::hasFailedDisk).toList();
+    if (!failed.isEmpty()) {
+      // Many programs stay up after an error of their disk, but wait for a restart.
+      Join mended = new Join(() -> back(nodes, then));
+      out(
+          new WalkStep.Out(Way.KILL, failed),
+          () -> {
+            failed.forEach(node -> end(FAILED_DISK_OF + node, mended));
+            mended.run();
+          });
+      return;
+    }
+    Join all = new Join(then);
+    if (cut.removeAll(nodes)) {
+      cutAnew(all);
+    }
+    nodes.stream().filter(node -> !retired.contains(node)).forEach(node -> end(node, all));
+    all.run();
+  }
+
+  /** Reconnects nodes that were cut off, and leaves their processes as they are. */
+  public void rejoin(List<String> nodes, Runnable then) {
+    recut(cut.removeAll(nodes), then);
+  }
+
+  /** Starts or resumes the processes of nodes, and leaves their links as they are. */
+  public void goOn(List<String> nodes, Runnable then) {
+    Join all = new Join(then);
+    nodes.forEach(node -> end(node, all));
+    all.run();
+  }
+
+  /** Cuts one direction of some links. */
+  public void hold(List<String> from, List<String> to, Runnable then) {
+    recut(held.addAll(links(from, to)), then);
+  }
+
+  /** Ends a {@link #hold}. */
+  public void release(List<String> from, List<String> to, Runnable then) {
+    recut(held.removeAll(links(from, to)), then);
+  }
+
+  private static List<Link> links(List<String> from, List<String> to) {
+    return from.stream()
+        .flatMap(
+            one ->
+                to.stream().filter(other -> !other.equals(one)).map(other -> new Link(one, other)))
+        .toList();
+  }
+
+  private void recut(boolean changed, Runnable then) {
+    Join all = new Join(then);
+    if (changed) {
+      cutAnew(all);
+    }
+    all.run();
+  }
+
+  /** Records a fault that has taken no time. */
+  public void note(String family, List<String> nodes, String seen) {
+    CompletableFuture<Evidence> effect =
+        CompletableFuture.completedFuture(Evidence.same(nodes, Evidence.Status.INSTALLED, seen));
+    nemesis.begin(++numbers, new Past(family, nodes, effect), () -> effect, () -> {});
+    nemesis.end(numbers, () -> effect, () -> {});
+  }
+
+  /** Returns whether any fault has begun. */
+  public boolean hasHadAny() {
+    return numbers > 0;
+  }
+
+  /** Starts nodes that have exited by themselves, without an entry in the history. */
+  public void restart(Set<String> nodes) {
+    cluster.start(nodes);
+  }
+
+  private void cutAnew(Join all) {
+    if (cut.isEmpty() && held.isEmpty()) {
+      end(PARTITION, all);
+      return;
+    }
+    List<List<String>> sides = new ArrayList<>();
+    cut.forEach(node -> sides.add(List.of(node)));
+    sides.add(cluster.nodes().stream().filter(node -> !cut.contains(node)).toList());
+    Map<String, Set<String>> deaf = new LinkedHashMap<>();
+    Grudge.between(sides).deaf().forEach((to, from) -> deaf.put(to, new LinkedHashSet<>(from)));
+    Set<String> nodes = new TreeSet<>(cut);
+    List<String> what = new ArrayList<>();
+    if (!cut.isEmpty()) {
+      what.add("alone: " + String.join(" ", cut));
+    }
+    for (Link link : held) {
+      deaf.computeIfAbsent(link.to(), any -> new LinkedHashSet<>()).add(link.from());
+      nodes.add(link.from());
+      what.add("held: " + link.from() + " to " + link.to());
+    }
+    Map<String, Object> details =
+        Map.of("nodes", List.copyOf(nodes), "deaf", new Grudge(deaf).toJson());
+    begin(PARTITION, injection(PARTITION, String.join(", ", what), details), all);
+  }
+
+  /** Makes disks or links slow. */
+  public void slow(WalkStep.Slow step, Runnable then) {
+    Join all = new Join(then);
+    long millis = Math.max(1, step.nanos() / MILLI);
+    if (step.part() == WalkStep.Part.LINKS) {
+      Impairment delay =
+          new Impairment(
+              Impairment.Kind.DELAY, step.nodes(), Impairment.Way.BOTH, 1_000_000, step.nanos(), 0);
+      Map<String, Object> details = new LinkedHashMap<>(delay.toJson());
+      details.put("perMillion", (long) delay.perMillion());
+      String what = millis + " ms from and to " + String.join(" ", step.nodes());
+      begin(DELAY, injection(DELAY, what, details), all);
+    } else {
+      for (String node : step.nodes()) {
+        Map<String, Object> details =
+            new LinkedHashMap<>(Map.of("kind", "slow", "nodes", List.of(node)));
+        if (cluster.capabilities().contains(Capability.CLOCK)) {
+          details.put("millis", millis); // Only a simulated disk can be as slow as one likes.
+        }
+        begin(DISK_OF + node, injection(DiskFault.FAMILY, "slow: " + node, details), all);
+      }
+    }
+    all.run();
+  }
+
+  /** Ends all faults that take no node out. */
+  public void fast(Runnable then) {
+    Join all = new Join(then);
+    endSlow(all);
+    List.copyOf(inForce.keySet()).stream()
+        .filter(place -> place.startsWith(INJECTED))
+        .forEach(place -> end(place, all));
+    all.run();
+  }
+
+  private void endSlow(Join all) {
+    end(DELAY, all);
+    cluster.nodes().forEach(node -> end(DISK_OF + node, all));
+  }
+
+  private static FaultInjection injection(String family, String what, Map<String, Object> details) {
+    return Faults.BUILT_IN.repeat(family, what, details);
+  }
+
+  /** Begins a fault. It replaces the fault in the same place, with no gap between them. */
+  private void begin(String place, FaultInjection injection, Join all) {
+    begin(place, injection, cluster, all);
+  }
+
+  private void begin(String place, FaultInjection injection, Cluster on, Join all) {
+    InForce old = inForce.put(place, new InForce(++numbers, injection, on));
+    CompletableFuture<Evidence> effect = new CompletableFuture<>();
+    if (old != null) {
+      nemesis.end(old.number(), () -> effect, all.one());
+    }
+    nemesis.begin(numbers, injection, () -> effect, all.one());
+    injection
+        .inject(on)
+        .whenComplete(
+            (seen, failure) -> {
+              if (failure == null) {
+                effect.complete(seen);
+              } else {
+                effect.completeExceptionally(failure);
+              }
+            });
+  }
+
+  private void end(String place, Join all) {
+    InForce fault = inForce.remove(place);
+    if (fault != null) {
+      nemesis.end(fault.number(), () -> fault.injection().heal(fault.on()), all.one());
+    }
+  }
+
+  /** Runs a callback once all parts have ended. Run it after adding the last part. */
+  private static final class Join implements Runnable {
+    private final Runnable then;
+    private int open = 1;
+
+    Join(Runnable then) {
+      this.then = then;
+    }
+
+    Runnable one() {
+      open++;
+      return this;
+    }
+
+    @Override
+    public void run() {
+      if (--open == 0) {
+        then.run();
+      }
+    }
+  }
+}

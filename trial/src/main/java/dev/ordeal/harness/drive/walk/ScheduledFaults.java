@@ -1,0 +1,214 @@
+package dev.ordeal.harness.drive.walk;
+
+import dev.ordeal.harness.drive.Recorder;
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.Victims;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.nemesis.ProcessFault;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Injects the faults of a walk or a test at their triggers, and ends them after their length. Time
+ * and events count only while it is open.
+ */
+public final class ScheduledFaults {
+  private static final class Waiting {
+    private final Scheduled line;
+    private final Trigger trigger;
+    private long seen;
+
+    Waiting(Scheduled line, long seen) {
+      this.line = line;
+      this.trigger = line.trigger().orElse(new Trigger.AtTime(0));
+      this.seen = seen;
+    }
+  }
+
+  private final Scheduler scheduler;
+  private final Recorder recorder;
+  private final Deployment deployment;
+  private final FaultInjector faults;
+  private final List<Waiting> waiting = new ArrayList<>();
+  private final List<WalkStep> inForce = new ArrayList<>();
+  private final List<TakenStep> landed = new ArrayList<>();
+  private Consumer<Scheduled> beforeLanding = line -> {};
+  private Runnable whenLanded = () -> {};
+  private Runnable whenEnded = () -> {};
+  private boolean open;
+  private long openedAt;
+
+  /** How long it was open before {@link #openedAt}. */
+  private long earlierNanos;
+
+  public ScheduledFaults(RunningTrial trial, FaultInjector faults) {
+    this.scheduler = trial.scheduler();
+    this.recorder = trial.recorder();
+    this.deployment = trial.deployment();
+    this.faults = faults;
+  }
+
+  /** Sets the listener that is told of each fault just before it is injected. */
+  public void beforeLanding(Consumer<Scheduled> listener) {
+    beforeLanding = listener;
+  }
+
+  void onLanding(Runnable listener) {
+    whenLanded = listener;
+  }
+
+  /** Adds a fault, whose node has had {@code seen} events of its trigger already. */
+  public void add(Scheduled line, long seen) {
+    Waiting each = new Waiting(line, seen);
+    waiting.add(each);
+    if (open) {
+      setTimer(each);
+    }
+  }
+
+  public void open() {
+    earlierNanos = elapsed();
+    openedAt = recorder.now();
+    open = true;
+    waiting.forEach(this::setTimer);
+  }
+
+  public boolean isOpen() {
+    return open;
+  }
+
+  private void setTimer(Waiting each) {
+    if (each.trigger instanceof Trigger.AtTime time) {
+      after(
+          Math.max(0, time.nanos() - elapsed()),
+          () -> {
+            if (open && elapsed() >= time.nanos() && waiting.remove(each)) {
+              land(each.line);
+            }
+          });
+    }
+  }
+
+  /**
+   * Drops the waiting faults except {@code kept}, and calls back when those in force have ended.
+   */
+  public void close(List<Scheduled> kept, Runnable then) {
+    waiting.removeIf(each -> !kept.contains(each.line));
+    earlierNanos = elapsed();
+    open = false;
+    whenEnded(then);
+  }
+
+  /** Calls back when all faults with a length have ended. */
+  void whenEnded(Runnable then) {
+    if (inForce.isEmpty()) {
+      then.run();
+    } else {
+      whenEnded = then;
+    }
+  }
+
+  /** Returns how long it has been open. */
+  public long elapsed() {
+    return earlierNanos + (open ? recorder.now() - openedAt : 0);
+  }
+
+  /** Hears an event of a node, and returns whether a fault begins before any thread goes on. */
+  public boolean hear(ProgramEvent event) {
+    if (!open || waiting.isEmpty()) {
+      return false;
+    }
+    boolean any = false;
+    for (Waiting each : List.copyOf(waiting)) {
+      if (each.trigger instanceof Trigger.AtEvent at
+          && at.counts(event)
+          && ++each.seen == at.count()) {
+        waiting.remove(each);
+        // A dropped fault must not end the thread's step, because a replay omits it.
+        if (canLand(each.line.action())) {
+          scheduler.execute(() -> land(each.line));
+          any = true;
+        }
+      }
+    }
+    return any;
+  }
+
+  /** A node gets one fault at a time, so that each fault lasts its stated length. */
+  private boolean canLand(WalkStep fault) {
+    List<String> nodes = victims(fault);
+    return inForce.stream()
+            .noneMatch(
+                other -> replaces(fault, other) || !Collections.disjoint(victims(other), nodes))
+        && faults.in().containsAll(nodes)
+        && (!(fault instanceof WalkStep.Reset)
+            || nodes.stream().anyMatch(((SimulatedPrograms) deployment)::hasConnections));
+  }
+
+  private static boolean replaces(WalkStep fault, WalkStep other) {
+    return (fault instanceof WalkStep.Slow && other instanceof WalkStep.Slow)
+        || (fault instanceof WalkStep.Inject one
+            && other instanceof WalkStep.Inject two
+            && one.injection().family().equals(two.injection().family()));
+  }
+
+  public static List<String> victims(WalkStep fault) {
+    return fault instanceof WalkStep.Inject any ? Victims.of(any.injection()) : fault.nodes();
+  }
+
+  private void land(Scheduled line) {
+    WalkStep fault = line.action();
+    if (canLand(fault)) {
+      beforeLanding.accept(line);
+      landed.add(new TakenStep(line, recorder.now()));
+      Runnable lasting = () -> line.nanos().ifPresent(nanos -> after(nanos, () -> end(fault)));
+      // A process takes its time to shut down, and cannot start again before.
+      boolean endsSlowly = fault.fault().equals(Optional.of(ProcessFault.Kind.SHUTDOWN.word()));
+      faults.inject(fault, endsSlowly ? lasting : () -> {});
+      if (line.nanos().isPresent()) {
+        inForce.add(fault);
+      }
+      if (!endsSlowly) {
+        lasting.run();
+      }
+      whenLanded.run();
+    }
+  }
+
+  private void end(WalkStep fault) {
+    inForce.remove(fault);
+    faults.heal(fault, () -> {});
+    if (inForce.isEmpty()) {
+      Runnable then = whenEnded;
+      whenEnded = () -> {};
+      then.run();
+    }
+  }
+
+  private void after(long nanos, Runnable task) {
+    scheduler.schedule(scheduler.now() + Math.min(nanos, Long.MAX_VALUE / 2), task);
+  }
+
+  public List<TakenStep> landed() {
+    return List.copyOf(landed);
+  }
+
+  /** Returns a sentence for each of these faults that was never injected. */
+  public List<String> missed(List<Scheduled> lines) {
+    List<WalkStep> missed = new ArrayList<>(lines);
+    landed.forEach(taken -> missed.remove(taken.step()));
+    return missed.stream()
+        .map(line -> "The fault '" + StepText.of(line) + "' never landed.")
+        .toList();
+  }
+}

@@ -1,0 +1,245 @@
+package dev.ordeal.harness.drive.walk;
+
+import dev.ordeal.harness.drive.walk.WalkActions.Pending;
+import dev.ordeal.harness.drive.walk.WalkActions.Turn;
+import dev.ordeal.harness.target.MembershipTarget;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.OperatorAction;
+import dev.ordeal.nemesis.OperatorAction.Verb;
+import dev.ordeal.report.secret.Secrets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/**
+ * Removes one node at a time and adds it again, and knows which majorities are possible meanwhile.
+ * Any order of steps is a legal use of the system: a disk is emptied only after the cluster has
+ * confirmed the removal.
+ */
+final class WalkMembers {
+  /** How long connected nodes get to hear of a committed change. */
+  private static final long SPREAD_NANOS = 3_000_000_000L;
+
+  private static final int FINAL_TRIES = 8;
+
+  private enum Phase {
+    /** The removal may or may not have happened. */
+    LEAVING,
+    REMOVED,
+    /** The disk is empty, and the addition may or may not have happened. */
+    JOINING,
+    ADDED,
+    /** The node runs as a member, but some nodes may not know that yet. */
+    STARTED
+  }
+
+  private record Change(String node, Phase phase) {}
+
+  private final Walker.Parts trial;
+  private final FaultInjector faults;
+  private final List<String> nodes;
+  private final Pending setup;
+  private final Pending request;
+  private final BiConsumer<String, Runnable> beforeStart;
+  private final List<String> doubts = new ArrayList<>();
+  private Optional<Change> change = Optional.empty();
+  private String lastAnswer = "";
+
+  WalkMembers(
+      Walker.Parts trial,
+      Pending setup,
+      Pending request,
+      BiConsumer<String, Runnable> beforeStart) {
+    this.beforeStart = beforeStart;
+    this.trial = trial;
+    this.faults = trial.faults();
+    this.nodes = trial.deployment().cluster().nodes();
+    this.setup = setup;
+    this.request = request;
+  }
+
+  Optional<String> changing() {
+    return change.map(Change::node);
+  }
+
+  /** Returns these nodes without the changing one. */
+  List<String> settled(List<String> some) {
+    return some.stream().filter(node -> !changing().equals(Optional.of(node))).toList();
+  }
+
+  /**
+   * Returns each set of members that may be in force, in a cluster that began with these groups.
+   */
+  List<List<String>> groups(List<List<String>> first) {
+    return change
+        .map(
+            open ->
+                open.phase == Phase.REMOVED
+                    ? List.of(settled(nodes))
+                    : List.of(settled(nodes), nodes))
+        .orElse(first);
+  }
+
+  private boolean is(String node, Phase phase) {
+    return change.equals(Optional.of(new Change(node, phase)));
+  }
+
+  private void enter(String node, Phase phase) {
+    change = Optional.of(new Change(node, phase));
+  }
+
+  void remove(String node, Runnable then) {
+    if (change.isPresent() && !is(node, Phase.LEAVING)) {
+      if (!is(node, Phase.REMOVED)) {
+        doubts.add(
+            "%s was not removed: 'add %s' must end first, with all nodes in."
+                .formatted(node, change.get().node));
+      }
+      then.run();
+      return;
+    }
+    enter(node, Phase.LEAVING);
+    faults.setMember(node, false);
+    Runnable end = request.begin(then);
+    act(
+        Verb.REMOVE,
+        node,
+        Phase.REMOVED,
+        () -> {
+          if (is(node, Phase.REMOVED)) {
+            faults.retire(node, end);
+          } else {
+            end.run();
+          }
+        });
+  }
+
+  /** Takes a node through its remaining phases, until one does not end. */
+  void add(String node, Turn turn, Runnable then) {
+    if (!changing().equals(Optional.of(node))) {
+      doubts.add(node + " was not added: no step has removed it.");
+      then.run();
+      return;
+    }
+    Phase phase = change.orElseThrow().phase;
+    Runnable next =
+        turn.ifItLasts(
+            () -> {
+              if (is(node, phase)) {
+                then.run();
+              } else {
+                add(node, turn, then);
+              }
+            });
+    switch (phase) {
+      case LEAVING -> remove(node, next);
+      case REMOVED -> {
+        Runnable end = setup.begin(next);
+        faults.back(List.of(node), () -> act(Verb.ERASE, node, Phase.JOINING, end));
+      }
+      case JOINING -> {
+        Runnable ask = turn.ifItLasts(() -> act(Verb.ADD, node, Phase.ADDED, request.begin(next)));
+        if (((MembershipTarget) trial.target()).startsBeforeJoining()) {
+          start(node, ask);
+        } else {
+          ask.run();
+        }
+      }
+      case ADDED -> {
+        enter(node, Phase.STARTED);
+        faults.setMember(node, true);
+        start(node, next);
+      }
+      case STARTED -> spread(node, turn, then);
+    }
+  }
+
+  private void start(String node, Runnable then) {
+    if (faults.runs(node) && trial.deployment().exited().contains(node)) {
+      faults.restart(Set.of(node));
+    }
+    Runnable end = setup.begin(then);
+    beforeStart.accept(node, () -> faults.reinstate(node, end));
+  }
+
+  /** The earlier members count until every node has served since the change. */
+  private void spread(String node, Turn turn, Runnable then) {
+    if (faults.in().containsAll(nodes)) {
+      faults.fast(turn.ifItLasts(() -> writeFrom(0, turn, then)));
+    } else {
+      turn.write(List.of(node), served -> then.run());
+    }
+  }
+
+  private void writeFrom(int index, Turn turn, Runnable then) {
+    if (index < nodes.size()) {
+      turn.write(
+          List.of(nodes.get(index)),
+          served -> {
+            if (served) {
+              writeFrom(index + 1, turn, then);
+            } else {
+              then.run();
+            }
+          });
+      return;
+    }
+    trial
+        .scheduler()
+        .schedule(
+            trial.scheduler().now() + SPREAD_NANOS,
+            turn.ifItLasts(
+                () -> {
+                  change = Optional.empty();
+                  then.run();
+                }));
+  }
+
+  private void act(Verb verb, String node, Phase ifDone, Runnable then) {
+    faults.act(
+        new OperatorAction(verb, ActionFault.MEMBERS, node),
+        seen -> {
+          lastAnswer = seen.seen();
+          if (seen.status() == Evidence.Status.INSTALLED) {
+            enter(node, ifDone);
+          }
+          then.run();
+        });
+  }
+
+  /** Adds the changing node after the last fault. */
+  void finish(Turn turn, Runnable then) {
+    finish(FINAL_TRIES, turn, then);
+  }
+
+  private void finish(int tries, Turn turn, Runnable then) {
+    if (isWhole()) {
+      then.run();
+      return;
+    }
+    String node = changing().orElseThrow();
+    turn.write(
+        settled(nodes),
+        served -> {
+          if (served && tries > 0) {
+            add(node, turn, () -> finish(tries - 1, turn, then));
+          } else {
+            doubts.add(
+                "After the last fault, %s did not become a member again: %s."
+                    .formatted(node, Secrets.masked(lastAnswer)));
+            then.run();
+          }
+        });
+  }
+
+  boolean isWhole() {
+    return nodes.stream().allMatch(faults::isMember);
+  }
+
+  List<String> doubts() {
+    return List.copyOf(doubts);
+  }
+}

@@ -1,0 +1,546 @@
+package dev.ordeal.harness.drive.walk;
+
+import dev.ordeal.harness.drive.Recorder;
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.Stalls;
+import dev.ordeal.harness.drive.walk.WalkClients.Request;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.Trigger;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Takes the steps of a walk, one after the other. Before the first, it finds out whether every node
+ * serves clients. After the last, it brings all nodes back and reads everything at each of them.
+ *
+ * <p>It draws nothing, so the steps that it took repeat a simulated trial exactly.
+ */
+public final class Walker implements Walk.Position {
+  /** The parts of the running trial that a walk uses. */
+  record Parts(
+      Scheduler scheduler,
+      Recorder recorder,
+      Target target,
+      Deployment deployment,
+      FaultInjector faults,
+      WalkClients clients,
+      Traps traps,
+      Liveness liveness,
+      Stalls stalls) {
+    List<String> withClients() {
+      return RoleTarget.servingClients(target, deployment.cluster().nodes());
+    }
+  }
+
+  private record Taken(WalkStep step, long atNanos, Optional<Traps.Trap> trap) {
+    boolean happened() {
+      return trap.map(Traps.Trap::hasSprung).orElse(true);
+    }
+  }
+
+  /** An operation that is sent without waiting must reach its node before the next step. */
+  private static final long ARRIVAL_NANOS = 5_000_000;
+
+  private static final long CATCH_UP_NANOS = 5_000_000_000L;
+  private static final long ELECTION_NANOS = 30_000_000_000L;
+  private static final long POLL_NANOS = 20_000_000;
+
+  /** The nodes are idle once they have handled the messages that were under way. */
+  private static final long SETTLE_NANOS = 100_000_000;
+
+  private final Parts trial;
+  private final FaultInjector faults;
+  private final WalkClients clients;
+  private final Walk walk;
+  private final Walk.Steps steps;
+  private final RequestRetrier retrier;
+  private final WalkRouting routing;
+  private final WalkActions actions;
+  private final ScheduledFaults scheduled;
+  private final List<String> nodes;
+  private final List<List<String>> groups;
+  private final List<Taken> taken = new ArrayList<>();
+  private final List<String> remarks = new ArrayList<>();
+  private final List<String> doubts = new ArrayList<>();
+  private Runnable done = () -> {};
+  private long untilNanos;
+
+  private boolean sprung;
+  private boolean stalled;
+  private boolean ending;
+  private boolean hasStalled;
+
+  /** The number of the current step; callbacks of earlier steps are ignored. */
+  private int turn;
+
+  public Walker(RunningTrial running, Traps traps, Walk walk) {
+    this.trial =
+        new Parts(
+            running.scheduler(),
+            running.recorder(),
+            running.target(),
+            running.deployment(),
+            new FaultInjector(running),
+            new WalkClients(running.clients(), running.workload()),
+            traps,
+            running.liveness(),
+            running.stalls());
+    // If the workload's generator drives the clients, faults go on until the time limit.
+    this.untilNanos = walk.drivesClients() ? 0 : running.limitNanos();
+    this.faults = trial.faults();
+    this.clients = trial.clients();
+    this.walk = walk;
+    this.nodes = trial.deployment().cluster().nodes();
+    this.groups = trial.target().groups(nodes);
+    this.scheduled = new ScheduledFaults(running, faults);
+    this.routing = new WalkRouting(trial);
+    this.actions = new WalkActions(trial);
+    this.retrier =
+        new RequestRetrier(
+            trial,
+            failure -> {
+              trial.stalls().stoppedForGood(failure);
+              done.run();
+            });
+    this.steps = walk.begin(this);
+  }
+
+  /** Begins the walk. */
+  public void begin(Runnable whenDone) {
+    done = whenDone;
+    trial.traps().onSpring(trap -> trial.scheduler().execute(() -> spring(trap)));
+    trial.traps().alsoTell(scheduled::hear);
+    scheduled.onLanding(this::stopAsking);
+
+    if (!walk.drivesClients()) {
+      next();
+      return;
+    }
+    Runnable nextStep = nextStep();
+    retrier.attempt(
+        trial.withClients(),
+        clients.change(),
+        served -> {
+          if (served) {
+            each(
+                trial.withClients(), (node, rest) -> routing.tryOut(node, retrier, rest), nextStep);
+          } else {
+            doubts.add("The cluster took no write even before the first fault.");
+            done.run();
+          }
+        });
+  }
+
+  public Liveness.Serving serving() {
+    return routing.serving();
+  }
+
+  /** Stops the walk where it is. */
+  public void close() {
+    turn++;
+    retrier.cancel();
+    removeTraps();
+    scheduled.close(List.of(), () -> {});
+  }
+
+  /** Returns a callback that takes the next step, unless a trap has moved the walk on by then. */
+  private Runnable nextStep() {
+    int own = ++turn;
+    return () ->
+        trial
+            .scheduler()
+            .execute(
+                () -> {
+                  if (own == turn) {
+                    next();
+                  }
+                });
+  }
+
+  private void next() {
+    if (actions.setup().isBusy()) {
+      actions.setup().await(nextStep());
+      return;
+    }
+    if (taken.isEmpty()) {
+      scheduled.open();
+    }
+    Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
+    sprung = false;
+    stalled = false;
+    clients.beginStep(trial.traps().isAnySet());
+    if (step.isPresent()) {
+      take(routing.routed(step.get()), nextStep());
+    } else if (nowNanos() < untilNanos) {
+      trial.scheduler().schedule(trial.recorder().schedulerTime(untilNanos), nextStep());
+    } else {
+      scheduled.whenEnded(this::end);
+    }
+  }
+
+  /**
+   * Returns whether a random walk should stop injecting faults because a read has missed a write.
+   * More faults could repair the loss, and would lengthen every replay. The walk still takes one
+   * step, because a scenario needs at least one.
+   */
+  private boolean isDecided() {
+    return walk.guesses()
+        && clients.hasSeenWrongAnswer()
+        && taken.stream().anyMatch(Taken::happened);
+  }
+
+  private void take(WalkStep step, Runnable then) {
+    Optional<Traps.Trap> trap =
+        step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
+    taken.add(new Taken(step, nowNanos(), trap));
+    if (step instanceof WalkStep.Scheduled line) {
+      scheduled.add(line, 0);
+      if (line.trigger().isPresent() && line.trigger().get() instanceof Trigger.AtTime time) {
+        untilNanos = Math.max(untilNanos, later(time.nanos() - scheduled.elapsed() + 1));
+      }
+      after(0, then);
+    } else if (step instanceof WalkStep.OfOperator action) {
+      PresentTurn own = new PresentTurn();
+      each(step.nodes(), (node, rest) -> actions.take(action, node, own, rest), then);
+    } else if (trap.isEmpty() && (step.fault().isPresent() || step instanceof WalkStep.Reset)) {
+      faults.inject(step, then);
+    } else if (step instanceof WalkStep.Back) {
+      faults.back(step.nodes(), then);
+
+    } else if (step instanceof WalkStep.Fast) {
+      faults.fast(then);
+    } else if (step instanceof WalkStep.Wait wait) {
+      trial.scheduler().schedule(trial.recorder().schedulerTime(later(wait.nanos())), then);
+    } else if (step instanceof WalkStep.AwaitElection) {
+      awaitElection(step.nodes(), then);
+    } else if (step instanceof WalkStep.PauseClients pause) {
+      long until = trial.recorder().schedulerTime(later(pause.nanos()));
+      ((SimulatedPrograms) trial.deployment()).pauseClients(until);
+      trial.scheduler().schedule(until, then);
+    } else if (step instanceof WalkStep.Write) {
+      ask(step.nodes(), clients.change(), "write", served -> then.run());
+    } else if (step instanceof WalkStep.Change given) {
+      ask(step.nodes(), clients.change(given.operation()), "write", served -> then.run());
+    } else if (step instanceof WalkStep.Send send) {
+      List<Request> requests = send.writes() ? List.of(clients.change()) : clients.lastReads();
+      requests.stream().limit(1).forEach(request -> send(step.nodes(), request));
+      then.run();
+    } else if (step instanceof WalkStep.Read) {
+      each(step.nodes(), (node, rest) -> read(node, clients.missedReads(node), rest), then);
+    } else {
+      then.run();
+    }
+  }
+
+  private final class PresentTurn implements WalkActions.Turn {
+    private final int number = turn;
+
+    @Override
+    public boolean lasts() {
+      return number == turn;
+    }
+
+    @Override
+    public void write(List<String> some, Consumer<Boolean> served) {
+      ask(some, clients.change(), "write", served);
+    }
+  }
+
+  /** An election shows as an fsync, or as a log line if the nodes never call fsync. */
+  private void awaitElection(List<String> some, Runnable then) {
+    ProgramEvent.Kind sign =
+        events(some, ProgramEvent.Kind.FSYNC) > 0 ? ProgramEvent.Kind.FSYNC : ProgramEvent.Kind.LOG;
+    long until = later(ELECTION_NANOS);
+    after(
+        SETTLE_NANOS,
+        () -> {
+          long seen = events(some, sign);
+          poll(() -> seen == 0 || events(some, sign) > seen || nowNanos() >= until, then);
+        });
+  }
+
+  /** Calls back one period after a condition holds, so that the election has time to end. */
+  private void poll(BooleanSupplier holds, Runnable then) {
+    after(POLL_NANOS, holds.getAsBoolean() ? then : () -> poll(holds, then));
+  }
+
+  private long later(long nanos) {
+    return nanos > Long.MAX_VALUE - nowNanos() ? Long.MAX_VALUE : nowNanos() + nanos;
+  }
+
+  private void spring(Traps.Trap trap) {
+    sprung = true;
+    retrier.cancel();
+    if (walk.guesses()) {
+      removeTraps();
+    }
+    faults.out(trap.step().then(), nextStep());
+  }
+
+  /** After a further fault, the cluster may be unable to give the answer that a step waits for. */
+  private void stopAsking() {
+    WalkStep last = taken.get(taken.size() - 1).step();
+    if (ending || last.isOfClients() || last instanceof WalkStep.OfOperator) {
+      retrier.cancel();
+      nextStep().run();
+    }
+  }
+
+  private void read(String node, List<Request> reads, Runnable then) {
+    clients.beginStep(trial.traps().isAnySet());
+    boolean waits = isServed(List.of(node));
+    each(
+        waits ? reads : reads.stream().limit(1).toList(),
+        (read, rest) -> ask(List.of(node), read, "read", served -> (served ? rest : then).run()),
+        () -> {
+          clients.hasShownAll(node);
+          then.run();
+        });
+  }
+
+  private boolean isServed(List<String> some) {
+    return hasQuorum(in(), groups) && some.stream().anyMatch(in()::contains);
+  }
+
+  private void send(List<String> some, Request request) {
+    some.stream().filter(faults::lives).forEach(node -> request.send(node, outcome -> {}));
+  }
+
+  private void ask(List<String> some, Request request, String what, Consumer<Boolean> served) {
+    if (!isServed(some)) {
+      send(some, request);
+      after(ARRIVAL_NANOS, () -> served.accept(false));
+      return;
+    }
+    List<String> asked = routing.asked(some, what.equals("write"));
+    if (isPromised()) {
+      retrier.demand(
+          asked,
+          request,
+          what,
+          failure -> {
+            // Later faults may get it going again, and show a wrong answer.
+            hasStalled = failure.isPresent();
+            stalled = hasStalled;
+            failure.ifPresent(trial.stalls()::stoppedForGood);
+            served.accept(failure.isEmpty());
+          });
+    } else {
+      retrier.attempt(
+          asked,
+          request,
+          answered -> {
+            if (!answered) {
+              stalled = hasStalled;
+              noteSilence(asked, what);
+            }
+            served.accept(answered);
+          });
+    }
+  }
+
+  /** Only a simulation can tell a cluster that has stopped from a machine that is slow. */
+  private boolean isPromised() {
+    return trial.deployment().trace().isPresent()
+        && !hasStalled
+        // A node that has missed a change still counts the earlier members.
+        && Walk.Position.super.hasQuorum(actions.members().settled(in()), groups)
+        && !faults.isAnyDiskFull()
+        && trial.liveness().isOwed(trial.target(), nodes.size() - in().size());
+  }
+
+  private void noteSilence(List<String> silent, String what) {
+    String remark = "the walk went on without a " + what + " at " + String.join(" ", silent);
+    if (!remarks.contains(remark)) {
+      remarks.add(remark);
+    }
+    if (ending) {
+      doubts.add(
+          "After the last fault, %s served no %s.".formatted(String.join(" ", silent), what));
+    }
+  }
+
+  /** A scenario's trap may still be triggered during the final reads; then they begin again. */
+  private void end() {
+    ending = true;
+    clients.end();
+    PresentTurn own = new PresentTurn();
+    if (walk.guesses()) {
+      removeTraps();
+    }
+    Runnable readAll =
+        () ->
+            each(
+                routing.finalReaders(),
+                (node, rest) -> read(node, clients.allReads(), rest),
+                this::askAgain);
+    Runnable check =
+        walk.drivesClients()
+            ? () -> ask(trial.withClients(), clients.change(), "write", served -> readAll.run())
+            : done;
+    faults.fast(() -> faults.back(nodes, () -> actions.finish(own, check)));
+  }
+
+  /** Asks nodes again for the writes that they lack, since they may only be behind. */
+  private void askAgain() {
+    List<String> lacking =
+        nodes.stream().filter(node -> !clients.missingReads(node).isEmpty()).toList();
+    if (lacking.isEmpty()) {
+      done.run();
+      return;
+    }
+    BiConsumer<String, Runnable> writeAndRead =
+        (node, rest) ->
+            ask(
+                List.of(node),
+                clients.change(),
+                "write",
+                served -> read(node, clients.missingReads(node), rest));
+    if (trial.deployment() instanceof SimulatedPrograms programs) {
+      programs.retransmit();
+    }
+    after(CATCH_UP_NANOS, () -> each(lacking, writeAndRead, done));
+  }
+
+  /** Runs an action after a delay, unless a trap has moved the walk on by then. */
+  private void after(long nanos, Runnable action) {
+    int own = turn;
+    trial
+        .scheduler()
+        .schedule(
+            trial.scheduler().now() + nanos,
+            () -> {
+              if (own == turn) {
+                action.run();
+              }
+            });
+  }
+
+  private static <T> void each(List<T> all, BiConsumer<T, Runnable> action, Runnable then) {
+    each(all.iterator(), action, then);
+  }
+
+  private static <T> void each(Iterator<T> rest, BiConsumer<T, Runnable> action, Runnable then) {
+    if (rest.hasNext()) {
+      action.accept(rest.next(), () -> each(rest, action, then));
+    } else {
+      then.run();
+    }
+  }
+
+  @Override
+  public long nowNanos() {
+    return trial.recorder().now();
+  }
+
+  @Override
+  public List<String> in() {
+    return faults.in();
+  }
+
+  @Override
+  public List<String> upgraded() {
+    return actions.upgraded();
+  }
+
+  @Override
+  public Optional<String> changing() {
+    return actions.members().changing();
+  }
+
+  @Override
+  public boolean isMember(String node) {
+    return faults.isMember(node);
+  }
+
+  public boolean hasAllMembers() {
+    return actions.members().isWhole();
+  }
+
+  @Override
+  public boolean hasQuorum(List<String> some, List<List<String>> first) {
+    return Walk.Position.super.hasQuorum(some, actions.members().groups(first));
+  }
+
+  @Override
+  public int quorum(int groupSize) {
+    return trial.liveness().quorum(trial.target(), groupSize);
+  }
+
+  @Override
+  public List<EventKind> eventKinds() {
+    return trial.traps().kinds();
+  }
+
+  @Override
+  public int writesPerRound() {
+    return clients.writesPerRound();
+  }
+
+  @Override
+  public boolean sprung() {
+    return sprung;
+  }
+
+  @Override
+  public boolean stalled() {
+    return stalled;
+  }
+
+  @Override
+  public long events(List<String> some, ProgramEvent.Kind kind) {
+    return some.stream().mapToLong(node -> trial.traps().count(node, kind)).sum();
+  }
+
+  @Override
+  public void removeTraps() {
+    trial.traps().remove();
+  }
+
+  /** Returns where the cluster did not serve, in states in which it need not. */
+  public List<String> remarks() {
+    return List.copyOf(remarks);
+  }
+
+  /** Returns why the walk proves nothing even without a wrong answer, each in a sentence. */
+  public List<String> doubts() {
+    List<String> doubts = new ArrayList<>(this.doubts);
+    doubts.addAll(actions.doubts());
+    if (!walk.guesses()) {
+      taken.stream()
+          .flatMap(each -> each.trap().stream())
+          .filter(trap -> !trap.hasSprung())
+          .forEach(trap -> doubts.add(trap.neverSprung()));
+    }
+    doubts.addAll(
+        scheduled.missed(
+            taken.stream()
+                .map(Taken::step)
+                .filter(WalkStep.Scheduled.class::isInstance)
+                .map(WalkStep.Scheduled.class::cast)
+                .toList()));
+    return doubts;
+  }
+
+  /** Returns the steps so far; traps only if they were triggered. */
+  public List<TakenStep> steps() {
+    return taken.stream()
+        .filter(Taken::happened)
+        .map(step -> new TakenStep(step.step(), step.atNanos()))
+        .toList();
+  }
+}

@@ -1,0 +1,237 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.local.LocalEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.DescribedTarget;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.walk.OfferedActions;
+import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.nemesis.ActionFault;
+import dev.ordeal.nemesis.AimedFault;
+import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.ClockFault;
+import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.ProgramFault;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Says why a plan cannot run, before anything is started. */
+final class PlanRefusals {
+  private PlanRefusals() {}
+
+  /** Returns why a plan with this script is impossible on any machine. */
+  static Optional<String> of(TrialPlan plan, TrialScript script) {
+    Optional<String> impossible =
+        ofTargetFile(plan).or(() -> plan.environment().refusal(plan.target()));
+    if (impossible.isPresent()) {
+      return impossible;
+    }
+    if (ChosenImage.name(plan.target().settings()).isPresent()
+        && (!(plan.environment() instanceof DockerEnvironment) || usesCompose(plan))) {
+      return Optional.of(
+          "the setting 'image' is for containers that Ordeal starts: use --on docker, without Compose");
+    }
+    if (plan.nodes() > 1 && !plan.target().replicates()) {
+      return Optional.of(
+          "target %s does not replicate, so %d nodes would be %2$d separate systems: use --nodes 1"
+              .formatted(plan.target().name(), plan.nodes()));
+    }
+    Optional<String> unfit =
+        SingleNode.refusal(plan).or(() -> ofNodes(plan)).or(() -> ofActions(plan, script));
+    if (unfit.isPresent()) {
+      return unfit;
+    }
+    Set<Capability> capabilities = plan.environment().capabilities(plan.target());
+    for (Fault fault : SingleNode.nemesis(plan).faults()) {
+      Optional<String> refused = plan.target().refusal(fault);
+      if (refused.isPresent()) {
+        return refused;
+      }
+      for (Capability need : fault.needs()) {
+        if (need == Capability.UPGRADE && plan.target().upgraded().isEmpty()) {
+          return Optional.of(
+              "the fault '%s' needs a later version to upgrade to, which target %s does not have"
+                  .formatted(fault.family(), plan.target().name()));
+        }
+        if (need == Capability.LEAVE && !plan.target().changesMembers()) {
+          return Optional.of(
+              "the fault '%s' needs a system whose members can change, and target %s does not say how"
+                  .formatted(fault.family(), plan.target().name()));
+        }
+        boolean movesData = need == Capability.LEAVE || need == Capability.WIPE;
+        if (movesData && !plan.heal().isOfAll()) {
+          return Optional.of(
+              "the fault '%s' moves data between nodes, so all must recover: use --heal all"
+                  .formatted(fault.family()));
+        }
+        if (!capabilities.contains(need)) {
+          return Optional.of(
+              need == Capability.MACHINES
+                  ? "the fault '%s' needs several machines: name their container engines with --engines"
+                      .formatted(fault.family())
+                  : "the fault '%s' needs '%s', which the environment '%s' cannot do%s"
+                          .formatted(
+                              fault.family(),
+                              need.word(),
+                              plan.environment().name(),
+                              usesCompose(plan) ? " to containers of Compose" : "")
+                      + otherVariants(fault, capabilities));
+        }
+      }
+      if (fault instanceof ProgramFault program) {
+        Optional<String> refusal = program.refusal(plan.target().programs());
+        if (refusal.isPresent()) {
+          return Optional.of("target " + plan.target().name() + " has " + refusal.get());
+        }
+      }
+    }
+    if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
+      return Optional.of(
+          "--heal %s needs '%s', which the environment '%s' cannot do: only sim can"
+              .formatted(
+                  plan.heal().words(), Capability.HEAL_CORE.word(), plan.environment().name()));
+    }
+    if (script.walk().isPresent()) {
+      Optional<String> refused = ofWalk(plan, script.walk().get());
+      if (refused.isPresent()) {
+        return refused;
+      }
+    }
+    return FittingWorkloads.refusalOfData(plan.target(), plan.workload())
+        .or(() -> FittingWorkloads.refusal(plan.target(), script.workload()));
+  }
+
+  private static boolean usesCompose(TrialPlan plan) {
+    Set<String> settings = plan.environment().settings().keySet();
+    return settings.contains(DockerEnvironment.COMPOSE)
+        || settings.contains(DockerEnvironment.PROJECT);
+  }
+
+  private static String otherVariants(Fault fault, Set<Capability> capabilities) {
+    List<String> possible = List.of();
+    if (fault instanceof DiskFault disk) {
+      possible = disk.possible(capabilities);
+    } else if (fault instanceof ClockFault && capabilities.contains(Capability.WALL_CLOCK)) {
+      possible = List.of("clock:wall");
+    }
+    return possible.isEmpty() ? "" : "; choose from " + String.join(", ", possible);
+  }
+
+  /** Says what a target file lacks for a trial, in the words of the file. */
+  private static Optional<String> ofTargetFile(TrialPlan plan) {
+    Target target = plan.target();
+    if (!(target instanceof DescribedTarget file)) {
+      return Optional.empty();
+    }
+
+    boolean docker = plan.environment() instanceof DockerEnvironment && !usesCompose(plan);
+    if (!docker
+        && !(plan.environment() instanceof LocalEnvironment)
+        && !(plan.environment() instanceof SimEnvironment)) {
+      return Optional.empty();
+    }
+    if (target.worlds().isEmpty()) {
+      return file.whyNoNodeStarts();
+    }
+    if (docker && !target.worlds().contains(NodeView.World.CONTAINER)) {
+      return Optional.of(
+          target.name() + " needs 'image' or 'debian' in its section 'node'; or use --on local");
+    }
+    return plan.nodes() > 1 && !target.replicates()
+        ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")
+        : file.whyNoNodeStarts().filter(onThisMachine -> !docker);
+  }
+
+  private static Optional<String> ofNodes(TrialPlan plan) {
+    List<String> nodes = plan.nodeNames();
+    for (Fault fault : plan.nemesis().faults()) {
+      if (fault instanceof AimedFault aimed && !nodes.containsAll(aimed.nodes())) {
+        return Optional.of(
+            "the fault '%s' aims at %s, but the nodes are %s"
+                .formatted(
+                    fault.family(), String.join(" ", aimed.nodes()), String.join(" ", nodes)));
+      }
+    }
+    if (!(plan.target() instanceof RoleTarget)) {
+      return Optional.empty();
+    }
+    if (plan.nodes() != nodes.size()) {
+      return Optional.of(
+          "the roles of target %s have %s nodes, not %s: leave out --nodes"
+              .formatted(plan.target().name(), nodes.size(), plan.nodes()));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns why a plan cannot take this walk. */
+  private static Optional<String> ofWalk(TrialPlan plan, Walk walk) {
+    if (!plan.heal().isOfAll()) {
+      return Optional.of("a walk ends with all nodes back: use --heal all");
+    }
+    int needed = RoleTarget.servingClients(plan.target(), plan.nodeNames()).size();
+    if (walk.drivesClients() && plan.clients() < needed) {
+      return Optional.of("a walk needs a client at each node: use --clients " + needed);
+    }
+
+    boolean hasEvents =
+        plan.environment() instanceof SimEnvironment
+            && SimEnvironment.runsJavaPrograms(plan.target());
+    if (!hasEvents && walk instanceof Walk.Listed listed) {
+      return listed.steps().stream()
+          .filter(WalkStep::needsJavaPrograms)
+          .findFirst()
+          .map(
+              step ->
+                  "'%s' needs a Java or Linux program in the simulation"
+                      .formatted(StepText.of(step)));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns why a plan cannot take its actions. */
+  static Optional<String> ofActions(TrialPlan plan, TrialScript script) {
+    if (plan.target() instanceof SelfDriven) {
+      return Optional.empty();
+    }
+    List<Fault> faults = plan.nemesis().faults();
+    boolean isSteered =
+        script.director().isPresent() || script.walk().filter(Walk::drivesClients).isPresent();
+    if (!isSteered && faults.stream().anyMatch(ActionFault.class::isInstance)) {
+      return Optional.of(
+          "actions are steps of a walk without timed operations: use --nemesis walk,action");
+    }
+    OfferedActions offered = new OfferedActions(plan.target(), plan.nodeNames());
+    List<String> kinds = offered.named(faults);
+    return offered
+        .refusal(faults)
+        .or(
+            () ->
+                Optional.of("the action 'rollback' needs the action 'upgrade' before it")
+                    .filter(
+                        any ->
+                            kinds.contains(ActionFault.ROLLBACK)
+                                && !kinds.contains(ActionFault.UPGRADE)));
+  }
+
+  /** Returns a note if a next version is set, and nothing leads to it. */
+  static Optional<String> unusedUpgrade(TrialPlan plan) {
+    Target target = plan.target();
+    return target.upgraded().isPresent()
+            && target.simulated().isEmpty()
+            && !plan.nemesis().needs().contains(Capability.UPGRADE)
+            && !new OfferedActions(target, plan.nodeNames())
+                .named(plan.nemesis().faults())
+                .contains(ActionFault.UPGRADE)
+        ? Optional.of("no node was upgraded: that needs --nemesis walk,action:upgrade")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.ordeal.harness.runner;
+
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.walk.TakenStep;
+import dev.ordeal.harness.drive.walk.Traps;
+import dev.ordeal.harness.drive.walk.Walker;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.util.List;
+import java.util.Optional;
+
+/** Drives a trial by a walk. Its traps count the nodes' events from the start of the cluster. */
+final class WalkDriver implements Driver {
+  private final Walk walk;
+  private final Traps traps;
+  private Optional<Walker> walker = Optional.empty();
+
+  WalkDriver(Walk walk, List<String> nodes) {
+    this.walk = walk;
+    this.traps = new Traps(nodes);
+  }
+
+  @Override
+  public void start(RunningTrial trial, Runnable heal, Runnable end) {
+    Walker started = new Walker(trial, traps, walk);
+    walker = Optional.of(started);
+    if (!walk.drivesClients()) {
+      trial.clients().begin(() -> {});
+    }
+    // If the cluster has stopped for good or lacks a member, the final phase would only wait again.
+    started.begin(
+        () -> (trial.stalls().failure().isEmpty() && started.hasAllMembers() ? heal : end).run());
+  }
+
+  @Override
+  public void stop() {
+    walker.ifPresent(Walker::close);
+  }
+
+  @Override
+  public Result result() {
+    return walker.map(WalkDriver::result).orElse(Result.NONE);
+  }
+
+  private static Result result(Walker walker) {
+    List<TakenStep> steps = walker.steps();
+    Course course =
+        new Course(
+            List.of(),
+            walker.doubts(),
+            steps.stream().map(Course.Taken::of).toList(),
+            walker.eventKinds().stream().map(EventKind::words).toList(),
+            steps.stream()
+                .map(TakenStep::step)
+                .filter(WalkStep.AtEvent.class::isInstance)
+                .map(trap -> ((WalkStep.AtEvent) trap).kind().words())
+                .toList());
+    return new Result(course, walker.remarks(), Optional.of(walker.serving()));
+  }
+
+  @Override
+  public boolean followsEvents() {
+    return true;
+  }
+
+  @Override
+  public boolean hear(ProgramEvent event) {
+    return traps.test(event);
+  }
+}
