@@ -14,6 +14,7 @@ import dev.ordeal.harness.target.FixedBug.Symptom;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.WorkloadPlan;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -59,13 +61,13 @@ public record SearchRow(
   }
 
   private static List<SearchRow> published(Target target) {
+    Optional<SearchableTarget> searchable = TargetAbilities.of(target).find(SearchableTarget.class);
     Stream<FixedBug> withScenario =
         target.findings().stream()
-            .filter(each -> each.setting().equals(VERSION) && target instanceof SearchableTarget)
+            .filter(each -> each.setting().equals(VERSION) && searchable.isPresent())
             .map(
                 each -> new FixedBug(each.id(), each.fails(), each.passes(), Symptom.WRONG_ANSWER));
-    List<FixedBug> others =
-        target instanceof SearchableTarget searchable ? searchable.fixedBugs() : List.of();
+    List<FixedBug> others = searchable.map(SearchableTarget::fixedBugs).orElse(List.of());
     Map<Key, List<String>> byKey = new LinkedHashMap<>();
     for (FixedBug bug : Stream.concat(withScenario, others.stream()).toList()) {
       byKey

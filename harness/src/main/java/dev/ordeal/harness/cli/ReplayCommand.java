@@ -285,7 +285,7 @@ final class ReplayCommand implements Callable<Integer> {
       if (failure.isEmpty()) {
         return OptionalInt.empty();
       }
-      if (failure.get().scenario().plan().target() instanceof SelfDriven) {
+      if (SelfDriven.of(failure.get().scenario().plan()).isPresent()) {
         throw new IllegalArgumentException("a test runs only in the simulation: leave out --on");
       }
       confirming =

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.confirm;
 
-import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.maven.MavenArtifacts;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +36,7 @@ public final class VersionRange {
     }
     List<String> ends = List.of(text.substring(0, to), text.substring(to + TO.length()));
     ends.stream().filter(end -> !end.isEmpty()).forEach(end -> check(end, target));
-    Optional<String> artifact =
-        target instanceof SearchableTarget searchable ? searchable.artifact() : Optional.empty();
+    Optional<String> artifact = TargetAbilities.of(target).artifact();
     if (artifact.isEmpty()) {
       throw new IllegalArgumentException(
           "target %s does not name its artifact: list the versions, with commas"

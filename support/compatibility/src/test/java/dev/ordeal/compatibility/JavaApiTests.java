@@ -83,17 +83,18 @@ class JavaApiTests {
   }
 
   @Test
-  void a_new_public_type_in_an_api_package_says_that_it_is_api() {
+  void a_new_public_type_in_an_api_package_says_whether_it_is_api() {
     Release.failOn(
         offered()
             .filter(type -> type.outer().isEmpty() && today.isVisible(type.name()))
             .filter(type -> !release.isVisible(type.name()))
             .filter(type -> marks.ofPackage(type.packageName()).equals(Optional.of(Mark.API)))
-            .filter(type -> !marks.ofType(type.name()).equals(Optional.of(Mark.API)))
+            .filter(type -> marks.ofType(type.name()).isEmpty())
             .map(type -> dotted(type.name()))
             .toList(),
         "These new types are public in an API package. Make them package-private, or if users need"
-            + " them, add the paragraph \"<p>This type is API.\" to their Javadoc");
+            + " them, add the paragraph \"<p>This type is API.\" to their Javadoc. If only other"
+            + " packages of Ordeal need them, add \"<p>This type is internal.\"");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.workload.Workload;
@@ -60,7 +61,7 @@ public final class ClusterStartup {
   public void begin(Target target, Workload workload, Runnable ready) {
     if (TargetFile.hasBuiltInClient(target)) { // Its probe may create what the client needs.
       awaitNodes(scheduler.now() + limitNanos, () -> checkClient(target, workload, ready));
-    } else if (target instanceof CheckedTarget
+    } else if (TargetAbilities.of(target).has(CheckedTarget.class)
         && (deployment.trace().isEmpty() || TargetFile.describes(target))) {
       checkClient(target, workload, () -> awaitNodesAfterCheck(ready));
     } else {

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.environment;
 
 import dev.ordeal.harness.target.ClientView;
-import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
@@ -96,13 +96,12 @@ public final class ClusterActions {
     return (target, view) ->
         Probe.ask(
             () -> {
-              ((MaintainedTarget) target)
-                  .maintenance().stream()
-                      .filter(task -> task.name().equals(name))
-                      .findFirst()
-                      .orElseThrow()
-                      .work()
-                      .run(view);
+              TargetAbilities.of(target).maintenance().stream()
+                  .filter(task -> task.name().equals(name))
+                  .findFirst()
+                  .orElseThrow()
+                  .work()
+                  .run(view);
               return true;
             });
   }

@@ -1,8 +1,7 @@
 package dev.ordeal.harness.environment;
 
-import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -143,28 +142,18 @@ public record Liveness(Settings settings) {
 
   /** Roles are seldom built on majorities, so each with several nodes must say so itself. */
   private static boolean servesWithMajority(Target target) {
-    boolean ofRoles =
-        !(target instanceof RoleTarget system)
-            || system.roles().stream()
-                .filter(role -> role.nodes() > 1)
-                .allMatch(role -> promisesMajority(role.target()));
-    return promisesMajority(target)
-        || (ofRoles && (!(target instanceof SearchableTarget own) || own.servesWithMajority()));
+    TargetAbilities abilities = TargetAbilities.of(target);
+    return abilities
+        .servesWithMajority()
+        .orElseGet(
+            () ->
+                abilities.roles().stream()
+                    .filter(role -> role.nodes() > 1)
+                    .allMatch(role -> promisesMajority(role.target())));
   }
 
-  /** The default of the interface is an assumption; only the target's own method is a promise. */
   public static boolean promisesMajority(Target target) {
-    try {
-      return target instanceof SearchableTarget own
-          && own.servesWithMajority()
-          && !target
-              .getClass()
-              .getMethod("servesWithMajority")
-              .getDeclaringClass()
-              .equals(SearchableTarget.class);
-    } catch (NoSuchMethodException e) {
-      throw new LinkageError("every SearchableTarget has servesWithMajority", e);
-    }
+    return TargetAbilities.of(target).servesWithMajority().orElse(false);
   }
 
   /** Returns how many nodes of a group a walk leaves in. */

@@ -115,7 +115,7 @@ public final class Explainer {
     List<Event> history = JsonlHistory.read(told.history()).events();
     // A test mostly ends at its failure, and then one run gives both its logs and its files.
     boolean endsThere =
-        scenario.plan().target() instanceof SelfDriven
+        SelfDriven.of(scenario.plan()).isPresent()
             && history.stream().allMatch(each -> each.time() <= failedAt);
     try {
       // Keeping classes is faster, but is used only if it reproduces the same history.
@@ -132,7 +132,7 @@ public final class Explainer {
           Suspects suspects = compare(failure.get(), ranking, way, limit);
           if (!scenario.steps().isEmpty()
               && scenario.plan().target().simulated().isEmpty()
-              && !(scenario.plan().target() instanceof SelfDriven)) {
+              && SelfDriven.of(scenario.plan()).isEmpty()) {
             askLeaders(told, again, failedAt, suspects, way);
           }
           suspects.write(run);

@@ -12,8 +12,8 @@ import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.WalkText;
@@ -157,18 +157,11 @@ public record ExplorationSpace(
 
   private static boolean promises(Target target, Faults known, String fault) {
     return known.parse(fault, RoleTarget.aims(target)).stream()
-        .allMatch(each -> promises(target, each));
-  }
-
-  /** A fault may hit any node, so all roles must promise to survive it. */
-  private static boolean promises(Target target, Fault fault) {
-    return (!(target instanceof SearchableTarget own) || own.unpromised(fault).isEmpty())
-        && (!(target instanceof RoleTarget system)
-            || system.roles().stream().allMatch(role -> promises(role.target(), fault)));
+        .allMatch(each -> TargetAbilities.of(target).unpromised(each).isEmpty());
   }
 
   private static List<Variation<?>> variations(Target target) {
-    return target instanceof SearchableTarget searchable ? searchable.variations() : List.of();
+    return TargetAbilities.of(target).variations();
   }
 
   private Stream<Setting<?>> variedSettings() {
@@ -441,7 +434,8 @@ public record ExplorationSpace(
     variedSettings()
         .filter(target.settings()::isGiven)
         .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
-    if (target instanceof MembershipTarget own && own.allowingMemberChanges().isEmpty()) {
+    if (TargetAbilities.of(target).has(MembershipTarget.class)
+        && OfferedActions.allowingMemberChanges(target).isEmpty()) {
       // Such a default may be what keeps the members fixed.
       target.settings().declared().stream()
           .filter(target.settings()::isGiven)

@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.ActionVariation.Use;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.walk.OfferedActions;
@@ -76,7 +77,10 @@ record WalkActionDraw(Target target, List<String> faults) {
   static Optional<String> refusal(ExplorationSpace space) {
     boolean isAsked =
         !space.namedActions().isEmpty()
-            || (space.target() instanceof UpgradableTarget own && own.upgradeTo().isPresent());
+            || TargetAbilities.of(space.target())
+                .find(UpgradableTarget.class)
+                .flatMap(UpgradableTarget::upgradeTo)
+                .isPresent();
     if (isAsked && !space.hasActions()) {
       return Optional.of(
           "actions=false turns off the upgrade or action that is asked for: leave one of them out");

@@ -4,7 +4,6 @@ import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.TransactionWorkloads;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ public final class TrialCommand {
     Secrets.masked(TrialOptions.settings(plan))
         .forEach((name, value) -> words.add("--set " + quoted(name + "=" + value)));
     // With --node, the command line asks for a stronger level than the workload does by itself.
-    if (plan.target() instanceof MessageProgram
+    if (plan.target().messageProgram().isPresent()
         && TransactionWorkloads.contains(plan.workload().name())
         && !TrialOptions.settings(plan).containsKey("level")) {
       words.add("--set level=" + IsolationLevel.SERIALIZABLE.word());

@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
@@ -129,7 +130,8 @@ final class PlanRefusals {
   /** Says what a target file lacks for a trial, in the words of the file. */
   private static Optional<String> ofTargetFile(TrialPlan plan) {
     Target target = plan.target();
-    if (!(target instanceof DescribedTarget file)) {
+    Optional<DescribedTarget> file = TargetAbilities.of(target).find(DescribedTarget.class);
+    if (file.isEmpty()) {
       return Optional.empty();
     }
 
@@ -140,7 +142,7 @@ final class PlanRefusals {
       return Optional.empty();
     }
     if (target.worlds().isEmpty()) {
-      return file.whyNoNodeStarts();
+      return file.get().whyNoNodeStarts();
     }
     if (docker && !target.worlds().contains(NodeView.World.CONTAINER)) {
       return Optional.of(
@@ -148,7 +150,7 @@ final class PlanRefusals {
     }
     return plan.nodes() > 1 && !target.replicates()
         ? Optional.of(target.name() + " needs 'peer-ports' in its section 'node' for several nodes")
-        : file.whyNoNodeStarts().filter(onThisMachine -> !docker);
+        : file.get().whyNoNodeStarts().filter(onThisMachine -> !docker);
   }
 
   private static Optional<String> ofNodes(TrialPlan plan) {
@@ -161,10 +163,7 @@ final class PlanRefusals {
                     fault.family(), String.join(" ", aimed.nodes()), String.join(" ", nodes)));
       }
     }
-    if (!(plan.target() instanceof RoleTarget)) {
-      return Optional.empty();
-    }
-    if (plan.nodes() != nodes.size()) {
+    if (TargetAbilities.of(plan.target()).has(RoleTarget.class) && plan.nodes() != nodes.size()) {
       return Optional.of(
           "the roles of target %s have %s nodes, not %s: leave out --nodes"
               .formatted(plan.target().name(), nodes.size(), plan.nodes()));
@@ -199,7 +198,7 @@ final class PlanRefusals {
 
   /** Returns why a plan cannot take its actions. */
   static Optional<String> ofActions(TrialPlan plan, TrialScript script) {
-    if (plan.target() instanceof SelfDriven) {
+    if (SelfDriven.of(plan).isPresent()) {
       return Optional.empty();
     }
     List<Fault> faults = plan.nemesis().faults();

@@ -1,13 +1,20 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.StartsItsNodes;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.History;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A target that conducts its trial itself, in place of clients and nemesis. */
 public interface SelfDriven extends StartsItsNodes {
+  /** Returns the target of a plan as a test; empty if it is an ordinary cluster. */
+  static Optional<SelfDriven> of(TrialPlan plan) {
+    return TargetAbilities.of(plan.target()).find(SelfDriven.class);
+  }
 
   /**
    * Begins, in the scheduler's thread.

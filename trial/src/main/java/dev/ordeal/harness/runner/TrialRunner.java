@@ -84,7 +84,7 @@ final class TrialRunner {
     this.startup =
         new ClusterStartup(
             scheduler, deployment, readiness, stalls, startNanos, listener::said, this::finish);
-    this.driver = script.driver(plan.target(), deployment.cluster().nodes());
+    this.driver = script.driver(plan, deployment.cluster().nodes());
   }
 
   /** Begins; call in the scheduler's thread. */

@@ -3,7 +3,6 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
@@ -58,10 +57,11 @@ public record TrialScript(
   }
 
   /** Returns a new driver for one run on a cluster with these nodes. */
-  Driver driver(Target target, List<String> nodes) {
-    if (target instanceof SelfDriven test) {
+  Driver driver(TrialPlan plan, List<String> nodes) {
+    Optional<SelfDriven> test = SelfDriven.of(plan);
+    if (test.isPresent()) {
       return new TestDriver(
-          test, walk.map(given -> ((GivenFaults) given).lines()).orElse(List.of()));
+          test.get(), walk.map(given -> ((GivenFaults) given).lines()).orElse(List.of()));
     }
     if (director.isPresent()) {
       return new DirectedDriver(director.get());
@@ -76,7 +76,7 @@ public record TrialScript(
     Workload drawn =
         WorkloadClients.fitted(plan.target(), plan.workload().draw(ofWorkload.nextLong()));
     long seed = seeds.split().nextLong();
-    if (plan.target() instanceof SelfDriven) {
+    if (SelfDriven.of(plan).isPresent()) {
       return new TrialScript(drawn, Schedule.NONE, heal(plan));
     }
     Optional<WalkText> text = WalkText.parse(plan.nemesis().text());
@@ -154,7 +154,7 @@ public record TrialScript(
       TrialPlan plan, List<TimedOperation> operations, List<WalkStep> steps) {
     TrialScript base = operations.isEmpty() ? of(plan) : scripted(plan, operations, Schedule.NONE);
     Walk walk =
-        plan.target() instanceof SelfDriven
+        SelfDriven.of(plan).isPresent()
             ? new GivenFaults(steps)
             : new Walk.Listed(steps, operations.isEmpty());
     return new TrialScript(base.workload(), Schedule.NONE, base.heal(), Optional.of(walk));

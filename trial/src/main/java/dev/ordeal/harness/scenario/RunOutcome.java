@@ -11,7 +11,6 @@ import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.StartSwitches;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.race.Switch;
 import java.util.List;
@@ -98,10 +97,9 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   }
 
   private TrialPlan repeating(SimulatedTrial done) {
-    if (!(plan.target() instanceof SelfDriven test)) {
-      return plan;
-    }
-    Target target = test.repeating(done.history());
-    return plan.change().target(target).nodes(target.nodeNames(1).size()).plan();
+    return SelfDriven.of(plan)
+        .map(test -> test.repeating(done.history()))
+        .map(target -> plan.change().target(target).nodes(target.nodeNames(1).size()).plan())
+        .orElse(plan);
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
@@ -90,7 +91,8 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
   }
 
   private static boolean hasManyNodes(Scenario scenario) {
-    return scenario.plan().nodes() > FEW_NODES && !(scenario.plan().target() instanceof RoleTarget);
+    return scenario.plan().nodes() > FEW_NODES
+        && !TargetAbilities.of(scenario.plan().target()).has(RoleTarget.class);
   }
 
   /** Returns whether it has all of the others. A power failure is a kill too. */

@@ -119,7 +119,7 @@ public final class ScenarioReader {
       List<TimedSchedule.Entry> injections = new ArrayList<>();
       for (EventLine each : events) {
         number = each.line();
-        if (plan.target() instanceof SelfDriven) {
+        if (SelfDriven.of(plan).isPresent()) {
           throw new IllegalArgumentException(
               "a test takes only faults such as 'at 1.5s: kill shop for 2s'");
         }
@@ -173,7 +173,7 @@ public final class ScenarioReader {
             .filter(each -> each.text.startsWith("reset "))
             .max(Comparator.comparingLong(EventLine::at));
     if (!steps.isEmpty()
-        || plan.target() instanceof SelfDriven
+        || SelfDriven.of(plan).isPresent()
         || !faults.stream()
             .allMatch(
                 each ->
@@ -209,9 +209,7 @@ public final class ScenarioReader {
                 ? "this step cannot stand beside operations with 'at': write them as steps too"
                 : "this step cannot stand beside faults with 'begin': write them as 'at 1s: kill n1 for 2s'");
       }
-      if (timed.plan().target() instanceof SelfDriven test) {
-        test.check(step);
-      }
+      SelfDriven.of(timed.plan()).ifPresent(test -> test.check(step));
       ChangeText.check(step, timed.plan().workload());
       read.add(step);
     }

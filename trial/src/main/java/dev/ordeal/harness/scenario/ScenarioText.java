@@ -58,7 +58,7 @@ public final class ScenarioText {
     title.forEach(line -> text.append("# ").append(line).append('\n'));
     line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
     boolean stepsOnly =
-        !(plan.target() instanceof SelfDriven)
+        SelfDriven.of(plan).isEmpty()
             && !scenario.steps().isEmpty()
             && scenario.operations().isEmpty();
     if (!plan.workload().name().equals(RegisterWorkload.NAME)

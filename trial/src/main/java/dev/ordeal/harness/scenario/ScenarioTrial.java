@@ -117,7 +117,7 @@ public final class ScenarioTrial {
                 : Shell.ordeal("replay", directory, "--on", plan.environment().name());
         try {
           RunDirectory run = RunDirectory.open(directory);
-          if (!(plan.target() instanceof SelfDriven) || plan.origin() == null) {
+          if (SelfDriven.of(plan).isEmpty() || plan.origin() == null) {
             run.write(
                 run.trial(), TrialJson.of(plan.change().origin(command).plan(), run.started()));
           }

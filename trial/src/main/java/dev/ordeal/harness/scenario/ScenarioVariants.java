@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;
@@ -54,10 +55,9 @@ public final class ScenarioVariants {
   static Scenario permuted(Scenario scenario, int number) {
     TrialPlan plan = scenario.plan();
     List<String> nodes = plan.nodeNames();
+    List<Role> named = TargetAbilities.of(plan.target()).roles();
     List<List<String>> roles =
-        plan.target() instanceof RoleTarget system
-            ? system.roles().stream().map(Role::nodeNames).toList()
-            : List.of(nodes);
+        named.isEmpty() ? List.of(nodes) : named.stream().map(Role::nodeNames).toList();
     List<String> others = new ArrayList<>();
     for (List<String> role : roles) {
       List<String> permuted = new ArrayList<>(role);
@@ -68,7 +68,8 @@ public final class ScenarioVariants {
       others.addAll(permuted);
     }
     if (scenario.steps().isEmpty()) {
-      return plan.target() instanceof RoleTarget || !plan.heal().lost().isEmpty()
+      return TargetAbilities.of(plan.target()).has(RoleTarget.class)
+              || !plan.heal().lost().isEmpty()
           ? scenario
           : timedOn(scenario, others);
     }

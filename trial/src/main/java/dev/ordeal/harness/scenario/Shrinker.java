@@ -88,7 +88,7 @@ public final class Shrinker {
     }
     boolean hasTime = !done.runner.isExhausted();
     boolean isMinimal = hasTime;
-    if (sure == quick && failed.plan().target() instanceof SelfDriven) {
+    if (sure == quick && SelfDriven.of(failed.plan()).isPresent()) {
       // A test has no late recovery, so its last candidate would just run twice.
       return Optional.of(new Shrunk(done.best.scenario(), done.best.outcome(), isMinimal));
     }
@@ -125,7 +125,7 @@ public final class Shrinker {
       Shrinker shrinker = new Shrinker(first, runner, listener);
       SwitchPasses switches = new SwitchPasses(shrinker);
       if (first.scenario().steps().isEmpty()
-          || first.scenario().plan().target() instanceof SelfDriven) {
+          || SelfDriven.of(first.scenario().plan()).isPresent()) {
         switches.drop();
       } else {
         switches.dropMost();
@@ -133,7 +133,7 @@ public final class Shrinker {
       switches.widen();
       if (first.outcome().run().isEmpty()) {
         shrinker.simplifySettings(candidate -> shrinker.keepIfFailing(1, any -> candidate));
-      } else if (first.scenario().plan().target() instanceof SelfDriven) {
+      } else if (SelfDriven.of(first.scenario().plan()).isPresent()) {
         shrinker.shrinkTest();
       } else if (first.scenario().steps().isEmpty()) {
         new TimedPasses(shrinker, runner).run();

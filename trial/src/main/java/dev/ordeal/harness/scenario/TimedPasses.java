@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;
 import java.time.Duration;
@@ -286,7 +287,7 @@ final class TimedPasses {
   private void shrinkCluster() {
     shrinker.simplifyTarget(each -> keepIfFailing(each, SEEDS_FOR_MUCH));
     while (best().plan().nodes() > 1
-        && !(best().plan().target() instanceof RoleTarget)
+        && !TargetAbilities.of(best().plan().target()).has(RoleTarget.class)
         && keepIfFailing(() -> SmallerCluster.withoutLastNode(best()), SEEDS_FOR_MUCH)) {}
   }
 

@@ -2,8 +2,8 @@ package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.environment.jvm.ProbedClasses;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -64,9 +64,7 @@ final class SystemClasses {
 
   /** Returns the jars with the group and version of the target's artifact. */
   private static List<Path> modules(Target target, List<Path> classPath) {
-    Optional<String> artifact =
-        target instanceof SearchableTarget own ? own.artifact() : Optional.empty();
-    return artifact.stream()
+    return TargetAbilities.of(target).artifact().stream()
         .map(name -> "/" + name.split(":", 2)[0].replace('.', '/') + "/")
         .flatMap(
             group ->

@@ -24,11 +24,10 @@ public record ActionVariation(Use use, Variation<?> variation) {
 
   /** Returns the variations that a target has for these uses. */
   public static List<Variation<?>> offeredBy(Target target, Use... uses) {
-    return target instanceof SearchableTarget own
-        ? own.actionVariations().stream()
-            .filter(each -> List.of(uses).contains(each.use))
-            .<Variation<?>>map(ActionVariation::variation)
-            .toList()
-        : List.of();
+    return TargetAbilities.of(target).find(SearchableTarget.class).stream()
+        .flatMap(own -> own.actionVariations().stream())
+        .filter(each -> List.of(uses).contains(each.use))
+        .<Variation<?>>map(ActionVariation::variation)
+        .toList();
   }
 }

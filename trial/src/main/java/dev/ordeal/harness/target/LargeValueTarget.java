@@ -17,11 +17,9 @@ public interface LargeValueTarget extends Target {
 
   /** Returns the same for any target; of roles, for the one that serves clients. */
   static int valueBytes(Target target) {
-    if (target instanceof LargeValueTarget large) {
-      return large.valueBytes();
-    }
-    return target instanceof RoleTarget system
-        ? valueBytes(new Roles(system).served().target())
-        : 0;
+    return TargetAbilities.of(target)
+        .find(LargeValueTarget.class)
+        .map(large -> large.valueBytes())
+        .orElse(0);
   }
 }

@@ -33,27 +33,27 @@ public interface RoleTarget extends Target {
    */
   static Map<String, List<String>> aims(Target target) {
     Map<String, List<String>> aims = new LinkedHashMap<>();
-    if (target instanceof RoleTarget system) {
-      for (Role role : system.roles()) {
-        aims.put(role.name(), role.nodeNames());
-        role.nodeNames().forEach(node -> aims.put(node, List.of(node)));
-      }
+    for (Role role : TargetAbilities.of(target).roles()) {
+      aims.put(role.name(), role.nodeNames());
+      role.nodeNames().forEach(node -> aims.put(node, List.of(node)));
     }
     return aims;
   }
 
   /** Filters these nodes to the ones that clients talk to. */
   static List<String> servingClients(Target target, List<String> nodes) {
-    return target instanceof RoleTarget system
-        ? nodes.stream().filter(new Roles(system).served().nodeNames()::contains).toList()
-        : nodes;
+    List<Role> roles = TargetAbilities.of(target).roles();
+    return roles.isEmpty()
+        ? nodes
+        : nodes.stream().filter(new Roles(roles).served().nodeNames()::contains).toList();
   }
 
   /** Returns the ports on which this node serves clients. */
   static List<Port> clientPorts(Target target, String node) {
-    return target instanceof RoleTarget system
-        ? new Roles(system).clientPorts(node)
-        : target.ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
+    List<Role> roles = TargetAbilities.of(target).roles();
+    return roles.isEmpty()
+        ? target.ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList()
+        : new Roles(roles).clientPorts(node);
   }
 
   /** Returns the nodes of all roles; the argument is ignored. */

@@ -292,16 +292,12 @@ public final class Server implements SearchableTarget {
 
   @Override
   public List<Variation<?>> variations() {
-    return searchable().map(SearchableTarget::variations).orElse(List.of());
+    return original.map(TargetAbilities::of).map(TargetAbilities::variations).orElse(List.of());
   }
 
   @Override
   public Optional<String> unpromised(Fault fault) {
-    return searchable().flatMap(each -> each.unpromised(fault));
-  }
-
-  private Optional<SearchableTarget> searchable() {
-    return original.filter(SearchableTarget.class::isInstance).map(SearchableTarget.class::cast);
+    return original.flatMap(target -> TargetAbilities.of(target).unpromised(fault));
   }
 
   @Override

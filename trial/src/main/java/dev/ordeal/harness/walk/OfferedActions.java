@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.MaintainedTarget;
 import dev.ordeal.harness.target.MembershipTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.ActionFault;
@@ -42,18 +43,19 @@ public record OfferedActions(Target target, List<String> nodes) {
   }
 
   private List<String> tasks() {
-    return target instanceof MaintainedTarget own
-        ? own.maintenance().stream()
-            .filter(task -> nodes.size() >= task.fewestNodes())
-            .map(MaintainedTarget.Task::name)
-            .toList()
-        : List.of();
+    return TargetAbilities.of(target).maintenance().stream()
+        .filter(task -> nodes.size() >= task.fewestNodes())
+        .map(MaintainedTarget.Task::name)
+        .toList();
+  }
+
+  private Optional<UpgradableTarget> upgradable() {
+    return TargetAbilities.of(target).find(UpgradableTarget.class);
   }
 
   /** Returns why the target's upgrade, or an action among these faults, is impossible. */
   public Optional<String> refusal(List<Fault> faults) {
-    Optional<String> refusal =
-        target instanceof UpgradableTarget own ? own.upgradeRefusal() : Optional.empty();
+    Optional<String> refusal = upgradable().flatMap(UpgradableTarget::upgradeRefusal);
     for (Fault fault : faults) {
       if (refusal.isEmpty() && fault instanceof ActionFault action) {
         refusal =
@@ -81,7 +83,7 @@ public record OfferedActions(Target target, List<String> nodes) {
               .or(
                   () ->
                       unless(
-                          target instanceof UpgradableTarget own && own.rollsBack(),
+                          upgradable().filter(UpgradableTarget::rollsBack).isPresent(),
                           lacks + "this upgrade has no way back"));
       case ActionFault.MEMBERS -> whyMembersStay().flatMap(why -> unless(false, lacks + why));
       default ->
@@ -121,7 +123,9 @@ public record OfferedActions(Target target, List<String> nodes) {
 
   /** Returns the target with the settings that a change of members needs, if it has that action. */
   public static Optional<Target> allowingMemberChanges(Target target) {
-    return target instanceof MembershipTarget own ? own.allowingMemberChanges() : Optional.empty();
+    return TargetAbilities.of(target)
+        .find(MembershipTarget.class)
+        .flatMap(MembershipTarget::allowingMemberChanges);
   }
 
   private Optional<String> unless(boolean isOffered, String why) {

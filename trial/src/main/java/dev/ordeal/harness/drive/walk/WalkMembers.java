@@ -3,6 +3,7 @@ package dev.ordeal.harness.drive.walk;
 import dev.ordeal.harness.drive.walk.WalkActions.Pending;
 import dev.ordeal.harness.drive.walk.WalkActions.Turn;
 import dev.ordeal.harness.target.MembershipTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.OperatorAction;
@@ -142,7 +143,10 @@ final class WalkMembers {
       }
       case JOINING -> {
         Runnable ask = turn.ifItLasts(() -> act(Verb.ADD, node, Phase.ADDED, request.begin(next)));
-        if (((MembershipTarget) trial.target()).startsBeforeJoining()) {
+        if (TargetAbilities.of(trial.target())
+            .find(MembershipTarget.class)
+            .orElseThrow()
+            .startsBeforeJoining()) {
           start(node, ask);
         } else {
           ask.run();

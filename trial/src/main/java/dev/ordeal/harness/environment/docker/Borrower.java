@@ -12,8 +12,8 @@ import dev.ordeal.harness.environment.real.RealCluster;
 import dev.ordeal.harness.environment.real.RealLinks;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
-import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
@@ -48,7 +48,7 @@ record Borrower(
           Capability.PARTITION, Capability.PARTITION_CLIENTS, Capability.DELAY, Capability.LOSS);
 
   Borrower {
-    target = target instanceof JoiningTarget own ? own.joining() : target;
+    target = TargetAbilities.of(target).joining();
   }
 
   /**

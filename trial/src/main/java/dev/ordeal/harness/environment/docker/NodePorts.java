@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +25,11 @@ final class NodePorts {
   /** Refuses a target file that gives a port to something that is not a node. */
   NodePorts(Target target, List<Loan> loans) throws EnvironmentException {
     usual = ContainerFactory.clientPorts(target);
-    Map<String, Integer> given = target instanceof NodePortsTarget own ? own.nodePorts() : Map.of();
+    Map<String, Integer> given =
+        TargetAbilities.of(target)
+            .find(NodePortsTarget.class)
+            .map(NodePortsTarget::nodePorts)
+            .orElse(Map.of());
     Set<String> services = loans.stream().map(Loan::service).collect(Collectors.toSet());
     Set<String> known = new TreeSet<>(services);
     for (Loan loan : loans) {

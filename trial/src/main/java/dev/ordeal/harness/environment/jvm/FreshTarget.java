@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.File;
 import java.lang.reflect.Constructor;
@@ -58,7 +59,8 @@ public final class FreshTarget {
    */
   static Target of(Target target, List<Path> libraries) throws EnvironmentException {
     Class<?> type = target.getClass();
-    Optional<Target> borrowed = described(target).flatMap(DescribedTarget::borrowedClients);
+    Optional<DescribedTarget> file = described(target);
+    Optional<Target> borrowed = file.flatMap(DescribedTarget::borrowedClients);
     List<String> own =
         Stream.concat(Stream.of(target), borrowed.stream())
             .map(each -> each.getClass().getPackageName() + ".")
@@ -67,10 +69,11 @@ public final class FreshTarget {
     ProgramClasses classes =
         ProgramClasses.of("clients", classPath, type.getClassLoader(), new Shared(own));
     try {
-      return target instanceof DescribedTarget file
-          ? file.loadedBy(
-              classes,
-              borrowed.isPresent() ? Optional.of(makeAgain(borrowed.get(), classes)) : borrowed)
+      return file.isPresent()
+          ? file.get()
+              .loadedBy(
+                  classes,
+                  borrowed.isPresent() ? Optional.of(makeAgain(borrowed.get(), classes)) : borrowed)
           : makeAgain(target, classes);
     } catch (ReflectiveOperationException | IllegalArgumentException e) {
       throw new EnvironmentException(
@@ -83,7 +86,7 @@ public final class FreshTarget {
   }
 
   static Optional<DescribedTarget> described(Target target) {
-    return target instanceof DescribedTarget file ? Optional.of(file) : Optional.empty();
+    return TargetAbilities.of(target).find(DescribedTarget.class);
   }
 
   private static Target makeAgain(Target target, ClassLoader classes)

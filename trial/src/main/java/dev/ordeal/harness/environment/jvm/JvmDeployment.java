@@ -84,7 +84,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     try {
       this.loop = new SimulationLoop(simulation);
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
-      boolean isTest = target instanceof StartsItsNodes;
+      boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
         simulation.countExceptions();
       }
@@ -103,7 +103,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       Map<String, String> variables = new LinkedHashMap<>(isTest ? Map.of() : System.getenv());
       variables.put(SdkAssertions.VARIABLE, asserted.toString());
       Target fresh;
-      if (target instanceof StartsItsNodes test) {
+      if (isTest) {
+        StartsItsNodes test = StartsItsNodes.of(target).orElseThrow();
         clientHost.setAssertions(test.assertions());
         clientHost.start(JvmMachine.log(directory.nodeDirectory(own)), variables);
         ProgramClasses classes = clientHost.load(() -> FreshTarget.classesOfTest(test.classes()));
@@ -232,7 +233,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       LinuxCommand.checkMachine(target);
     }
     Map<String, String> address = new LinkedHashMap<>();
-    if (!(target instanceof StartsItsNodes)) {
+    if (StartsItsNodes.of(target).isEmpty()) {
       target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));
     }
     for (String node : address.keySet()) {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxProgram;
 import dev.ordeal.simulator.linux.Command;
@@ -50,10 +51,9 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
             program.contains("/")
                 && LinuxProgram.HOME.resolve(program).startsWith(LinuxProgram.HOME));
     List<Path> folders = new ArrayList<>();
-    if (target instanceof InstalledTarget installed) {
-      programs.addAll(installed.executables());
-      folders.addAll(installed.otherFolders());
-    }
+    Optional<InstalledTarget> installed = TargetAbilities.of(target).find(InstalledTarget.class);
+    installed.map(InstalledTarget::executables).ifPresent(programs::addAll);
+    installed.map(InstalledTarget::otherFolders).ifPresent(folders::addAll);
     String path =
         launch.environment().getOrDefault(ProgramPath.VARIABLE, ProgramPath.finding(programs));
     folders.addAll(ProgramPath.folders(path));

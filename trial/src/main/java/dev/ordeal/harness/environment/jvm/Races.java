@@ -106,7 +106,10 @@ public record Races(Looking looking, List<Switch> switches) {
           case PROJECT, LIBRARIES -> Switcher.Mode.LEARN;
         };
     return Switcher.begin(
-        target instanceof StartsItsNodes test ? scope(test) : scope(nodes), mode, switches, seed);
+        StartsItsNodes.of(target).map(this::scope).orElseGet(() -> scope(nodes)),
+        mode,
+        switches,
+        seed);
   }
 
   private Switcher.Scope scope(List<String> nodes) {

@@ -134,7 +134,7 @@ public final class SimEnvironment implements Environment {
 
   @Override
   public Set<Capability> capabilities(Target target) {
-    if (target instanceof StartsItsNodes) {
+    if (StartsItsNodes.of(target).isPresent()) {
       return TestBed.capabilities();
     }
     if (target.messageProgram().isPresent()) {

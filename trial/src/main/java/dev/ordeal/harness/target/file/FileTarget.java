@@ -19,6 +19,7 @@ import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
@@ -113,9 +114,10 @@ record FileTarget(
             .followedBy(
                 view.joinsAt().isPresent() ? actions.members().orElseThrow().join() : List.of())
             .launch(view, port.name());
-    return clients instanceof InstalledTarget installed
-        ? installed.fromChosenFolder(view, launch)
-        : launch;
+    return TargetAbilities.of(clients)
+        .find(InstalledTarget.class)
+        .map(installed -> installed.fromChosenFolder(view, launch))
+        .orElse(launch);
   }
 
   @Override
@@ -124,10 +126,13 @@ record FileTarget(
       return clients.ready(view);
     }
     CompletionStage<Boolean> tested = readyTest.get().ask(view.address(port.name()));
-    if (clients instanceof PreparingTarget) {
+    TargetAbilities ofClients = TargetAbilities.of(clients);
+    if (ofClients.has(PreparingTarget.class)) {
       return tested.thenCompose(passed -> clients.ready(view));
     }
-    return clients instanceof JoinedTarget ? tested.thenCompose(passed -> mayLogIn(view)) : tested;
+    return ofClients.has(JoinedTarget.class)
+        ? tested.thenCompose(passed -> mayLogIn(view))
+        : tested;
   }
 
   /** Asks the probe that the file replaces, and fails only if that is refused its login. */
@@ -186,15 +191,20 @@ record FileTarget(
 
   @Override
   public Target with(Settings chosen) {
-    return new FileTarget(
-        name, clients.with(chosen), port, nodePorts, node, actions, readyTest, startLimit);
+    return withClients(clients.with(chosen));
+  }
+
+  private FileTarget withClients(Target others) {
+    return new FileTarget(name, others, port, nodePorts, node, actions, readyTest, startLimit);
+  }
+
+  private Optional<OwnClients> ownClients() {
+    return TargetAbilities.of(clients).find(OwnClients.class);
   }
 
   @Override
   public Target joining() {
-    return clients instanceof JoiningTarget own
-        ? new FileTarget(name, own.joining(), port, nodePorts, node, actions, readyTest, startLimit)
-        : this;
+    return withClients(TargetAbilities.of(clients).joining());
   }
 
   @Override
@@ -208,18 +218,18 @@ record FileTarget(
 
   @Override
   public Optional<Target> borrowedClients() {
-    return clients instanceof OwnClients ? Optional.empty() : Optional.of(clients);
+    return ownClients().isPresent() ? Optional.empty() : Optional.of(clients);
   }
 
   @Override
   public List<Path> clientLibraries() {
-    return clients instanceof OwnClients own ? own.libraries().get() : List.of();
+    return ownClients().map(own -> own.libraries().get()).orElse(List.of());
   }
 
   @Override
   public List<String> clientPrograms() {
     return Stream.concat(
-            clients instanceof OwnClients own ? own.program().stream() : Stream.empty(),
+            ownClients().flatMap(OwnClients::program).stream(),
             actions.programs().stream().map(each -> each.beside().words().get(0).scalar()))
         .toList();
   }

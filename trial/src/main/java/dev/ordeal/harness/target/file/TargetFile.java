@@ -6,6 +6,7 @@ import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.version.StoredFormat;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,12 +44,15 @@ public final class TargetFile {
 
   /** Returns whether a file describes the target. */
   public static boolean describes(Target target) {
-    return target instanceof FileTarget;
+    return TargetAbilities.of(target).has(FileTarget.class);
   }
 
   /** Returns whether a file describes the target, and takes the client of another target. */
   public static boolean hasBuiltInClient(Target target) {
-    return target instanceof FileTarget file && !(file.clients() instanceof OwnClients);
+    return TargetAbilities.of(target)
+        .find(FileTarget.class)
+        .flatMap(FileTarget::borrowedClients)
+        .isPresent();
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.secret.SecretFiles;
 import java.io.BufferedReader;
@@ -61,10 +62,10 @@ record TestFolder(Path path, TestTarget test) {
     try {
       Scenario scenario =
           ScenarioReader.read(Files.readString(failure()), Registry.load(), new SimEnvironment());
-      return scenario.plan().target() instanceof TestTarget other
-              && other.test().type().equals(test.test().type())
-          ? Optional.of(TestRecipe.of(scenario))
-          : Optional.empty();
+      return TargetAbilities.of(scenario.plan().target())
+          .find(TestTarget.class)
+          .filter(other -> other.test().type().equals(test.test().type()))
+          .map(same -> TestRecipe.of(scenario));
     } catch (ScenarioException e) {
       throw new IOException(
           "cannot read the saved failure %s (%s): mend or delete it"

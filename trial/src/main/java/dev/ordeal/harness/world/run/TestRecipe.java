@@ -5,6 +5,7 @@ import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep;
@@ -37,7 +38,7 @@ record TestRecipe(long seed, List<String> varied, List<String> faults, List<Swit
   static TestRecipe of(Scenario scenario) {
     return new TestRecipe(
         scenario.plan().seed(),
-        ((TestTarget) scenario.plan().target()).varied(),
+        TargetAbilities.of(scenario.plan().target()).find(TestTarget.class).orElseThrow().varied(),
         scenario.steps().stream()
             .filter(WalkStep.Scheduled.class::isInstance)
             .map(StepText::of)

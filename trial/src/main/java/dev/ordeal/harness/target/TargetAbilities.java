@@ -1,0 +1,101 @@
+package dev.ordeal.harness.target;
+
+import dev.ordeal.nemesis.Fault;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a target can do and what it promises. No other code tests the type of a target, because a
+ * target may wrap others: its roles, the built-in target of a target file, or the original of a
+ * {@link JoinedTarget} or a {@link Server}.
+ *
+ * <p>This type is internal.
+ */
+public final class TargetAbilities {
+  /**
+   * The abilities that depend on how nodes are launched. A wrapper launches its nodes in its own
+   * way, so it has only those that it implements. It inherits every other ability.
+   */
+  static final List<Class<? extends Target>> OF_LAUNCH =
+      List.of(
+          DescribedTarget.class,
+          InstalledTarget.class,
+          JoiningTarget.class,
+          MaintainedTarget.class,
+          MembershipTarget.class,
+          RoleTarget.class,
+          SearchableTarget.class,
+          UpgradableTarget.class);
+
+  private final Target target;
+  private final List<Role> roles;
+
+  /** The targets that it wraps. The last one has its clients. */
+  private final List<TargetAbilities> wrapped;
+
+  private TargetAbilities(Target target) {
+    this.target = target;
+    this.roles = target instanceof RoleTarget system ? system.roles() : List.of();
+    this.wrapped = roles.stream().map(Role::target).map(TargetAbilities::new).toList();
+  }
+
+  public static TargetAbilities of(Target target) {
+    return new TargetAbilities(target);
+  }
+
+  /** Returns the target that has this ability: the target itself, or the one with its clients. */
+  public <T extends Target> Optional<T> find(Class<T> ability) {
+    if (ability.isInstance(target)) {
+      return Optional.of(ability.cast(target));
+    }
+    return wrapped.isEmpty() || OF_LAUNCH.stream().anyMatch(own -> own.isAssignableFrom(ability))
+        ? Optional.empty()
+        : wrapped.get(wrapped.size() - 1).find(ability);
+  }
+
+  public boolean has(Class<? extends Target> ability) {
+    return find(ability).isPresent();
+  }
+
+  /** Returns its roles; none if all nodes run the same program. */
+  public List<Role> roles() {
+    return roles;
+  }
+
+  public List<Variation<?>> variations() {
+    return find(SearchableTarget.class).map(SearchableTarget::variations).orElse(List.of());
+  }
+
+  public List<MaintainedTarget.Task> maintenance() {
+    return find(MaintainedTarget.class).map(MaintainedTarget::maintenance).orElse(List.of());
+  }
+
+  public Optional<String> artifact() {
+    return find(SearchableTarget.class).flatMap(SearchableTarget::artifact);
+  }
+
+  /** Returns the target for nodes that Ordeal has not set up. */
+  public Target joining() {
+    return find(JoiningTarget.class).map(JoiningTarget::joining).orElse(target);
+  }
+
+  /**
+   * Returns why the system does not promise to survive a fault; empty if it does. A fault may hit
+   * any node, so all roles must promise it.
+   */
+  public Optional<String> unpromised(Fault fault) {
+    return find(SearchableTarget.class)
+        .flatMap(own -> own.unpromised(fault))
+        .or(() -> wrapped.stream().flatMap(part -> part.unpromised(fault).stream()).findFirst());
+  }
+
+  /** Returns whether a majority of each group must serve; empty if the target does not say. */
+  public Optional<Boolean> servesWithMajority() {
+    // The interface's default is an assumption; only the target's own method is a promise.
+    if (target instanceof SearchableTarget own
+        && !Overrides.inherits(own, SearchableTarget.class, "servesWithMajority")) {
+      return Optional.of(own.servesWithMajority());
+    }
+    return Optional.empty();
+  }
+}
