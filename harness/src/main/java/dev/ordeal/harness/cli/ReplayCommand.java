@@ -17,7 +17,6 @@ import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.Inspection;
-import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TraceJson;
 import dev.ordeal.harness.runner.TrialScript;
@@ -285,7 +284,7 @@ final class ReplayCommand implements Callable<Integer> {
       if (failure.isEmpty()) {
         return OptionalInt.empty();
       }
-      if (SelfDriven.of(failure.get().scenario().plan()).isPresent()) {
+      if (failure.get().scenario().isOfTest()) {
         throw new IllegalArgumentException("a test runs only in the simulation: leave out --on");
       }
       confirming =

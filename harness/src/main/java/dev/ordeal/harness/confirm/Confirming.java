@@ -51,7 +51,7 @@ public final class Confirming {
   public record Tried(Confirmation.Try outcome, TrialResult result) {}
 
   private final Scenario scenario;
-  private final Rehearsal rehearsal;
+  private final ReplayPlan replayPlan;
   private final Environment environment;
   private final Faults faults;
 
@@ -62,9 +62,9 @@ public final class Confirming {
   private boolean hurries;
 
   private Confirming(
-      Scenario scenario, Rehearsal rehearsal, Environment environment, Faults faults) {
+      Scenario scenario, ReplayPlan replayPlan, Environment environment, Faults faults) {
     this.scenario = scenario;
-    this.rehearsal = rehearsal;
+    this.replayPlan = replayPlan;
     this.environment = environment;
     this.faults = faults;
   }
@@ -78,16 +78,16 @@ public final class Confirming {
   public static Optional<Confirming> of(
       Scenario scenario, Environment environment, Faults faults, TrialSimulator simulator)
       throws TrialException {
-    Optional<Rehearsal> rehearsal = Rehearsal.of(scenario, faults, simulator.keepingClasses());
-    if (rehearsal.isEmpty()) {
-      rehearsal = Rehearsal.of(scenario, faults, simulator);
+    Optional<ReplayPlan> replayPlan = ReplayPlan.of(scenario, faults, simulator.keepingClasses());
+    if (replayPlan.isEmpty()) {
+      replayPlan = ReplayPlan.of(scenario, faults, simulator);
     }
-    return rehearsal.map(each -> new Confirming(scenario, each, environment, faults));
+    return replayPlan.map(each -> new Confirming(scenario, each, environment, faults));
   }
 
   /** Returns the failure in the simulation. */
   public Failure failure() {
-    return rehearsal.wanted();
+    return replayPlan.wanted();
   }
 
   /** Returns the steps that cannot be done in the environment, each with the reason. */
@@ -101,7 +101,7 @@ public final class Confirming {
       }
     }
     if (!canWatch()) {
-      rehearsal.holds().stream()
+      replayPlan.holds().stream()
           .filter(Hold::isTrap)
           .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs local or docker"));
     }
@@ -118,7 +118,7 @@ public final class Confirming {
   }
 
   private Stream<Move.Begin> begins() {
-    return rehearsal.moves().made().stream()
+    return replayPlan.moves().made().stream()
         .filter(Move.Begin.class::isInstance)
         .map(Move.Begin.class::cast);
   }
@@ -132,7 +132,7 @@ public final class Confirming {
   private Set<ProgramEvent.Kind> watched() {
     Set<ProgramEvent.Kind> kinds = EnumSet.noneOf(ProgramEvent.Kind.class);
     if (canWatch()) {
-      rehearsal.holds().forEach(hold -> kinds.add(hold.kind().action()));
+      replayPlan.holds().forEach(hold -> kinds.add(hold.kind().action()));
       begins().filter(RealFaults::slowsDisks).forEach(slow -> kinds.add(ProgramEvent.Kind.FSYNC));
     }
     return kinds;
@@ -212,46 +212,46 @@ public final class Confirming {
       TrialListener listener)
       throws TrialException, IOException {
     TrialPlan plan = plan(where);
-    Performance performance =
-        new Performance(
-            rehearsal,
+    RealReplay replay =
+        new RealReplay(
+            replayPlan,
             plan,
             faults,
             Liveness.of(scenario.plan().environment()).serving(),
             threads,
             hurries);
     TrialListener keeper = ScenarioTrial.keeper(Optional.of(ScenarioText.of(scenario, List.of())));
-    TrialResult result = Trial.run(plan, script(performance), keeper.and(listener));
-    Optional<String> seen = seen(result, performance);
+    TrialResult result = Trial.run(plan, script(replay), keeper.and(listener));
+    Optional<String> seen = seen(result, replay);
     hurries ^= seen.isEmpty();
     String words =
         seen.or(
                 () ->
                     Failure.of(result.violations(), result.verdict())
                         .map(other -> "Another failure: " + other.words()))
-            .or(() -> performance.standstill().map(other -> "For another reason, " + other.words()))
-            .orElse(result.verdict().reason().replace(Performance.NO_ACQUITTAL, "").strip());
+            .or(() -> replay.standstill().map(other -> "For another reason, " + other.words()))
+            .orElse(result.verdict().reason().replace(RealReplay.NEVER_VALID, "").strip());
     return new Tried(
         new Confirmation.Try(
             seen.isPresent(),
             words.lines().findFirst().orElse(""),
-            performance.differences(),
+            replay.differences(),
             ofFailure.pathTo(result.run().path())),
         result);
   }
 
   /** Returns what the real nodes did, if it is the failure of the simulation. */
-  private Optional<String> seen(TrialResult result, Performance performance) throws IOException {
-    if (rehearsal.wanted().kind().equals(Failure.CRASH)) {
+  private Optional<String> seen(TrialResult result, RealReplay replay) throws IOException {
+    if (replayPlan.wanted().kind().equals(Failure.CRASH)) {
       return sameCrash(result);
     }
-    if (rehearsal.standstill().isEmpty()) {
+    if (replayPlan.standstill().isEmpty()) {
       return Failure.of(result.violations(), result.verdict(), result.history())
-          .filter(rehearsal.wanted()::isShownBy)
+          .filter(replayPlan.wanted()::isShownBy)
           .map(Failure::words);
     }
-    List<String> exceptions = LivenessFailure.exceptions(rehearsal.standstill().get());
-    Optional<RealStandstill.Seen> real = performance.standstill();
+    List<String> exceptions = LivenessFailure.exceptions(replayPlan.standstill().get());
+    Optional<RealStandstill.Seen> real = replay.standstill();
     if (real.isEmpty() || exceptions.isEmpty()) {
       return real.map(RealStandstill.Seen::words);
     }
@@ -264,7 +264,7 @@ public final class Confirming {
 
   /** Looks for the message of a simulated crash in the logs of the real nodes. */
   private Optional<String> sameCrash(TrialResult result) throws IOException {
-    String[] message = rehearsal.wanted().cause().split(": ", 2);
+    String[] message = replayPlan.wanted().cause().split(": ", 2);
     for (String node : scenario.plan().nodeNames()) {
       Path log = result.run().nodes().resolve(node).resolve(Deployment.NODE_LOG);
       if (message.length == 2

@@ -117,7 +117,7 @@ final class RealClients {
               long waited = System.nanoTime() - since;
               boolean again =
                   call.isRepeatable()
-                      ? waited < Performance.PATIENCE_NANOS
+                      ? waited < RealReplay.TIMEOUT_NANOS
                       : outcome == EventType.FAIL && waited < REFUSALS_NANOS;
               return again && call.success().isPresent()
                   ? CompletableFuture.runAsync(() -> {}, SOON)

@@ -2,6 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.scenario.NodeMapping;
 import dev.ordeal.harness.target.Violation;
 import java.util.Iterator;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Watches whether real nodes have stopped for good, in the way that simulated ones had. */
-record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
+record RealStandstill(Deployment deployment, RealClients clients, NodeMapping mapping) {
   private static final long SECONDS = 60;
   private static final int STARTS = 3;
   private static final long PAUSE_MILLIS = 2_000;
@@ -28,7 +29,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
   Optional<Seen> watch(Violation simulated, List<Move.Call> unanswered)
       throws InterruptedException {
     List<String> nodes =
-        LivenessFailure.nodes(simulated, cast.parts()).stream().map(cast::player).toList();
+        LivenessFailure.nodes(simulated, mapping.from()).stream().map(mapping::map).toList();
     String names = String.join(" ", nodes);
     if (simulated.invariant().equals(LivenessFailure.CANNOT_START)) {
       return keepsExiting(nodes)
@@ -40,7 +41,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
       return Optional.empty();
     }
     boolean alone = simulated.invariant().equals(LivenessFailure.LEFT_BEHIND);
-    if (alone && !anyServes(cast.players().stream().filter(n -> !nodes.contains(n)).toList())) {
+    if (alone && !anyServes(mapping.to().stream().filter(n -> !nodes.contains(n)).toList())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -53,7 +54,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
   private boolean keepsExiting(List<String> nodes) throws InterruptedException {
     for (int start = 0; start < STARTS; start++) {
       long before = start(nodes);
-      long until = System.nanoTime() + Performance.PATIENCE_NANOS;
+      long until = System.nanoTime() + RealReplay.TIMEOUT_NANOS;
       while (exits(nodes) == before) {
         if (System.nanoTime() > until || anyServes(nodes)) {
           return false;
@@ -87,7 +88,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     Iterator<Move.Call> calls =
         unanswered.stream()
-            .filter(call -> nodes.contains(cast.players().get(call.thread() % cast.parts().size())))
+            .filter(call -> nodes.contains(mapping.to().get(call.thread() % mapping.from().size())))
             .iterator();
     while (System.nanoTime() < until) {
       if (calls.hasNext() ? succeeds(calls.next()) : anyServes(nodes)) {
@@ -100,7 +101,7 @@ record RealStandstill(Deployment deployment, RealClients clients, Cast cast) {
 
   private boolean succeeds(Move.Call call) throws InterruptedException {
     try {
-      return clients.send(cast.thread(call.thread()), call).get();
+      return clients.send(mapping.thread(call.thread()), call).get();
     } catch (ExecutionException e) {
       throw new IllegalStateException("an operation has no outcome", e);
     }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.scenario.NodeMapping;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
@@ -15,14 +16,14 @@ class RealClientsTests {
   @Test
   void an_operation_that_followers_refuse_finds_the_leader() {
     List<String> nodes = List.of("n1", "n2", "n3");
-    Cast cast = new Cast(nodes, nodes);
+    NodeMapping mapping = new NodeMapping(nodes, nodes);
     List<String> asked = new CopyOnWriteArrayList<>();
     RealClients clients =
         new RealClients(
             (thread, operation) -> {
-              asked.add(cast.node(thread));
+              asked.add(mapping.node(thread));
               return CompletableFuture.completedFuture(
-                  cast.node(thread).equals("n1") ? EventType.OK : EventType.FAIL);
+                  mapping.node(thread).equals("n1") ? EventType.OK : EventType.FAIL);
             },
             6 * RealClients.THREADS_EACH);
     Operation write = new Operation("write", "k", 1L);
@@ -30,7 +31,7 @@ class RealClientsTests {
         new Move.Call(
             0, 0, 4, write, Optional.of(new Event(1, 0, 4, EventType.OK, write, "n2", null)));
 
-    assertThat(clients.sendToAny(cast.atEachNode(4).boxed().toList(), call).join()).hasValue(3);
+    assertThat(clients.sendToAny(mapping.atEachNode(4).boxed().toList(), call).join()).hasValue(3);
     assertThat(asked).containsExactly("n2", "n3", "n1");
   }
 }

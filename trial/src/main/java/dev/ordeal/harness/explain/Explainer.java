@@ -7,7 +7,6 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.runner.Inspection;
-import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -115,8 +114,7 @@ public final class Explainer {
     List<Event> history = JsonlHistory.read(told.history()).events();
     // A test mostly ends at its failure, and then one run gives both its logs and its files.
     boolean endsThere =
-        SelfDriven.of(scenario.plan()).isPresent()
-            && history.stream().allMatch(each -> each.time() <= failedAt);
+        scenario.isOfTest() && history.stream().allMatch(each -> each.time() <= failedAt);
     try {
       // Keeping classes is faster, but is used only if it reproduces the same history.
       for (TrialSimulator way : List.of(simulator.keepingClasses(), simulator)) {
@@ -130,9 +128,7 @@ public final class Explainer {
           }
           keepFiles();
           Suspects suspects = compare(failure.get(), ranking, way, limit);
-          if (!scenario.steps().isEmpty()
-              && scenario.plan().target().simulated().isEmpty()
-              && SelfDriven.of(scenario.plan()).isEmpty()) {
+          if (scenario.isWalk() && scenario.plan().target().simulated().isEmpty()) {
             askLeaders(told, again, failedAt, suspects, way);
           }
           suspects.write(run);

@@ -10,6 +10,7 @@ import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.MembershipTarget;
+import dev.ordeal.harness.target.PartitionedTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
@@ -459,13 +460,17 @@ public record ExplorationSpace(
     return command.append(UserClassPath.option()).toString();
   }
 
-  /**
-   * Returns the built-in store with this layout. Other targets may mean anything by these names.
-   */
+  /** Returns the target with this layout, if it has one. */
   Target target(int partitions, int replicas) {
-    return target.name().equals("paxos")
+    return TargetAbilities.of(target).has(PartitionedTarget.class)
         ? target.with(
-            changed(target.settings(), Map.of("partitions", partitions, "replicas", replicas)))
+            changed(
+                target.settings(),
+                Map.of(
+                    PartitionedTarget.PARTITIONS,
+                    partitions,
+                    PartitionedTarget.REPLICAS,
+                    replicas)))
         : target;
   }
 

@@ -63,7 +63,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     int nodes = space.size(3);
     return new WalkParameters(
             nodes, ways, 1, space.target(1, nodes), new SimEnvironment().with(world), seed)
-        .plan(space, WalkText.PROBE);
+        .plan(space, WalkText.endless(WalkText.Kind.PROBE, ways));
   }
 
   /** Returns what it has shown; empty if the cluster never got as far as a fault. */

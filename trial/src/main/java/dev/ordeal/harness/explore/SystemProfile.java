@@ -8,8 +8,8 @@ import dev.ordeal.harness.environment.Liveness.Survives;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.EventType;
 import dev.ordeal.workload.settings.Settings;
@@ -51,11 +51,12 @@ public record SystemProfile(
   static SystemProfile of(TrialPlan plan, SimulatedTrial probe) {
     List<String> nodes = plan.nodeNames();
     List<Course.Taken> steps = probe.course().steps();
+    List<WalkStep> taken = Scenario.ofWalk(plan, probe.course(), Optional.empty()).steps();
     List<Loss> losses = new ArrayList<>();
     Duration start = Duration.ofNanos(probe.begunAtNanos());
     int out = 0;
     for (int i = 0; i + 2 < steps.size(); i++) {
-      WalkStep step = StepText.read(steps.get(i).line(), nodes);
+      WalkStep step = taken.get(i);
       Duration waited = Duration.ofNanos(steps.get(i + 2).atNanos() - steps.get(i).atNanos());
       if (step instanceof WalkStep.Back) {
         out = 0;

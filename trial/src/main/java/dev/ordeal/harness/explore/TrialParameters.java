@@ -170,7 +170,8 @@ record TrialParameters(
         .nodes(cluster.nodes())
         .workload(space.workload(load.keys(), load.small() ? "small" : "unique"))
         .nemesis(
-            setsTraps ? WalkText.TIMED + "," + String.join(",", atEvents) : faults, space.known())
+            setsTraps ? WalkText.endless(WalkText.Kind.TIMED, atEvents).words() : faults,
+            space.known())
         .heal(nemesis.faults().stream().anyMatch(MOVING_DATA::contains) ? Heal.ALL : heal)
         .interval(Duration.ofMillis(nemesis.intervalMillis()))
         .timeLimit(Duration.ofSeconds(seconds))

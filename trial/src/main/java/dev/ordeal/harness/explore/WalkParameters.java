@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -66,9 +65,8 @@ record WalkParameters(
 
   TrialPlan plan(ExplorationSpace space) {
     WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
-    String walk =
-        Stream.concat(Stream.of(WalkText.WALK + ":" + ROUNDS), actions.faults().stream())
-            .collect(Collectors.joining(","));
+    WalkText walk =
+        new WalkText(ROUNDS, Stream.concat(actions.faults().stream(), faults.stream()).toList());
     TrialPlan usual = plan(space, walk).with(actions.target());
     TrialPlan plan =
         WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
@@ -79,15 +77,13 @@ record WalkParameters(
         : plan;
   }
 
-  TrialPlan plan(ExplorationSpace space, String walk) {
+  TrialPlan plan(ExplorationSpace space, WalkText walk) {
     return Trial.named("explore")
         .target(target)
         .on(world)
         .nodes(nodes)
         .workload(space.workload(Map.of("keys", 1, "ops-per-key", perKey)))
-        .nemesis(
-            NemesisText.parse(
-                walk + "," + String.join(",", faults), space.known(), RoleTarget.aims(target)))
+        .nemesis(NemesisText.of(walk, space.known(), RoleTarget.aims(target)))
         .timeLimit(Duration.ofHours(1))
         .clients(2 * RoleTarget.servingClients(target, target.nodeNames(nodes)).size())
         .clientTimeout(

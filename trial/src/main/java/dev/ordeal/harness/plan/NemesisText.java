@@ -41,7 +41,7 @@ public final class NemesisText {
   public static NemesisPlan parse(String text, Faults faults, Map<String, List<String>> aims) {
     Optional<WalkText> walk = WalkText.parse(text);
     if (walk.isPresent()) {
-      return NemesisPlan.random(text, faults(String.join(",", walk.get().faults()), faults, aims));
+      return NemesisPlan.random(text, of(walk.get(), faults, aims).faults());
     }
     if (!text.contains("@")) {
       return NemesisPlan.random(text, faults(text, faults, aims));
@@ -63,6 +63,11 @@ public final class NemesisText {
               aims));
     }
     return timed(timetable);
+  }
+
+  /** Returns the nemesis that takes a walk. */
+  public static NemesisPlan of(WalkText walk, Faults faults, Map<String, List<String>> aims) {
+    return NemesisPlan.random(walk.words(), faults(String.join(",", walk.faults()), faults, aims));
   }
 
   /** Reads faults, and answers an unknown one with the nearest. */
@@ -152,6 +157,11 @@ public final class NemesisText {
 
   /** Returns whether the nemesis of a plan is a walk. */
   public static boolean walks(TrialPlan plan) {
-    return WalkText.parse(plan.nemesis().text()).isPresent();
+    return walk(plan).isPresent();
+  }
+
+  /** Returns the walk of a plan. A plan keeps its nemesis as text, which only this method reads. */
+  public static Optional<WalkText> walk(TrialPlan plan) {
+    return WalkText.parse(plan.nemesis().text());
   }
 }

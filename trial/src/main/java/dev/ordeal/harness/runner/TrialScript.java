@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
@@ -79,7 +80,7 @@ public record TrialScript(
     if (SelfDriven.of(plan).isPresent()) {
       return new TrialScript(drawn, Schedule.NONE, heal(plan));
     }
-    Optional<WalkText> text = WalkText.parse(plan.nemesis().text());
+    Optional<WalkText> text = NemesisText.walk(plan);
     Workload staggered =
         drawn.withGenerator(
             Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));

@@ -4,7 +4,6 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -89,7 +88,7 @@ final class CandidateRunner implements AutoCloseable {
   /** A timed trial that runs in this JVM can end at its first violation, without the checker. */
   private static boolean endsAtViolation(Scenario scenario, Failure failure) {
     return !SimEnvironment.runsJavaPrograms(scenario.plan().target())
-        && scenario.steps().isEmpty()
+        && scenario.isTimed()
         && !failure.isWrongAnswer();
   }
 
@@ -155,7 +154,7 @@ final class CandidateRunner implements AutoCloseable {
     }
     // A walk keeps only the steps that it took.
     Scenario taken =
-        NemesisText.walks(plan) && candidate.operations().isEmpty() && outcome.run().isPresent()
+        !candidate.isTimed() && !candidate.hasTimedOperations() && outcome.run().isPresent()
             ? outcome.scenario()
             : candidate.with(outcome.plan()).expecting(outcome.failure().orElseThrow());
     return Optional.of(Failing.of(taken, outcome));

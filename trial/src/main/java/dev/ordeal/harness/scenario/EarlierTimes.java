@@ -57,7 +57,7 @@ final class EarlierTimes {
     return moved(scenario, at -> (at + grain / 2) / grain * grain);
   }
 
-  private static Scenario moved(Scenario scenario, LongUnaryOperator time) {
+  static Scenario moved(Scenario scenario, LongUnaryOperator time) {
     List<TimedOperation> operations = new ArrayList<>();
     for (TimedOperation each : scenario.operations()) {
       long at = time.applyAsLong(each.atNanos());

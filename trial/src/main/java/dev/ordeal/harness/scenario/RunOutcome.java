@@ -11,7 +11,6 @@ import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.StartSwitches;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.race.Switch;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +92,7 @@ public record RunOutcome(TrialPlan plan, Optional<SimulatedTrial> run, Optional<
   /** A walk must stay one: other trials ask who leads while the nodes start, which shifts them. */
   private Scenario start() {
     Scenario empty = new Scenario(plan, List.of(), List.of(), Optional.empty());
-    return NemesisText.walks(plan) ? empty.withSteps(List.of(new WalkStep.Wait(0))) : empty;
+    return NemesisText.walks(plan) ? empty.withSteps(StepForm.atLeastOne(List.of())) : empty;
   }
 
   private TrialPlan repeating(SimulatedTrial done) {

@@ -5,9 +5,13 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.Course;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
@@ -27,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
@@ -81,8 +86,7 @@ public record Scenario(
         new StepReader(
             Optional.of(plan.nodeNames()), withBuiltIn(plan.nemesis().faults().stream()));
     List<WalkStep> steps = course.steps().stream().map(each -> reader.read(each.line())).toList();
-    return new Scenario(plan, List.of(), List.of(), expected)
-        .withSteps(steps.isEmpty() ? List.of(new WalkStep.Wait(0)) : steps);
+    return new Scenario(plan, List.of(), List.of(), expected).withSteps(StepForm.atLeastOne(steps));
   }
 
   /** Returns its switches of threads, which its plan has as a setting of the world. */
@@ -135,15 +139,14 @@ public record Scenario(
                         step.action() instanceof WalkStep.Inject any
                             ? Stream.of(any.family())
                             : Stream.empty()));
-    Stream<String> named =
-        faults.stream().filter(each -> WalkText.FAULTS.contains(each) || WalkText.isInjected(each));
+    List<String> named =
+        faults.stream()
+            .filter(each -> WalkText.FAULTS.contains(each) || WalkText.isInjected(each))
+            .toList();
+    WalkText.Kind kind = hasTimedOperations() ? WalkText.Kind.TIMED : WalkText.Kind.ROUNDS;
     NemesisPlan walk =
         NemesisPlan.random(
-            String.join(
-                ",",
-                Stream.concat(
-                        Stream.of(operations.isEmpty() ? WalkText.WALK : WalkText.TIMED), named)
-                    .toList()),
+            WalkText.endless(kind, named).words(),
             faults.stream().flatMap(each -> known.parse(each).stream()).toList());
     return new Scenario(
         plan.change().nemesis(walk).plan(), operations, injections, newSteps, expected, cause);
@@ -167,7 +170,7 @@ public record Scenario(
 
   /** Returns the scenario that repeats any simulated trial event by event. */
   static Scenario of(TrialPlan plan, SimulatedTrial run) {
-    Optional<WalkText> walk = WalkText.parse(plan.nemesis().text());
+    Optional<WalkText> walk = NemesisText.walk(plan);
     if (walk.isEmpty()) {
       return of(plan, run.history(), Optional.empty());
     }
@@ -252,9 +255,60 @@ public record Scenario(
 
   /** Returns the script for the runner. */
   public TrialScript script() {
-    return steps.isEmpty()
-        ? TrialScript.scripted(plan, operations, TimedSchedule.of(injections))
-        : TrialScript.walked(plan, operations, steps);
+    return form().script();
+  }
+
+  ScenarioForm form() {
+    return isTimed() ? new TimedForm(this) : new StepForm(this);
+  }
+
+  /** Returns whether the nemesis' schedule injects its faults, and no walk or test. */
+  boolean isTimed() {
+    return steps.isEmpty() && !isOfTest();
+  }
+
+  /** Returns whether its target is a simulation test. */
+  public boolean isOfTest() {
+    return SelfDriven.of(plan).isPresent();
+  }
+
+  /** Returns whether it is a walk of a cluster. */
+  public boolean isWalk() {
+    return !isTimed() && !isOfTest();
+  }
+
+  /** Returns whether its clients have operations at fixed times, which steps cannot change. */
+  boolean hasTimedOperations() {
+    return !operations.isEmpty();
+  }
+
+  boolean hasRoles() {
+    return TargetAbilities.of(plan.target()).has(RoleTarget.class);
+  }
+
+  /** Returns the same lines with other names for the plan's nodes, if the lines allow that. */
+  Scenario withNodesRenamed(List<String> names) {
+    return form().renamed(names);
+  }
+
+  /** Stretches or shortens each wait, and each gap between two times. The order of lines stays. */
+  Scenario retimed(SplittableRandom random) {
+    return form().retimed(random);
+  }
+
+  /** A scenario from which one line was removed. */
+  public record Shorter(String removed, Scenario rest) {}
+
+  /** Returns the scenario without each of its lines, in their order. */
+  public List<Shorter> withoutEachLine() {
+    List<Shorter> all = new ArrayList<>();
+    List<Switch> switches = switches();
+    for (int i = 0; i < switches.size(); i++) {
+      all.add(
+          new Shorter(switches.get(i).toString(), withSwitches(ScenarioForm.without(switches, i))));
+    }
+    all.addAll(form().withoutEachLine());
+    return all;
   }
 
   /** Orders what happens at one time as a text does that has each fault and its end on one line. */

@@ -1,11 +1,8 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.FittingWorkloads;
-import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.TimedSchedule;
@@ -24,7 +21,7 @@ import java.util.stream.Collectors;
  * What a scenario asks of the world. Of a shrunk one, this tells failures apart that look alike.
  */
 public record ScenarioNeeds(NavigableSet<Need> all) {
-  private static final int FEW_NODES = 3;
+  static final int FEW_NODES = 3;
   private static final Need MANY_NODES = new Need(Kind.NODES, "more than " + FEW_NODES + " nodes");
   private static final Need KILL = new Need(Kind.FAULT, "kill");
   private static final Need POWER = new Need(Kind.FAULT, "power");
@@ -91,8 +88,7 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
   }
 
   private static boolean hasManyNodes(Scenario scenario) {
-    return scenario.plan().nodes() > FEW_NODES
-        && !TargetAbilities.of(scenario.plan().target()).has(RoleTarget.class);
+    return scenario.plan().nodes() > FEW_NODES && !scenario.hasRoles();
   }
 
   /** Returns whether it has all of the others. A power failure is a kill too. */
@@ -134,7 +130,7 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
           SimplerData.used(rest).stream().filter(data -> data.name().equals(name)).findFirst();
       if (ofData.isPresent()) {
         rest = SimplerData.without(rest, ofData.get());
-      } else if (name.equals("workload") && rest.operations().isEmpty()) {
+      } else if (name.equals("workload") && !rest.hasTimedOperations()) {
         rest = rest.with(rest.plan().change().workload(FittingWorkloads.usual(usual)).plan());
       } else if (world.remove(name) == null && usual.settings().find(name).isPresent()) {
         undone.put(name, usual.settings().toJson().get(name));
@@ -145,39 +141,24 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
             rest.plan()
                 .with(scenario.plan().target().with(undone))
                 .with(new SimEnvironment().with(world)));
-    return plain.steps().isEmpty() ? restrictTimed(plain) : restrictSteps(plain);
+    return plain.form().restricted(this);
   }
 
-  private Scenario restrictTimed(Scenario scenario) {
-    List<Integer> kept =
-        scenario.injections().stream()
-            .filter(each -> fault(each).filter(all::contains).isPresent())
-            .map(TimedSchedule.Entry::number)
-            .toList();
-    Scenario fewer =
-        scenario.with(
-            scenario.operations(),
-            scenario.injections().stream().filter(each -> kept.contains(each.number())).toList());
-    for (int nodes = fewer.plan().nodes();
-        nodes > FEW_NODES && hasManyNodes(fewer) && !all.contains(MANY_NODES);
-        nodes--) {
-      fewer = SmallerCluster.withoutLastNode(fewer);
-    }
-    return fewer;
+  /** Returns whether an entry begins one of the needed faults. */
+  boolean hasFaultOf(TimedSchedule.Entry entry) {
+    return fault(entry).filter(all::contains).isPresent();
   }
 
-  private Scenario restrictSteps(Scenario scenario) {
-    List<WalkStep> steps =
-        scenario.steps().stream()
-            .map(this::milder)
-            .filter(step -> fault(step).map(all::contains).orElse(true))
-            .toList();
-    TrialPlan plan = scenario.plan();
-    if (hasManyNodes(scenario) && !all.contains(MANY_NODES)) {
-      plan = plan.change().nodes(FEW_NODES).clients(2 * FEW_NODES).plan();
-      steps = FewerSteps.on(steps, plan.nodeNames(), plan.nodeNames());
-    }
-    return scenario.with(plan).withSteps(steps.isEmpty() ? List.of(new WalkStep.Wait(0)) : steps);
+  boolean hasTooManyNodes(Scenario scenario) {
+    return hasManyNodes(scenario) && !all.contains(MANY_NODES);
+  }
+
+  /** Drops or weakens the steps that need anything else. */
+  List<WalkStep> stepsWithin(List<WalkStep> steps) {
+    return steps.stream()
+        .map(this::milder)
+        .filter(step -> fault(step).map(all::contains).orElse(true))
+        .toList();
   }
 
   private WalkStep milder(WalkStep step) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.TrialOption;
-import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
@@ -57,10 +56,7 @@ public final class ScenarioText {
     StringBuilder text = new StringBuilder();
     title.forEach(line -> text.append("# ").append(line).append('\n'));
     line(text, "target", word(plan.target().name()) + settings(plan.target().settings().changes()));
-    boolean stepsOnly =
-        SelfDriven.of(plan).isEmpty()
-            && !scenario.steps().isEmpty()
-            && scenario.operations().isEmpty();
+    boolean stepsOnly = scenario.isWalk() && !scenario.hasTimedOperations();
     if (!plan.workload().name().equals(RegisterWorkload.NAME)
         || !plan.workload().draw(0).functions().contains("cas")
         || (stepsOnly && !plan.workload().settings().changes().isEmpty())) {

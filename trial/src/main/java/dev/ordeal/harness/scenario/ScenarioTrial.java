@@ -89,7 +89,7 @@ public final class ScenarioTrial {
       throws TrialException {
     String text = ScenarioText.of(scenario, List.of());
     boolean keepsText =
-        !scenario.steps().isEmpty() || scenario.plan().environment() instanceof SimEnvironment;
+        !scenario.isTimed() || scenario.plan().environment() instanceof SimEnvironment;
     TrialListener keeper = keeper(Optional.of(text).filter(any -> keepsText));
     try {
       return earlier.isPresent()

@@ -6,8 +6,6 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.CandidateRunner.Failing;
-import dev.ordeal.harness.shrink.DeltaDebugging;
-import dev.ordeal.harness.walk.WalkStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,36 +107,22 @@ public final class Shrinker {
     return Optional.empty();
   }
 
-  /** The seed of a test decides its world, and each of its faults stands by itself. */
-  private void shrinkTest() {
-    Predicate<Scenario> isKept = candidate -> keepIfFailing(1, any -> candidate);
-    DeltaDebugging.fewest(
-        best.scenario().steps().stream().filter(WalkStep.Scheduled.class::isInstance).toList(),
-        some -> isKept.test(best.scenario().withSteps(some)));
-    simplifyTarget(isKept);
-  }
-
   static Shrinker run(
       Failing first, Limits limits, TrialSimulator simulator, Consumer<Shrunk> listener) {
     try (CandidateRunner runner =
         new CandidateRunner(limits, each -> RunOutcome.Runner.of(each, simulator))) {
       Shrinker shrinker = new Shrinker(first, runner, listener);
       SwitchPasses switches = new SwitchPasses(shrinker);
-      if (first.scenario().steps().isEmpty()
-          || SelfDriven.of(first.scenario().plan()).isPresent()) {
-        switches.drop();
-      } else {
+      if (first.scenario().isWalk()) {
         switches.dropMost();
+      } else {
+        switches.drop();
       }
       switches.widen();
       if (first.outcome().run().isEmpty()) {
         shrinker.simplifySettings(candidate -> shrinker.keepIfFailing(1, any -> candidate));
-      } else if (SelfDriven.of(first.scenario().plan()).isPresent()) {
-        shrinker.shrinkTest();
-      } else if (first.scenario().steps().isEmpty()) {
-        new TimedPasses(shrinker, runner).run();
       } else {
-        new StepPasses(shrinker, runner).run();
+        shrinker.best.scenario().form().shrink(shrinker, runner);
       }
       switches.drop();
       switches.narrow();

@@ -28,7 +28,7 @@ final class SimplerData {
         .filter(
             each ->
                 workload instanceof RegisterWorkload
-                    && scenario.operations().isEmpty()
+                    && !scenario.hasTimedOperations()
                     && workload.settings().changes().containsKey(each.name()))
         .toList();
   }

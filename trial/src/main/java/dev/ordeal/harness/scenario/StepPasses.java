@@ -156,7 +156,7 @@ final class StepPasses {
 
   /** Drops the timed operations. Without any, the steps drive the clients. */
   private void dropOperations() {
-    if (best().operations().isEmpty()) {
+    if (!best().hasTimedOperations()) {
       return;
     }
     TrialPlan plan = best().plan().change().clients(2 * best().plan().nodeNames().size()).plan();
@@ -227,7 +227,7 @@ final class StepPasses {
   private void dropNodes() {
     List<String> nodes = best().plan().nodeNames();
     if (nodes.size() < 5
-        || isPinned(best())
+        || new StepForm(best()).isPinned()
         || best().plan().target().nodeNames(nodes.size() - 2).equals(nodes)) {
       return;
     }
@@ -272,7 +272,7 @@ final class StepPasses {
   private boolean fails(List<Scenario> proposed, int tries) {
     List<Scenario> candidates = proposed.stream().map(SimplerData::withinWorkload).toList();
     Scenario candidate = candidates.get(0);
-    if (candidate.equals(best()) || candidate.steps().isEmpty()) {
+    if (candidate.equals(best()) || candidate.isTimed()) {
       return false;
     }
     boolean fails =
@@ -316,10 +316,5 @@ final class StepPasses {
         .filter(event -> key != null && key.equals(event.operation().key()))
         .filter(event -> !event.operation().f().equals("read"))
         .reduce((earlier, later) -> later);
-  }
-
-  private static boolean isPinned(Scenario scenario) {
-    return !scenario.operations().isEmpty()
-        || scenario.steps().stream().anyMatch(WalkStep.Pinned.class::isInstance);
   }
 }

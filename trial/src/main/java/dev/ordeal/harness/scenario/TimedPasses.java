@@ -2,8 +2,6 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.shrink.DeltaDebugging;
-import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.workload.TimedOperation;
 import java.time.Duration;
@@ -287,7 +285,7 @@ final class TimedPasses {
   private void shrinkCluster() {
     shrinker.simplifyTarget(each -> keepIfFailing(each, SEEDS_FOR_MUCH));
     while (best().plan().nodes() > 1
-        && !TargetAbilities.of(best().plan().target()).has(RoleTarget.class)
+        && !best().hasRoles()
         && keepIfFailing(() -> SmallerCluster.withoutLastNode(best()), SEEDS_FOR_MUCH)) {}
   }
 

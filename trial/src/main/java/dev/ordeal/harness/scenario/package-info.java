@@ -2,7 +2,7 @@
  * Scenarios: trials whose operations and faults are listed with their times, so that they can be
  * written by hand, replayed and shrunk. Read first: {@link dev.ordeal.harness.scenario.Scenario},
  * then {@link dev.ordeal.harness.scenario.Shrinker}, which finds the shortest scenario with the
- * same failure.
+ * same failure. {@code ScenarioForm} has what differs between times and steps.
  *
  * <p>This package is internal.
  */

@@ -6,6 +6,8 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.target.PartitionedTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
 import dev.ordeal.report.secret.Secrets;
@@ -30,8 +32,9 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
       Pattern.compile(
           "(?m)^# When saved, (\\d{1,6}) of ([1-9]\\d{0,5}) runs around it failed\\.\\R?");
 
-  /** The built-in store's layout is drawn too, although it is no variation. */
-  private static final List<String> LAYOUT = List.of("partitions", "replicas");
+  /** A layout is drawn too, although it is not among a target's variations. */
+  private static final List<String> LAYOUT =
+      List.of(PartitionedTarget.PARTITIONS, PartitionedTarget.REPLICAS);
 
   /**
    * Reads one.
@@ -107,7 +110,8 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
         .removeIf(
             name ->
                 !drawn.contains(name)
-                    && !(space.target().name().equals("paxos") && LAYOUT.contains(name)));
+                    && !(TargetAbilities.of(space.target()).has(PartitionedTarget.class)
+                        && LAYOUT.contains(name)));
     return scenario.with(scenario.plan().with(space.target().with(kept)));
   }
 

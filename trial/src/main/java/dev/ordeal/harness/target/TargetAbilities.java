@@ -23,6 +23,7 @@ public final class TargetAbilities {
           JoiningTarget.class,
           MaintainedTarget.class,
           MembershipTarget.class,
+          PartitionedTarget.class,
           RoleTarget.class,
           SearchableTarget.class,
           UpgradableTarget.class);

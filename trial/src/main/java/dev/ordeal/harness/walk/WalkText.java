@@ -57,6 +57,22 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
     this(roundsMax, faults, Kind.ROUNDS);
   }
 
+  /** Returns a walk that only its steps or the time limit end. */
+  public static WalkText endless(Kind kind, List<String> faults) {
+    return new WalkText(Integer.MAX_VALUE, faults, kind);
+  }
+
+  /** Returns the walk as the value of {@code --nemesis}. */
+  public String words() {
+    String word =
+        switch (kind) {
+          case ROUNDS -> roundsMax == Integer.MAX_VALUE ? WALK : WALK + ":" + roundsMax;
+          case PROBE -> PROBE;
+          case TIMED -> TIMED;
+        };
+    return faults.isEmpty() ? word : word + "," + String.join(",", faults);
+  }
+
   /**
    * Parses the value of {@code --nemesis}; empty if it does not name a walk.
    *

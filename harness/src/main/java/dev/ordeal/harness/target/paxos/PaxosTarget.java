@@ -13,6 +13,7 @@ import dev.ordeal.harness.target.JavaProgram;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.PartitionedTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.SimulatedTarget;
@@ -52,7 +53,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Its nodes run in storage mode {@code writeback}, where a killed process loses its unforced
  * writes. So a kill has the effect of a power loss.
  */
-public final class PaxosTarget implements JoiningTarget {
+public final class PaxosTarget implements JoiningTarget, PartitionedTarget {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final String CLIENT = "client";

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
+import dev.ordeal.harness.scenario.NodeMapping;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
@@ -27,16 +28,16 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Replays the moves of a rehearsal on real nodes, once. Before each move, it waits for what the
- * simulation had reached by then: answers, events, serving nodes, a leader. The replay's clock
- * stops during that wait.
+ * Replays the moves of a {@link ReplayPlan} on real nodes, once. Before each move, it waits for
+ * what the simulation had reached by then: answers, events, serving nodes, a leader. The replay's
+ * clock stops during that wait.
  */
-final class Performance implements Director {
-  /** How long real nodes get to do what simulated ones did. */
-  static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+final class RealReplay implements Director {
+  /** How long the real nodes may take to reach a state of the simulated ones. */
+  static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** The reason why a try never gets the verdict valid. */
-  static final String NO_ACQUITTAL = "A try that misses a simulated failure clears nothing.";
+  static final String NEVER_VALID = "A try that misses a simulated failure clears nothing.";
 
   /** How long a thread that came early to its trap waits for the moves before it. */
   private static final long EARLY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -51,7 +52,7 @@ final class Performance implements Director {
   /** A move that was made, and the real time at which it was done. */
   private record Made(Move move, CompletableFuture<Long> doneAt) {}
 
-  private final Rehearsal rehearsal;
+  private final ReplayPlan replayPlan;
   private final List<Move> moves;
   private final Faults faults;
   private final Liveness.Serving whoServes;
@@ -64,10 +65,10 @@ final class Performance implements Director {
   private final List<String> differences = new CopyOnWriteArrayList<>();
   private volatile Optional<RealStandstill.Seen> standstill = Optional.empty();
 
-  /** If not, a silent node may just be no member. */
+  /** Whether the members are known; if not, a silent node may just have been removed. */
   private volatile boolean areMembersKnown = true;
 
-  private Cast cast;
+  private NodeMapping mapping;
   private Stage stage;
   private RealClients clients;
 
@@ -92,16 +93,16 @@ final class Performance implements Director {
    * @param hurries whether the clock runs on while a fault ends. That is truer to the timers of the
    *     other nodes, but leaves a restarted node less time than it had in the simulation.
    */
-  Performance(
-      Rehearsal rehearsal,
+  RealReplay(
+      ReplayPlan replayPlan,
       TrialPlan plan,
       Faults faults,
       Liveness.Serving whoServes,
       Optional<HeldThreads> threads,
       boolean hurries) {
     this.hurries = hurries;
-    this.rehearsal = rehearsal;
-    this.moves = rehearsal.moves().made();
+    this.replayPlan = replayPlan;
+    this.moves = replayPlan.moves().made();
     this.lastNumber =
         moves.stream()
             .mapToInt(move -> move instanceof Move.Begin begin ? begin.number() : 0)
@@ -110,7 +111,7 @@ final class Performance implements Director {
     this.whoServes = whoServes;
     this.threads = threads;
     this.clientThreads = plan.clients();
-    this.cast = new Cast(plan.nodeNames(), plan.nodeNames());
+    this.mapping = new NodeMapping(plan.nodeNames(), plan.nodeNames());
     this.nodesAreAlike = plan.target().groups(plan.nodeNames()).size() == 1;
   }
 
@@ -131,9 +132,9 @@ final class Performance implements Director {
     origin = System.nanoTime();
     for (int n = 0; n < moves.size(); n++) {
       awaitTurn(n);
-      for (Hold hold : rehearsal.holds()) {
+      for (Hold hold : replayPlan.holds()) {
         if (hold.from() == n) {
-          threads.ifPresent(each -> each.arm(hold, cast.player(hold.node())));
+          threads.ifPresent(each -> each.arm(hold, mapping.map(hold.node())));
         }
       }
       Optional<Race> race = raceFrom(n);
@@ -152,18 +153,18 @@ final class Performance implements Director {
     for (Made made : pending) {
       await(made.doneAt()::isDone);
     }
-    if (rehearsal.standstill().isPresent() && clients.anySucceeded() && areMembersKnown) {
+    if (replayPlan.standstill().isPresent() && clients.anySucceeded() && areMembersKnown) {
       standstill =
-          new RealStandstill(stage.deployment(), clients, cast)
-              .watch(rehearsal.standstill().get(), rehearsal.moves().unanswered());
+          new RealStandstill(stage.deployment(), clients, mapping)
+              .watch(replayPlan.standstill().get(), replayPlan.moves().unanswered());
       standstill.ifPresent(seen -> stage.doubt(seen.words()));
     }
-    stage.doubt(NO_ACQUITTAL);
+    stage.doubt(NEVER_VALID);
     return standstill.isEmpty();
   }
 
   private Optional<Race> raceFrom(int number) {
-    return rehearsal.races().keySet().stream()
+    return replayPlan.races().keySet().stream()
         .filter(race -> race.from() == number)
         .filter(race -> stage.deployment().cluster().capabilities().contains(Capability.PAUSE))
         .findFirst();
@@ -181,7 +182,7 @@ final class Performance implements Director {
     for (Made made : pending) {
       await(() -> made.move() instanceof Move.Call || made.doneAt().isDone());
     }
-    SimulatedState after = rehearsal.races().get(race);
+    SimulatedState after = replayPlan.races().get(race);
     if (Race.leaders(after).stream().anyMatch(race.others()::contains)) {
       int restarted = pause(race.restarted());
       resume(others);
@@ -194,14 +195,14 @@ final class Performance implements Director {
     catchUp(moves.get(race.to()).atNanos(), System.nanoTime());
   }
 
-  private boolean serve(Stream<String> parts) {
-    List<String> nodes = parts.map(cast::player).toList();
+  private boolean serve(Stream<String> simulated) {
+    List<String> nodes = simulated.map(mapping::map).toList();
     return stage.deployment().unready(nodes).toCompletableFuture().join().isEmpty();
   }
 
   /** Pauses nodes by a fault that the simulation did not have, and returns its number. */
-  private int pause(List<String> parts) throws InterruptedException {
-    List<String> nodes = parts.stream().map(cast::player).toList();
+  private int pause(List<String> simulated) throws InterruptedException {
+    List<String> nodes = simulated.stream().map(mapping::map).toList();
     FaultInjection fault = faults.repeat("pause", String.join(" ", nodes), Map.of("nodes", nodes));
     inForce.put(++lastNumber, fault);
     await(stage.inject(lastNumber, fault)::isDone);
@@ -240,11 +241,11 @@ final class Performance implements Director {
     for (Made made : List.copyOf(pending)) {
       awaitIfDue(made, move);
     }
-    if (rehearsal.states().containsKey(number)) {
-      awaitState(rehearsal.states().get(number), number == 0);
+    if (replayPlan.states().containsKey(number)) {
+      awaitState(replayPlan.states().get(number), number == 0);
     }
     // The simulation waits for minutes at no cost.
-    origin = Math.min(origin, System.nanoTime() + PATIENCE_NANOS - move.atNanos());
+    origin = Math.min(origin, System.nanoTime() + TIMEOUT_NANOS - move.atNanos());
     await(() -> System.nanoTime() >= origin + move.atNanos() || isTrapAt(number + 1));
   }
 
@@ -265,7 +266,7 @@ final class Performance implements Director {
    */
   private void awaitJoiner(OperatorAction add) throws InterruptedException {
     if (inForce.values().stream()
-        .noneMatch(fault -> Victims.of(fault).contains(cast.player(add.node())))) {
+        .noneMatch(fault -> Victims.of(fault).contains(mapping.map(add.node())))) {
       long until = System.nanoTime() + START_NANOS;
       await(() -> System.nanoTime() > until || serve(Stream.of(add.node())), ASK_MILLIS);
     }
@@ -312,7 +313,7 @@ final class Performance implements Director {
               thread ->
                   lead(
                       call.success().orElseThrow().node(),
-                      cast.node(thread),
+                      mapping.node(thread),
                       call.equals(moves.get(0))));
     }
   }
@@ -335,7 +336,7 @@ final class Performance implements Director {
     CompletableFuture<Void> done;
     if (move instanceof Move.Begin begin) {
       begin.replaces().ifPresent(this::endUnhealed);
-      FaultInjection fault = RealFaults.of(cast.fault(begin.fault(), faults), threads);
+      FaultInjection fault = RealFaults.of(mapping.fault(begin.fault(), faults), threads);
       if (fault instanceof OperatorAction action) {
         nodesAreAlike &= action.verb() == OperatorAction.Verb.MAINTAIN;
         fault = RealFaults.observed(action, seen -> acted(action, seen));
@@ -372,17 +373,17 @@ final class Performance implements Director {
    * none.
    */
   private CompletableFuture<Boolean> send(Move.Call call) {
-    int own = cast.thread(call.thread());
+    int own = mapping.thread(call.thread());
     boolean needsLeader =
         whoServes == Liveness.Serving.LEADER
             || (whoServes == Liveness.Serving.LEADER_WRITES && !call.isRead());
-    if (!needsLeader || !nodesAreAlike || isVictim(cast.node(own))) {
+    if (!needsLeader || !nodesAreAlike || isVictim(mapping.node(own))) {
       return clients.send(own, call);
     }
     atLeader.put(
         call,
         clients.sendToAny(
-            cast.atEachNode(own).filter(each -> !isVictim(cast.node(each))).boxed().toList(),
+            mapping.atEachNode(own).filter(each -> !isVictim(mapping.node(each))).boxed().toList(),
             call));
     return atLeader.get(call).thenApply(OptionalInt::isPresent);
   }
@@ -424,7 +425,7 @@ final class Performance implements Director {
       return;
     }
     Deployment nodes = stage.deployment();
-    List<String> serving = state.serving().stream().map(cast::player).toList();
+    List<String> serving = state.serving().stream().map(mapping::map).toList();
     Map<String, String> real = new HashMap<>();
     BooleanSupplier reached =
         () -> {
@@ -444,15 +445,15 @@ final class Performance implements Director {
     }
   }
 
-  /** Assigns the simulated leader's part to the real leader. */
-  private void lead(String part, String leader, boolean isFirst) {
-    String player = cast.player(part);
+  /** Maps the simulated leader to the real one. */
+  private void lead(String simulated, String leader, boolean isFirst) {
+    String mapped = mapping.map(simulated);
     if (isFirst) {
-      cast = cast.with(part, leader);
-    } else if (!player.equals(leader)) {
-      differences.add(cast.part(leader) + " came to lead in place of " + part);
-      if (!isVictim(player) && !isVictim(leader)) {
-        cast = cast.swapped(player, leader);
+      mapping = mapping.with(simulated, leader);
+    } else if (!mapped.equals(leader)) {
+      differences.add(mapping.original(leader) + " came to lead in place of " + simulated);
+      if (!isVictim(mapped) && !isVictim(leader)) {
+        mapping = mapping.swapped(mapped, leader);
       }
     }
   }
@@ -469,7 +470,7 @@ final class Performance implements Director {
     long began = System.nanoTime();
     while (!condition.getAsBoolean()) {
       long now = System.nanoTime();
-      if (now - began > PATIENCE_NANOS + EARLY_NANOS
+      if (now - began > TIMEOUT_NANOS + EARLY_NANOS
           || armed().stream()
               .filter(each -> each.hold().isTrap())
               .anyMatch(each -> now - each.reachedAt().orElse(now) > EARLY_NANOS)) {

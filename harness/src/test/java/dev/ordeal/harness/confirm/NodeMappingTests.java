@@ -3,6 +3,7 @@ package dev.ordeal.harness.confirm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.drive.Victims;
+import dev.ordeal.harness.scenario.NodeMapping;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
@@ -15,7 +16,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class CastTests {
+class NodeMappingTests {
   private static final List<String> NODES =
       IntStream.rangeClosed(1, 11).mapToObj(i -> "n" + i).toList();
 
@@ -23,11 +24,11 @@ class CastTests {
   void the_others_keep_their_order_when_a_node_gets_the_part_of_the_leader() {
     List<String> five = NODES.subList(0, 5);
 
-    Cast cast = new Cast(five, five).with("n5", "n3");
+    NodeMapping mapping = new NodeMapping(five, five).with("n5", "n3");
 
-    assertThat(cast.players()).containsExactly("n1", "n2", "n4", "n5", "n3");
-    assertThat(cast.thread(9)).isEqualTo(7);
-    assertThat(cast.swapped("n3", "n1").player("n5")).isEqualTo("n1");
+    assertThat(mapping.to()).containsExactly("n1", "n2", "n4", "n5", "n3");
+    assertThat(mapping.thread(9)).isEqualTo(7);
+    assertThat(mapping.swapped("n3", "n1").map("n5")).isEqualTo("n1");
   }
 
   @Test
@@ -37,16 +38,16 @@ class CastTests {
       for (int round = 0; round < 20; round++) {
         List<String> players = new ArrayList<>(NODES);
         Collections.shuffle(players, random);
-        Cast cast = new Cast(NODES, players);
+        NodeMapping mapping = new NodeMapping(NODES, players);
         FaultInjection simulated =
             fault.choose(new FaultContext(NODES, Map.of("group", "n1")), random);
 
-        FaultInjection real = cast.fault(simulated, Faults.BUILT_IN);
+        FaultInjection real = mapping.fault(simulated, Faults.BUILT_IN);
 
         assertThat(Victims.of(real))
             .containsExactlyInAnyOrderElementsOf(
-                Victims.of(simulated).stream().map(cast::player).toList());
-        assertThat(new Cast(players, NODES).fault(real, Faults.BUILT_IN).what())
+                Victims.of(simulated).stream().map(mapping::map).toList());
+        assertThat(new NodeMapping(players, NODES).fault(real, Faults.BUILT_IN).what())
             .isEqualTo(simulated.what());
       }
     }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param states the state of the cluster just before a move, by move number
  * @param races each race, with the state of the cluster after it
  */
-record Rehearsal(
+record ReplayPlan(
     Failure wanted,
     Optional<Violation> standstill,
     Moves moves,
@@ -35,7 +35,7 @@ record Rehearsal(
   private static final int STATES_MAX = 40;
 
   /** Simulates a scenario several times to collect this information; empty if it does not fail. */
-  static Optional<Rehearsal> of(Scenario scenario, Faults faults, TrialSimulator simulator)
+  static Optional<ReplayPlan> of(Scenario scenario, Faults faults, TrialSimulator simulator)
       throws TrialException {
     SimulatedTrial run = ScenarioTrial.run(scenario, simulator);
     Optional<Failure> failure = Failure.of(run);
@@ -74,7 +74,7 @@ record Rehearsal(
     }
     Optional<Violation> standstill =
         stopped ? Optional.of(run.violations().get(0).violation()) : Optional.empty();
-    return Optional.of(new Rehearsal(failure.get(), standstill, moves, holds, states, races));
+    return Optional.of(new ReplayPlan(failure.get(), standstill, moves, holds, states, races));
   }
 
   /**
