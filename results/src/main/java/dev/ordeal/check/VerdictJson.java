@@ -1,11 +1,11 @@
 package dev.ordeal.check;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.Event;
+import dev.ordeal.history.text.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Map;
  * indexes.
  */
 public final class VerdictJson {
-  private static final ObjectWriter JSON = new ObjectMapper().writerWithDefaultPrettyPrinter();
+  private static final ObjectWriter JSON = Json.JSON.writerWithDefaultPrettyPrinter();
 
   /** A verdict may involve thousands of operations; the first ones say enough. */
   private static final int INVOLVED_MAX = 1_000;

@@ -2,8 +2,8 @@ package dev.ordeal.check;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.Call;
+import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.LinkedHashMap;
@@ -83,7 +83,7 @@ public final class WitnessFile {
   public static void write(Writer out, String sha256, CheckerProof proof) throws IOException {
     Map<String, Object> fields = new LinkedHashMap<>(proof.witness());
     fields.put("historySha256", sha256);
-    new JsonMapper().writeValue(out, fields);
+    Json.JSON.writeValue(out, fields);
   }
 
   private void begin(Verdict verdict) throws IOException {
@@ -95,7 +95,7 @@ public final class WitnessFile {
     json.writeStringField("failedCas", verdict.findings().failedCas().word());
     if (initial != null) {
       json.writeFieldName("initial");
-      json.writeRawValue(new JsonMapper().writeValueAsString(initial));
+      json.writeRawValue(Json.JSON.writeValueAsString(initial));
     }
   }
 

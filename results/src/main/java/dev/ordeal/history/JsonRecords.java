@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.history.text.Limits;
 import dev.ordeal.history.text.TextFile;
@@ -24,7 +25,8 @@ import java.util.Map;
  */
 final class JsonRecords implements Records {
   private static final JsonMapper JSON =
-      JsonMapper.builder(LimitedJson.factory())
+      Json.LIMITED_JSON
+          .rebuild()
           .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();

@@ -1,8 +1,9 @@
 package dev.ordeal.report;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
@@ -16,7 +17,6 @@ import java.util.List;
 
 /** Reads the small JSON files of runs, which may be damaged or replaced. */
 final class JsonFiles {
-  static final JsonMapper MAPPER = new JsonMapper();
 
   /** Far more than a valid file has; protects the memory of the server. */
   private static final long BYTES_MAX = 4_000_000;
@@ -41,7 +41,7 @@ final class JsonFiles {
         problems.add(file.getFileName() + " is too large.");
         return MissingNode.getInstance();
       }
-      JsonNode json = MAPPER.readTree(in);
+      JsonNode json = JSON.readTree(in);
       if (json.isObject()) {
         return json;
       }

@@ -1,8 +1,9 @@
 package dev.ordeal.report;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.version.StoredFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,7 +31,6 @@ public record RunFigures(
     OptionalDouble recoverySeconds,
     OptionalDouble latencyMedianSeconds,
     OptionalDouble latency99Seconds) {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final int VERSION = StoredFormat.RUN.version();
 
   /** Computes the figures of a history. */

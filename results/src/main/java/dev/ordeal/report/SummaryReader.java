@@ -1,5 +1,7 @@
 package dev.ordeal.report;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -129,9 +131,9 @@ final class SummaryReader {
     if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       return MissingNode.getInstance();
     }
-    ObjectNode fields = JsonFiles.MAPPER.createObjectNode();
+    ObjectNode fields = JSON.createObjectNode();
     try (InputStream in = JsonFiles.open(file);
-        JsonParser parser = JsonFiles.MAPPER.createParser(in)) {
+        JsonParser parser = JSON.createParser(in)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         problems.add("verdict.json is not a JSON object.");
         return MissingNode.getInstance();
@@ -141,7 +143,7 @@ final class SummaryReader {
         if (parser.nextToken().isStructStart()) {
           parser.skipChildren();
         } else {
-          fields.set(name, JsonFiles.MAPPER.readTree(parser));
+          fields.set(name, JSON.readTree(parser));
         }
       }
       return fields;

@@ -1,5 +1,6 @@
 package dev.ordeal.report;
 
+import static dev.ordeal.history.text.Json.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.report.page.HtmlReport;
@@ -63,7 +64,7 @@ class RunSummaryTests {
             OptionalDouble.empty(),
             OptionalDouble.empty());
 
-    assertThat(RunFigures.of(JsonFiles.MAPPER.readTree(never.json()))).isEqualTo(never);
+    assertThat(RunFigures.of(JSON.readTree(never.json()))).isEqualTo(never);
   }
 
   @Test

@@ -1,10 +1,10 @@
 package dev.ordeal.harness.bench;
 
+import static dev.ordeal.history.text.Json.STORED_JSON;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +28,6 @@ public record BenchmarkRun(
     double load,
     @JsonProperty(required = true) Machine machine,
     @JsonProperty(required = true) JsonNode results) {
-  static final JsonMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /** The fields of a JMH result that are shown; {@code params} may be null. */
   record Result(
@@ -61,10 +59,10 @@ public record BenchmarkRun(
 
   /** Reads the text of JMH's JSON file. */
   public static JsonNode results(String text) throws JsonProcessingException {
-    return JSON.readTree(text);
+    return STORED_JSON.readTree(text);
   }
 
   List<Result> parsedResults() {
-    return List.of(JSON.convertValue(results, Result[].class));
+    return List.of(STORED_JSON.convertValue(results, Result[].class));
   }
 }

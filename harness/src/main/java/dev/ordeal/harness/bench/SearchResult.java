@@ -2,6 +2,7 @@ package dev.ordeal.harness.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dev.ordeal.history.text.Json;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -18,7 +19,7 @@ import java.util.function.ToDoubleFunction;
  */
 public record SearchResult(long seed, long trials, double cpuSeconds, List<Found> failures) {
   /** Carries a result out of the process that searched. */
-  static final ObjectMapper JSON = new ObjectMapper().registerModule(new Jdk8Module());
+  static final ObjectMapper JSON = Json.JSON.rebuild().addModule(new Jdk8Module()).build();
 
   /**
    * A failure.

@@ -2,7 +2,7 @@ package dev.ordeal.harness.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.model.Begun;
 import dev.ordeal.model.Model;
 
@@ -22,7 +22,8 @@ record InitialValue(boolean known, Object value) {
     }
     try {
       Object value =
-          JsonMapper.builder()
+          Json.JSON
+              .rebuild()
               .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
               .build()
               .readValue(text, Object.class);

@@ -1,21 +1,21 @@
 package dev.ordeal.harness.cli;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Writes the output of {@code --json} on one line. */
 final class JsonLine {
-  private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
   private JsonLine() {}
 
   /** Returns the object with a line's end; its values are JSON values. */
   static String of(Object object) {
     try {
-      return MAPPER.writeValueAsString(object) + "\n";
+      return JSON.writeValueAsString(object) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot print the result as JSON", e);
     }
@@ -23,6 +23,6 @@ final class JsonLine {
 
   /** Returns the fields of a record in order. */
   static Map<String, Object> fields(Record object) {
-    return MAPPER.convertValue(object, new TypeReference<LinkedHashMap<String, Object>>() {});
+    return JSON.convertValue(object, new TypeReference<LinkedHashMap<String, Object>>() {});
   }
 }

@@ -1,11 +1,11 @@
 package dev.ordeal.harness.cli;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.installed.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -80,12 +80,8 @@ record Terminal(boolean present, int columns, boolean coloured) {
     try {
       String columns = System.getenv("COLUMNS");
       if (columns == null || columns.isEmpty()) {
-        Process stty =
-            new ProcessBuilder("stty", "size")
-                .redirectInput(tty.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        String size = new String(stty.getInputStream().readAllBytes(), US_ASCII);
+        ProcessBuilder stty = new ProcessBuilder("stty", "size").redirectInput(tty.toFile());
+        String size = String.join("", CommandResult.of(stty, Duration.ofSeconds(5)).linesOrThrow());
         columns = size.substring(size.indexOf(' ') + 1);
       }
       return Integer.parseInt(columns.strip());

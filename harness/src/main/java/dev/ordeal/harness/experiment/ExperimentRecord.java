@@ -1,11 +1,11 @@
 package dev.ordeal.harness.experiment;
 
+import static dev.ordeal.history.text.Json.STORED_JSON;
+
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.history.version.StoredFormat;
 import java.nio.file.Path;
@@ -28,8 +28,6 @@ public record ExperimentRecord(
     List<Trial> repetitions,
     String command,
     String directory) {
-  private static final JsonMapper JSON =
-      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
 
   /**
    * One repetition; see {@link Repetition}.
@@ -87,7 +85,7 @@ public record ExperimentRecord(
 
   String json() {
     try {
-      return JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
+      return STORED_JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this) + "\n";
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot write an experiment as JSON", e);
     }
@@ -99,6 +97,6 @@ public record ExperimentRecord(
    * @throws JsonProcessingException if it is not one
    */
   static ExperimentRecord read(String text) throws JsonProcessingException {
-    return JSON.readValue(text, ExperimentRecord.class);
+    return STORED_JSON.readValue(text, ExperimentRecord.class);
   }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
@@ -31,10 +31,7 @@ record NightRecord(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<SearchOutcome> searches) {
   private static final int VERSION = StoredFormat.NIGHT.version();
   private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .addModule(OptionalNumbers.module())
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .build();
+      Json.STORED_JSON.rebuild().addModule(OptionalNumbers.module()).build();
 
   /**
    * One trial; see {@link TrialOutcome}.

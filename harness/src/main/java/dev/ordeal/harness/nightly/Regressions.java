@@ -1,7 +1,8 @@
 package dev.ordeal.harness.nightly;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -52,7 +53,6 @@ record Regressions(Path file, Path lock, Registry registry, NightFile night, Pat
           "since",
           "passed");
   private static final List<String> KINDS = List.of("invalid", "error");
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String HEAD =
       """
       # Trials that failed in earlier nightly runs. ordeal nightly repeats them first and updates

@@ -1,7 +1,8 @@
 package dev.ordeal.harness.serve;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.RecordedHistory;
@@ -14,7 +15,6 @@ import java.util.List;
 
 /** Tells Prometheus about the trials that are running now: their nodes, and the faults in force. */
 final class PrometheusPages {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private PrometheusPages() {}
 

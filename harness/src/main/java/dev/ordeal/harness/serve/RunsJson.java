@@ -1,7 +1,8 @@
 package dev.ordeal.harness.serve;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.report.JsonFigure;
 import dev.ordeal.report.RunFigures;
 import dev.ordeal.report.RunSummary;
@@ -13,7 +14,6 @@ import java.util.function.Function;
 
 /** Writes a list of runs as JSON; unknown values are null. */
 final class RunsJson {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private RunsJson() {}
 

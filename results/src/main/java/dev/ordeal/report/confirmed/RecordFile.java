@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.secret.SecretFiles;
@@ -24,8 +25,8 @@ import java.util.Optional;
 public record RecordFile<T>(String name, String command, StoredFormat format, Class<T> type) {
   private static final String FORMAT = "format";
   private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+      Json.STORED_JSON
+          .rebuild()
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .build();
 

@@ -1,6 +1,7 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 
 /** An operation of the history, with its completion if it has one. */
 record ClientOperation(Event call, Optional<Event> completion) {
-  private static final JsonMapper MAPPER = new JsonMapper();
   private static final long LONG_NANOS = 100_000_000L;
 
   /** Reads all operations of a report, in the order of their completions. */
@@ -44,12 +44,12 @@ record ClientOperation(Event call, Optional<Event> completion) {
 
   /** Returns, for example, {@code read → 1, key k}. */
   String label() {
-    ObjectNode json = MAPPER.createObjectNode().put("f", call.operation().f());
-    json.set("value", MAPPER.valueToTree(call.operation().value()));
+    ObjectNode json = JSON.createObjectNode().put("f", call.operation().f());
+    json.set("value", JSON.valueToTree(call.operation().value()));
     completion.ifPresent(
         event -> {
           json.put("type", event.type().name().toLowerCase(Locale.ROOT));
-          json.set("result", MAPPER.valueToTree(event.operation().value()));
+          json.set("result", JSON.valueToTree(event.operation().value()));
         });
     Object key = call.operation().key();
     return ReportedOperation.of(json).label() + (key == null ? "" : ", key " + key);

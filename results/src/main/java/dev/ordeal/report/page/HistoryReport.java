@@ -1,7 +1,8 @@
 package dev.ordeal.report.page;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.VerdictJson;
 import dev.ordeal.history.History;
@@ -17,7 +18,6 @@ import java.util.Optional;
  * as an SVG picture or as text.
  */
 public final class HistoryReport {
-  private static final JsonMapper MAPPER = new JsonMapper();
   private static final int WORDS_MAX = 60;
 
   private final ReportData report;
@@ -35,7 +35,7 @@ public final class HistoryReport {
    * @param verdict the verdict on it
    */
   public static HistoryReport of(Path file, History history, Verdict verdict) {
-    JsonNode json = MAPPER.valueToTree(VerdictJson.object(verdict));
+    JsonNode json = JSON.valueToTree(VerdictJson.object(verdict));
     Path absolute = file.toAbsolutePath().normalize();
     return new HistoryReport(
         run(absolute)

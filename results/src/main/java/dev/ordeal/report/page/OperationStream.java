@@ -1,6 +1,7 @@
 package dev.ordeal.report.page;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static dev.ordeal.history.text.Json.JSON;
+
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.report.CompletionKind;
@@ -38,7 +39,6 @@ final class OperationStream {
   /** The limit for the compressed stream before base 64; further operations are left out. */
   private static final int BYTES_MAX = 8 << 20;
 
-  private static final JsonMapper JSON = new JsonMapper();
   private static final int VALUE_LENGTH_MAX = 32;
   private static final int BUFFER = 1 << 16;
   private static final int MICRO = 1_000;

@@ -1,8 +1,9 @@
 package dev.ordeal.report.page;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
@@ -59,7 +60,6 @@ record ReportData(
     Consumer<Consumer<Event>> source,
     List<String> problems) {
 
-  private static final JsonMapper MAPPER = new JsonMapper();
   private static final int NODES_MAX = 32;
 
   static ReportData read(RunDirectory run) {
@@ -134,7 +134,7 @@ record ReportData(
   private static JsonNode json(Path file, List<String> problems) {
     try {
       if (Files.exists(file)) {
-        return MAPPER.readTree(Files.readAllBytes(file));
+        return JSON.readTree(Files.readAllBytes(file));
       }
       problems.add(file.getFileName() + " does not exist.");
     } catch (JsonProcessingException e) {

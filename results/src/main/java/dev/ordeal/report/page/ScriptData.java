@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.history.text.Json;
 import java.io.Serial;
 
 /** Writes data as JSON for a script element; the data cannot end the element. */
@@ -14,7 +15,7 @@ final class ScriptData {
   private ScriptData() {}
 
   private static JsonMapper mapper() {
-    JsonMapper mapper = new JsonMapper();
+    JsonMapper mapper = Json.JSON.copy();
     mapper.getFactory().setCharacterEscapes(new HtmlSafe());
     return mapper;
   }

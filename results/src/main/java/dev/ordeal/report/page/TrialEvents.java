@@ -1,8 +1,9 @@
 package dev.ordeal.report.page;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.report.DiskFailure;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -41,8 +42,6 @@ record TrialEvents(
   static final TrialEvents NONE =
       new TrialEvents(null, 0, "", List.of(), List.of(), List.of(), Optional.empty());
 
-  private static final JsonMapper MAPPER = new JsonMapper();
-
   /**
    * The leaders from one time until the next change.
    *
@@ -79,7 +78,7 @@ record TrialEvents(
     List<String> remarks = new ArrayList<>();
     try (BufferedReader lines = Files.newBufferedReader(file)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        JsonNode json = MAPPER.readTree(line);
+        JsonNode json = JSON.readTree(line);
         if (json.has("begunAt")) {
           begunAt = Instant.parse(json.path("begunAt").asText());
           environmentNanos = json.path("environmentNanos").asLong();

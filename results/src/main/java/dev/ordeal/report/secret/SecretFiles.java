@@ -1,10 +1,10 @@
 package dev.ordeal.report.secret;
 
+import static dev.ordeal.history.text.Json.JSON;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.BufferedOutputStream;
 import java.io.FileOutputStream;
@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 /** Applies {@link Secrets} to whole files. */
 public final class SecretFiles {
   private static final int HEAD_BYTES = 8192;
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** A very long line is read in pieces. */
   private static final Pattern LINE = Pattern.compile("[^\\n]{1,1000000}+\\n?|\\n");

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.explain;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static dev.ordeal.history.text.Json.JSON;
+
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.FailureMessage;
 import dev.ordeal.harness.TrialException;
@@ -57,7 +58,6 @@ public final class Explainer {
 
   private static final int SUSPECTS_MAX = 20;
   private static final int LOOKS_MAX = 8;
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** A line of {@code moments.jsonl}. */
   record Leaders(long time, Map<String, String> leaders) {}

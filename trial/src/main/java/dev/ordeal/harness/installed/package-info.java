@@ -1,5 +1,6 @@
 /**
- * Programs that are installed on this machine. Read {@code ProgramPath}.
+ * Programs that are installed on this machine. Read {@code ProgramPath}, and {@code CommandResult}
+ * to run one.
  *
  * <p>This package is internal.
  */

@@ -14,6 +14,7 @@ import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.secret.Secrets;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
 public final class TrialJson {
   private static final int VERSION = StoredFormat.RUN.version();
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      Json.JSON
+          .rebuild()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();

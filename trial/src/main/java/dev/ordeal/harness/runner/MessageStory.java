@@ -1,7 +1,8 @@
 package dev.ordeal.harness.runner;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
@@ -26,8 +27,6 @@ import java.util.Set;
 final class MessageStory {
   /** More messages than this make the diagram hard to follow. */
   static final int MESSAGES_MAX = 40;
-
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final List<Call> operations;
   private final long beginNanos;

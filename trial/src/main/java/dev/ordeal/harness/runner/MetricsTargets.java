@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static dev.ordeal.history.text.Json.JSON;
+
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
@@ -14,7 +15,6 @@ import java.util.Optional;
 
 /** Writes down where the nodes of a trial serve their metrics, so that Prometheus can find them. */
 final class MetricsTargets {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private MetricsTargets() {}
 

@@ -1,7 +1,8 @@
 package dev.ordeal.harness.runner;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.environment.jvm.FreshTarget;
 import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.WorkloadPlan;
@@ -27,7 +28,6 @@ import java.util.stream.Stream;
  * @param values the components of a record, or what a lambda has captured, as JSON
  */
 record Portable(String type, String method, List<String> values) {
-  private static final JsonMapper JSON = new JsonMapper();
 
   /**
    * Describes an object.

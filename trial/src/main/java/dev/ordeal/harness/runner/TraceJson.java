@@ -1,8 +1,9 @@
 package dev.ordeal.harness.runner;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.environment.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.Optional;
 
 /** Reads and writes {@code trace.json}, which identifies the whole course of a simulated trial. */
 public final class TraceJson {
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private TraceJson() {}
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static dev.ordeal.history.text.Json.JSON;
+
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.drive.LivenessFailure;
@@ -25,7 +26,6 @@ import java.util.TreeMap;
  */
 final class TrialEventLog implements TrialListener, AutoCloseable {
   private static final Log LOG = Log.of(TrialEventLog.class);
-  private static final JsonMapper JSON = new JsonMapper();
 
   private final BufferedWriter out;
   private Map<String, String> leaders = Map.of();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.BufferedReader;
 import java.io.EOFException;
@@ -25,7 +26,7 @@ import java.util.Optional;
  */
 final class WorkerChannel {
   private static final JsonMapper JSON =
-      JsonMapper.builder().addMixIn(ProgramEvent.class, AsSentEvent.class).build();
+      Json.JSON.rebuild().addMixIn(ProgramEvent.class, AsSentEvent.class).build();
 
   /** An event without an {@code Optional}, which Jackson does not know. */
   record SentEvent(

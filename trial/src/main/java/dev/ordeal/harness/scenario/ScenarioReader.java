@@ -1,7 +1,8 @@
 package dev.ordeal.harness.scenario;
 
+import static dev.ordeal.history.text.Json.LIMITED_JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
@@ -44,7 +45,6 @@ import java.util.stream.Stream;
 
 /** Reads the text of a scenario, as {@link ScenarioText} writes it. Only steps have an order. */
 public final class ScenarioReader {
-  private static final JsonMapper JSON = JsonMapper.builder(LimitedJson.factory()).build();
   private static final String NODES = "nodes";
 
   /** Blanks separate settings, except within a quoted value. */
@@ -492,7 +492,7 @@ public final class ScenarioReader {
 
   private static Object json(String text) {
     try {
-      return JSON.readValue(text, Object.class);
+      return LIMITED_JSON.readValue(text, Object.class);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           LimitedJson.exceeded(e).orElse("expected a JSON value, found '" + text + "'"), e);

@@ -1,7 +1,8 @@
 package dev.ordeal.harness.scenario;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.TrialOption;
@@ -38,8 +39,6 @@ import java.util.TreeMap;
 public final class ScenarioText {
   /** Stands for the key of operations that have none. */
   static final String NO_KEY = "-";
-
-  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private ScenarioText() {}
 

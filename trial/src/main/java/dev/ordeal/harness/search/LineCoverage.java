@@ -1,11 +1,10 @@
 package dev.ordeal.harness.search;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.jvm.ProbedClasses;
+import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.target.ClassPath;
@@ -16,6 +15,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -151,10 +151,9 @@ public final class LineCoverage implements AutoCloseable {
                 "org.jacoco.cli.internal.Main"));
     Stream.of(arguments).map(Object::toString).forEach(command::add);
     command.add("--quiet");
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException("JaCoCo failed: " + output.lines().findFirst().orElse(""));
+    CommandResult result = CommandResult.of(new ProcessBuilder(command), Duration.ofMinutes(30));
+    if (result.exitCode() != 0) {
+      throw new IOException("JaCoCo failed: " + result.lines().stream().findFirst().orElse(""));
     }
   }
 

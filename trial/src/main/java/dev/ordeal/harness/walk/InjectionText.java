@@ -1,8 +1,9 @@
 package dev.ordeal.harness.walk;
 
+import static dev.ordeal.history.text.Json.LIMITED_JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.text.LimitedJson;
 import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.Faults;
@@ -21,7 +22,6 @@ import java.util.stream.Collectors;
  * deaf to n1}, or the family with the details in JSON for all others.
  */
 public final class InjectionText {
-  private static final JsonMapper JSON = JsonMapper.builder(LimitedJson.factory()).build();
   private static final TypeReference<LinkedHashMap<String, Object>> OBJECT =
       new TypeReference<>() {};
   private static final String DEAF = "deaf";
@@ -42,7 +42,7 @@ public final class InjectionText {
       rest = words(nodes);
     } else {
       try {
-        rest = JSON.writeValueAsString(details);
+        rest = LIMITED_JSON.writeValueAsString(details);
       } catch (JsonProcessingException e) {
         throw new IllegalStateException("cannot write " + details + " as JSON", e);
       }
@@ -66,7 +66,7 @@ public final class InjectionText {
     Map<String, Object> details = new LinkedHashMap<>();
     if (rest.startsWith("{")) {
       try {
-        details = JSON.readValue(rest, OBJECT);
+        details = LIMITED_JSON.readValue(rest, OBJECT);
       } catch (JsonProcessingException e) {
         throw new IllegalArgumentException("invalid JSON object: " + LimitedJson.problem(e), e);
       }

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ record BuildProxies(Path config) {
   private JsonNode proxies() throws EnvironmentException {
     try {
       String text = Files.isReadable(config) ? Files.readString(config) : "{}";
-      return new JsonMapper().readTree(text).path("proxies");
+      return Json.JSON.readTree(text).path("proxies");
     } catch (IOException e) {
       // Without the cause, which quotes the file: it may hold passwords.
       throw new EnvironmentException(

@@ -1,8 +1,9 @@
 package dev.ordeal.harness.environment.jvm;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.Violation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,8 +28,6 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
 
   /** The environment variable that names the file. */
   static final String VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
-
-  private static final JsonMapper JSON = new JsonMapper();
 
   /** Reads the file of each node; most programs write none. */
   static SdkAssertions read(Map<String, Path> files) {

@@ -2,11 +2,13 @@ package dev.ordeal.harness.environment.local;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeClock;
+import dev.ordeal.harness.installed.CommandResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,6 +71,6 @@ final class LocalClocks {
   private List<String> run(List<String> command) throws IOException {
     ProcessBuilder program = new ProcessBuilder(command).directory(directory.toFile());
     program.environment().put("CLOCKS", directory.toString());
-    return ProgramOutput.of(program);
+    return CommandResult.of(program, Duration.ofMinutes(2)).linesOrThrow();
   }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.real.RealDisk;
+import dev.ordeal.harness.installed.CommandResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -141,7 +142,7 @@ final class LocalDisks implements AutoCloseable {
     command.addAll(List.of(arguments));
     ProcessBuilder program = new ProcessBuilder(command);
     program.environment().putAll(environment);
-    return ProgramOutput.of(program);
+    return CommandResult.of(program, Duration.ofMinutes(2)).linesOrThrow();
   }
 
   /**

@@ -1,13 +1,12 @@
 package dev.ordeal.harness.environment.local;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.installed.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs programs that see a file of their own as {@code /etc/hosts}, in a mount namespace. So n2
@@ -56,17 +55,10 @@ final class OwnHostNames {
    */
   static void check(String target) throws EnvironmentException {
     try {
-      Process process =
-          new ProcessBuilder(command(Path.of("/etc/hosts"), List.of("true")))
-              .redirectErrorStream(true)
-              .start();
-      String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-        throw new IOException(output);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new EnvironmentException("interrupted", e);
+      CommandResult.of(
+              new ProcessBuilder(command(Path.of("/etc/hosts"), List.of("true"))),
+              Duration.ofSeconds(PATIENCE_SECONDS))
+          .linesOrThrow();
     } catch (IOException e) {
       throw new EnvironmentException(
           "target %s needs a mount namespace on local, which this user may not create (%s). Use --on docker, or run as root, or on Ubuntu 24.04 allow it: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0"

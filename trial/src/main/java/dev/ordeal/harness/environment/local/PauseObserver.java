@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.local;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
+import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
 import java.io.IOException;
@@ -81,12 +80,10 @@ final class PauseObserver {
   static List<String> statesFromPs(List<Long> pids) {
     String list = String.join(",", pids.stream().map(String::valueOf).toList());
     try {
-      Process ps =
-          new ProcessBuilder("ps", "-o", "stat=", "-p", list)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String states = new String(ps.getInputStream().readAllBytes(), US_ASCII);
-      return states.lines().map(line -> line.strip().substring(0, 1)).toList();
+      ProcessBuilder ps = new ProcessBuilder("ps", "-o", "stat=", "-p", list);
+      return CommandResult.of(ps, PATIENCE).linesOrThrow().stream()
+          .map(line -> line.strip().substring(0, 1))
+          .toList();
     } catch (IOException e) {
       return List.of();
     }

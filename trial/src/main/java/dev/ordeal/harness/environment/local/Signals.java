@@ -1,10 +1,11 @@
 package dev.ordeal.harness.environment.local;
 
+import dev.ordeal.harness.installed.CommandResult;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Sends signals that Java cannot send, with the shell's {@code kill}. */
 final class Signals {
@@ -26,19 +27,7 @@ final class Signals {
     List<String> command =
         new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$0\" \"$@\"", signal));
     pids.forEach(pid -> command.add(Long.toString(pid)));
-    Process kill =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    try {
-      if (!kill.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-        kill.destroyForcibly();
-        throw new IOException("kill -s " + signal + " did not end");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while sending signals", e);
-    }
+    // The exit code is ignored, since a process may have ended already.
+    CommandResult.of(new ProcessBuilder(command), Duration.ofSeconds(PATIENCE_SECONDS));
   }
 }

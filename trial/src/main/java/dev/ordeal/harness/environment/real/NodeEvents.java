@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.installed.CommandResult;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,15 +99,10 @@ public final class NodeEvents implements AutoCloseable {
     try (InputStream source = HarnessId.class.getResourceAsStream(SOURCE)) {
       Files.copy(source, directory.path().resolve(SOURCE));
     }
-    Process compiler =
+    ProcessBuilder compiler =
         new ProcessBuilder("cc", "-shared", "-fPIC", "-o", LIBRARY, SOURCE, "-ldl")
-            .directory(directory.path().toFile())
-            .redirectErrorStream(true)
-            .start();
-    String said = new String(compiler.getInputStream().readAllBytes(), UTF_8);
-    if (compiler.onExit().join().exitValue() != 0) {
-      throw new IOException(said.lines().findFirst().orElse("cc has failed"));
-    }
+            .directory(directory.path().toFile());
+    CommandResult.of(compiler, Duration.ofMinutes(2)).linesOrThrow();
   }
 
   /** A node may run as another user, as PostgreSQL does. */

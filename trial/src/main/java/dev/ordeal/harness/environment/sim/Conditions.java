@@ -1,9 +1,10 @@
 package dev.ordeal.harness.environment.sim;
 
+import static dev.ordeal.history.text.Json.JSON;
+
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -53,7 +54,6 @@ public record Conditions(
   private static final long MICROS = 1_000;
   private static final long MILLIS = 1_000_000;
 
-  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final TypeReference<LinkedHashMap<String, Object>> FIELDS =
       new TypeReference<>() {};
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.MessageProgram.ProtocolException;
+import dev.ordeal.history.text.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +15,8 @@ import java.util.TreeSet;
 /** One message between nodes, clients and services. */
 record Message(String src, String dest, Map<String, Object> body) {
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      Json.JSON
+          .rebuild()
           .enable(DeserializationFeature.USE_LONG_FOR_INTS)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
