@@ -69,6 +69,7 @@ int main(int count, char **words) {
   if (!strcmp(what, "ioctl")) sockatmark(socket(AF_INET, SOCK_STREAM, 0));
   if (!strcmp(what, "vdso")) *(char *) getauxval(AT_SYSINFO_EHDR) = 0x7f;
   if (!strcmp(what, "killpg")) killpg(getpgrp(), SIGTERM);
+  if (!strcmp(what, "pid")) printf("%d\n", getpid());
   if (!strcmp(what, "spin")) for (;;) {}
   if (!strcmp(what, "count")) for (unsigned long i = 0;; i++) {}
   if (!strcmp(what, "family")) CHILD(setsid(); CHILD(pause())), pause();

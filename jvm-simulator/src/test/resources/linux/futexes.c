@@ -55,7 +55,38 @@ static void operations(void) {
   pthread_join(waiter, NULL);
 }
 
+static pthread_mutex_t *robust;
+
+static void *lock_robust(void *unused) {
+  pthread_mutex_lock(robust);
+  return NULL;
+}
+
+static void owners_die(int protocol) {
+  pthread_mutexattr_t kind;
+  pthread_mutexattr_init(&kind);
+  pthread_mutexattr_setrobust(&kind, PTHREAD_MUTEX_ROBUST);
+  pthread_mutexattr_setpshared(&kind, PTHREAD_PROCESS_SHARED);
+  pthread_mutexattr_setprotocol(&kind, protocol);
+  robust = mmap(NULL, 64, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  SHOW(pthread_mutex_init(robust, &kind));
+  SHOW(pthread_join(start(lock_robust), NULL), pthread_mutex_lock(robust));
+  SHOW(pthread_mutex_consistent(robust), pthread_mutex_unlock(robust));
+  SHOW(status_of(CHILD(lock_robust(NULL))), pthread_mutex_lock(robust));
+  SHOW(pthread_mutex_consistent(robust), pthread_mutex_unlock(robust));
+
+  int held[2];
+  pipe(held);
+  pid_t owner = CHILD(lock_robust(NULL); write(held[1], "", 1); pause());
+  await(held[0], POLLIN);
+  pid_t killer = CHILD(usleep(2000); kill(owner, SIGKILL));
+  SHOW(pthread_mutex_lock(robust));
+  SHOW(pthread_mutex_unlock(robust), status_of(killer), status_of(owner));
+}
+
 int main(void) {
+  owners_die(PTHREAD_PRIO_NONE);
+  owners_die(PTHREAD_PRIO_INHERIT);
   operations();
   pthread_t one = start(add), other = start(add);
   SHOW(pthread_join(one, NULL), pthread_join(other, NULL), total);

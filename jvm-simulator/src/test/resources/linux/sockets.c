@@ -2,6 +2,7 @@
 #include <arpa/inet.h>
 #include <ifaddrs.h>
 #include <netinet/tcp.h>
+#include <sys/epoll.h>
 #include <sys/un.h>
 
 static struct sockaddr_in address, other;
@@ -127,6 +128,22 @@ static void sharing_a_port(int reuse) {
   SHOW(reuse ? listen(second, 1) : bind(second, &address, size));
 }
 
+static void waiting_bytes(void) {
+  server = bound(SOCK_STREAM);
+  listen(server, 1);
+  connect_pair();
+  int epoll = epoll_create1(0);
+  struct epoll_event event = {EPOLLRDNORM};
+  epoll_ctl(epoll, EPOLL_CTL_ADD, b, &event);
+  SHOW(write(a, "1234", 4), epoll_wait(epoll, &event, 1, 5000), event.events);
+  pid_t late = CHILD(usleep(20000); write(a, "5678", 4));
+  SHOW(recv(b, data, 8, MSG_PEEK | MSG_WAITALL));
+  SHOW(recv(b, data, 9, MSG_PEEK | MSG_WAITALL | MSG_DONTWAIT));
+  SHOW(status_of(late), shutdown(b, SHUT_RD), events(b));
+  SHOW(read(b, data, 9));
+  SHOW(read(b, data, 9));
+}
+
 static void interfaces(void) {
   struct ifaddrs *each;
   SHOW(getifaddrs(&each));
@@ -148,5 +165,6 @@ int main(void) {
   unix_domain();
   sharing_a_port(0);
   sharing_a_port(1);
+  waiting_bytes();
   interfaces();
 }

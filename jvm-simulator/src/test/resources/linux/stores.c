@@ -2,6 +2,7 @@
 #include "check.h"
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 
 #define TRY(...) dprintf(1, "%s\n", (long) (__VA_ARGS__) < 0 ? strerror(errno) : "done")
 
@@ -19,6 +20,7 @@ static char *mapped(const char *name, int protection) {
 static void writes(void) {
   pwrite(forced("written", 0), "new", 3, 0);
   pwrite(forced("dsync", O_DSYNC), "new", 3, 0);
+  pwritev2(forced("flag", 0), &(struct iovec) {"new", 3}, 1, 0, RWF_DSYNC);
   ftruncate(forced("truncated", 0), 0);
   memcpy(mapped("mapped", PROT_WRITE), "new", 3);
   msync(memcpy(mapped("msync", PROT_WRITE), "new", 3), 4, MS_SYNC);
@@ -80,6 +82,18 @@ static void strays(const char *folder) {
   TRY(rename("mine", "new"));
 }
 
+static void trace_stack(int signal) {
+  syscall(SYS_sysfs, 3);
+  abort();
+}
+
+// Crashes long after a refused call, or makes one only in the handler of its crash.
+static void crashes(const char *when) {
+  if (!strcmp(when, "late")) syscall(SYS_sysfs, 3), sleep(2);
+  if (!strcmp(when, "handled")) signal(SIGSEGV, trace_stack);
+  *(volatile int *) 0 = 1;
+}
+
 int main(int count, char **words) {
   if (!strcmp(words[1], "writes")) writes();
   if (!strcmp(words[1], "replaces")) replaces();
@@ -87,5 +101,6 @@ int main(int count, char **words) {
   if (!strcmp(words[1], "reserves")) reserves();
   if (!strcmp(words[1], "strays")) strays(words[2]);
   if (!strcmp(words[1], "refused") && syscall(SYS_sysfs, 3) < 0) abort();
+  if (!strcmp(words[1], "crashes")) crashes(words[2]);
   if (!strcmp(words[1], "aborts")) status_of(CHILD(abort()));
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The message says whose fault it is that a simulated node does not become ready. */
+/** The message describes a simulated node that does not become ready, and blames nobody. */
 @Tag("slow")
 class NodeThatDoesNotStartTests {
   private static final int PORT = 7000;
@@ -92,14 +92,16 @@ class NodeThatDoesNotStartTests {
   @CsvSource(
       delimiter = '|',
       value = {
-        "program | The program or its configuration is at fault: n1 has ended; its last exception:"
+        "program | n1 has ended; its last exception:"
             + " java.lang.IllegalStateException: no configuration, caused by java.io.IOException",
-        "client | org/example/Driver). The client is at fault"
+        "client | org/example/Driver). n1 listens; the classes of the client cannot be loaded"
       })
-  void the_message_names_the_culprit(String culprit, String words) {
+  void the_message_has_the_symptoms(String culprit, String words) {
     Trial trial =
         Trial.named(culprit).target(new Broken(culprit)).on(sim()).nodes(1).nemesis("none");
 
-    assertThatThrownBy(trial.store(store)::run).hasMessageContaining(words);
+    assertThatThrownBy(trial.store(store)::run)
+        .hasMessageContainingAll(words, "on(local())")
+        .hasMessageNotContaining("at fault");
   }
 }

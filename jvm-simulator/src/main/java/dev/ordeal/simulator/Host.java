@@ -402,6 +402,11 @@ public final class Host {
     return process == null ? Optional.empty() : process.lastException().inWords();
   }
 
+  /** Describes the last system calls that failed in its Linux program; empty for a Java program. */
+  public List<String> failedCalls() {
+    return kernel == null ? List.of() : kernel.failedCalls();
+  }
+
   /**
    * Returns whether the {@link #lastException last exception} was caused by the simulator rather
    * than by the program.

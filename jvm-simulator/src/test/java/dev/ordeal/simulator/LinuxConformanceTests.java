@@ -17,6 +17,7 @@ class LinuxConformanceTests {
       List.of(
           "descriptors",
           "files",
+          "transfers",
           "polls",
           "sockets",
           "times",

@@ -94,7 +94,12 @@ class LinuxDiskTests {
             "power-off db",
             "exec db" + SHOW,
             "wait 100"));
-    steps.add("notes");
+    steps.addAll(
+        List.of(
+            "exec late" + stores + "crashes late",
+            "exec handled" + stores + "crashes handled",
+            "wait 3000",
+            "notes"));
     lines = Script.run(steps.toArray(String[]::new));
     assertThat(lines).noneMatch(line -> line.startsWith("problem: "));
   }
@@ -110,10 +115,22 @@ class LinuxDiskTests {
   void a_power_failure_takes_back_what_was_not_forced() {
     assertThat(printedBy("power"))
         .containsExactly(
-            "dsync:new", "mapped:old", "mprotect:old", "msync:new", "truncated:old", "written:old");
+            "dsync:new",
+            "flag:new",
+            "mapped:old",
+            "mprotect:old",
+            "msync:new",
+            "truncated:old",
+            "written:old");
     assertThat(printedBy("kill"))
         .containsExactly(
-            "dsync:new", "mapped:new", "mprotect:new", "msync:new", "unforced:new", "written:new");
+            "dsync:new",
+            "flag:new",
+            "mapped:new",
+            "mprotect:new",
+            "msync:new",
+            "unforced:new",
+            "written:new");
   }
 
   @Test
@@ -144,7 +161,17 @@ class LinuxDiskTests {
     assertThat(printedBy("CRASH"))
         .containsExactlyInAnyOrder(
             "on aborts, stores was killed by SIGABRT",
-            "on refused, perhaps since the simulation refuses the system call sysfs, stores was killed by SIGABRT");
+            "on refused, stores was killed by SIGABRT",
+            "on late, stores was killed by SIGSEGV",
+            "on handled, stores was killed by SIGABRT");
+  }
+
+  @Test
+  void a_refused_call_is_offered_as_a_cause_only_shortly_before_a_crash() {
+    assertThat(lines)
+        .filteredOn(line -> line.contains("possible cause") && line.contains("sysfs"))
+        .containsExactly(
+            "note: a possible cause: shortly before stores failed on refused, it found that the simulation refuses the system call sysfs");
   }
 
   @Test

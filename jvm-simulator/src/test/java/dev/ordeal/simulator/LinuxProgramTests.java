@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,37 @@ class LinuxProgramTests {
                 "child n3 flock lock true",
                 "wait 2000"))
         .contains("n1 ended with 139", "n2 ended with 143", "[flock, lock, true] ended with 0");
+  }
+
+  @Test
+  void process_ids_count_on_when_a_host_starts_again() throws Exception {
+    assertThat(
+            Script.run(
+                exec("n1", "pid"), "wait 100", "power-off n1", exec("n1", "pid"), "wait 100"))
+        .containsSubsequence("n1: 100", "n1: 101");
+  }
+
+  @Test
+  void failed_calls_are_named_and_logged_with_their_paths_and_addresses(@TempDir Path folder)
+      throws Exception {
+    Path script =
+        Files.writeString(
+            folder.resolve("start"), "$1 dial 10.0.0.1 7; cat /proc/kallsyms /node/none");
+    Path log = folder.resolve("calls");
+
+    assertThat(
+            SimulatorTester.run(
+                Script.class,
+                List.of("-Dordeal.calls=" + log),
+                "exec n1 sh " + script + " " + behaves,
+                "wait 1000",
+                "failed-calls n1"))
+        .anyMatch(
+            line ->
+                line.matches("the last calls that failed: .*openat \"/node/none\" with ENOENT.*"))
+        .contains("a possible cause: the simulation has no /proc/kallsyms");
+    assertThat(Files.readString(log))
+        .contains(") \"10.0.0.1:7\" = ECONNREFUSED\n", ") \"/node/none\" = ENOENT\n");
   }
 
   @Test

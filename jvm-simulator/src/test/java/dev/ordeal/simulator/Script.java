@@ -92,6 +92,7 @@ final class Script {
       case "asserts" -> host.setAssertions(words.subList(2, words.size()));
       case "options" -> setOptions(host, words.subList(2, words.size()));
       case "exception" -> System.out.println("exception: " + host.lastException().orElse("none"));
+      case "failed-calls" -> host.failedCalls().forEach(System.out::println);
       case "child" -> startChild(host, words.subList(2, words.size()));
       case "prepare" -> host.prepareFiles("data", Path.of(words.get(2)));
       case "ext4" -> host.disk().actAsExt4();

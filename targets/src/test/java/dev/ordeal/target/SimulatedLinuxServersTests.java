@@ -73,6 +73,25 @@ class SimulatedLinuxServersTests {
 
   @Test
   @Tag("nightly")
+  void an_fsync_that_the_first_start_lacks_shows_unless_the_world_is_settled(@TempDir Path folder)
+      throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("t.yml"),
+            """
+            built-in: etcd
+            node:
+              command: [sh, -c, 'test -e born || { echo 1 >id; touch born; sync born; }; cat id && etcd --listen-client-urls=$0 --advertise-client-urls=$0', 'http://${host}:${port}']
+            """);
+    String walk = "target %s\nworld settled=%s\nnodes 1\npower n1\nback n1\nwrite n1\n";
+
+    assertValid(run(walk.formatted(file, true)));
+    assertThat(Failure.of(run(walk.formatted(file, false))).map(Failure::kind))
+        .contains("cannot-start");
+  }
+
+  @Test
+  @Tag("nightly")
   void a_standby_of_postgres_comes_back() throws Exception {
     assertValid(run(walk("postgres", 2, "power")));
   }

@@ -150,6 +150,19 @@ class SimulationExtensionTests {
   }
 
   @Test
+  void a_node_that_crashes_without_a_fault_comes_with_a_command_that_starts_it_for_real()
+      throws Exception {
+    String command =
+        said.get("starts_what_crashes")
+            .replaceFirst("(?s).*without the other nodes: ([^\n]*).*", "$1");
+    assertThat(command).startsWith("sh ");
+    Process real = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true).start();
+
+    assertThat(new String(real.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .contains("NumberFormatException");
+  }
+
+  @Test
   void what_tested_nothing_fails() {
     assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault landed in 3 seeds");
 

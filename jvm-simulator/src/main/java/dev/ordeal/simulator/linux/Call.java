@@ -3,6 +3,8 @@ package dev.ordeal.simulator.linux;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,6 +16,8 @@ final class Call {
   private byte[] scratch = new byte[0];
   private boolean changed;
   private boolean passed;
+  private List<String> subjects = List.of();
+  private Optional<String> gap = Optional.empty();
 
   Call(Task task, Sys sys) {
     this.task = task;
@@ -132,10 +136,37 @@ final class Call {
     return passed;
   }
 
+  /** Adds a path or an address that an argument points to, for logs and messages. */
+  void mention(String subject) {
+    if (!subject.isEmpty() && !subjects.contains(subject)) {
+      subjects = Stream.concat(subjects.stream(), Stream.of(subject)).toList();
+    }
+  }
+
+  /** Says what the simulation lacks, in case the call fails. */
+  void setGap(String words) {
+    gap = Optional.of(words);
+  }
+
+  Optional<String> gap() {
+    return gap;
+  }
+
+  /** Returns its name with its paths and addresses. */
+  String inWords() {
+    return sys + quotedSubjects();
+  }
+
+  private String quotedSubjects() {
+    return subjects.stream()
+        .map(each -> " \"" + each.replaceAll("\\p{Cntrl}", "?") + "\"")
+        .collect(Collectors.joining());
+  }
+
   @Override
   public String toString() {
     return Arrays.stream(arguments)
         .mapToObj(Long::toHexString)
-        .collect(Collectors.joining(", ", sys + "(", ")"));
+        .collect(Collectors.joining(", ", sys + "(", ")" + quotedSubjects()));
   }
 }

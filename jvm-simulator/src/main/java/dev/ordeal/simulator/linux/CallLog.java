@@ -38,7 +38,7 @@ final class CallLog {
               + call.task()
               + " "
               + call
-              + (call.isPassed() ? "" : " = " + result);
+              + (call.isPassed() ? "" : " = " + (result < 0 ? Errno.nameOf(result) : result));
       Unsimulated.get(() -> LOG.get().append(line + "\n"));
     }
   }

@@ -23,10 +23,33 @@ final class CallTable {
 
   private final Map<Sys, Handler> handlers = new EnumMap<>(Sys.class);
   private final Set<Sys> listed = EnumSet.noneOf(Sys.class);
+  private final Set<Sys> free = EnumSet.noneOf(Sys.class);
   private final SeccompFilter filter = new SeccompFilter();
 
   void simulate(Sys call, Handler handler) {
     handlers.put(list(call), handler);
+  }
+
+  /** Simulates a call that never waits, takes no time, and lets no other thread run. */
+  void simulateForFree(Sys call, Handler handler) {
+    simulate(call, handler);
+    free.add(call);
+  }
+
+  boolean isFree(Sys call) {
+    return free.contains(call);
+  }
+
+  /** Lists calls that fail as on an older kernel, and are named if the program then fails. */
+  void lack(Sys... calls) {
+    for (Sys each : calls) {
+      simulateForFree(
+          each,
+          call -> {
+            call.setGap("has no " + each);
+            return Errno.ENOSYS.result();
+          });
+    }
   }
 
   /** Simulates a call if an argument has any of these bits; without them it is harmless. */

@@ -18,6 +18,8 @@ abstract class Description {
   static final int POLLOUT = 4;
   static final int POLLERR = 8;
   static final int POLLHUP = 0x10;
+  static final int POLLRDNORM = 0x40;
+  static final int POLLWRNORM = 0x100;
   static final int POLLRDHUP = 0x2000;
   static final int S_IFIFO = 0x1000;
   static final int S_IFSOCK = 0xc000;
@@ -60,6 +62,14 @@ abstract class Description {
   /** Returns the events of poll(2) that hold now. It changes nothing. */
   int readiness(Task asking) {
     return POLLIN | POLLOUT;
+  }
+
+  /** Returns the same with the second names that POLLIN and POLLOUT have. */
+  final int events(Task asking) {
+    int ready = readiness(asking);
+    return ready
+        | ((ready & POLLIN) == 0 ? 0 : POLLRDNORM)
+        | ((ready & POLLOUT) == 0 ? 0 : POLLWRNORM);
   }
 
   /**

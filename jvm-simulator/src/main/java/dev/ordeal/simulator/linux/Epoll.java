@@ -28,7 +28,7 @@ final class Epoll extends Pollable {
 
     int pending(Task asking) {
       boolean reported = (events & EPOLLET) != 0 && reportedChanges == watched.changes();
-      return reported || !watched.isOpen() ? 0 : watched.readiness(asking) & events;
+      return reported || !watched.isOpen() ? 0 : watched.events(asking) & events;
     }
   }
 

@@ -1,5 +1,10 @@
 package dev.ordeal.simulator.linux;
 
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The error numbers of Linux. */
 enum Errno {
   EPERM(1),
@@ -24,6 +29,7 @@ enum Errno {
   EINVAL(22),
   EMFILE(24),
   ENOTTY(25),
+  EFBIG(27),
   ENOSPC(28),
   ESPIPE(29),
   EROFS(30),
@@ -55,6 +61,9 @@ enum Errno {
   /** Never reaches a program: the call begins again after the signal's handler, or gets EINTR. */
   ERESTARTSYS(512);
 
+  private static final Map<Long, Errno> BY_RESULT =
+      Stream.of(values()).collect(Collectors.toMap(Errno::result, each -> each));
+
   private final int number;
 
   Errno(int number) {
@@ -73,6 +82,15 @@ enum Errno {
   /** Returns the exception by which a call fails with this error. */
   ErrnoException error() {
     return new ErrnoException(result());
+  }
+
+  /** Returns the error of a result; empty if it is none of these. */
+  static Optional<Errno> of(long result) {
+    return Optional.ofNullable(BY_RESULT.get(result));
+  }
+
+  static String nameOf(long result) {
+    return of(result).map(Errno::name).orElse("error " + -result);
   }
 
   /** Returns the result of a real call, or throws its error. */

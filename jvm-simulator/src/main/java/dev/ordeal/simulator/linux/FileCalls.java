@@ -17,6 +17,7 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** Calls that open files, and those on their contents. */
@@ -27,6 +28,10 @@ final class FileCalls {
   private static final int REAL_FLAGS =
       O_ACCMODE | O_CREAT | O_TRUNC | O_APPEND | O_PATH | O_CLOEXEC;
 
+  private static final int RWF_HIPRI = 1;
+  private static final int RWF_DSYNC = 2;
+  private static final int RWF_SYNC = 4;
+  private static final long PRESENT_POSITION = -1;
   private static final int F_DUPFD = 0;
   private static final int F_DUPFD_CLOEXEC = 1030;
 
@@ -46,12 +51,16 @@ final class FileCalls {
     table.simulate(
         Sys.CREAT,
         call -> open(call, plain(call, 0), O_CREAT | O_TRUNC | O_WRONLY, call.intArg(1)));
-    table.simulate(Sys.PREAD64, call -> seekable(call).readAt(call, IoVector.single(call)));
-    table.simulate(Sys.PREADV, call -> seekable(call).readAt(call, IoVector.several(call)));
+    table.simulate(
+        Sys.PREAD64, call -> seekable(call).readAt(call, IoVector.single(call), call.arg(3)));
+    table.simulate(
+        Sys.PREADV, call -> seekable(call).readAt(call, IoVector.several(call), call.arg(3)));
     table.simulate(
         Sys.PWRITE64, call -> seekable(call).writeAt(call, IoVector.single(call), call.arg(3)));
     table.simulate(
         Sys.PWRITEV, call -> seekable(call).writeAt(call, IoVector.several(call), call.arg(3)));
+    table.simulate(Sys.PREADV2, FileCalls::readWithFlags);
+    table.simulate(Sys.PWRITEV2, FileCalls::writeWithFlags);
     table.simulate(Sys.LSEEK, call -> seekable(call).seek(call, call.arg(1), call.intArg(2)));
     table.simulate(
         Sys.GETDENTS64,
@@ -67,11 +76,46 @@ final class FileCalls {
     table.simulate(Sys.SYNCFS, call -> changes.forceAll());
     table.simulate(Sys.FLOCK, LockCalls::flock);
     table.ignore(Sys.FADVISE64, Sys.READAHEAD, Sys.SYNC_FILE_RANGE);
-    table.fail(
-        Errno.ENOSYS, Sys.OPENAT2, Sys.PREADV2, Sys.PWRITEV2, Sys.SPLICE, Sys.COPY_FILE_RANGE);
+    table.fail(Errno.ENOSYS, Sys.OPENAT2, Sys.SPLICE, Sys.COPY_FILE_RANGE);
     table.simulate(
         Sys.SENDFILE,
-        call -> call.kernel().refuse("the system call sendfile", Errno.EINVAL).result());
+        call -> {
+          throw call.kernel().refuse("the system call sendfile", Errno.EINVAL);
+        });
+  }
+
+  private static long readWithFlags(Call call) throws IOException {
+    takeFlags(call);
+    return call.arg(3) == PRESENT_POSITION
+        ? call.description(0).read(call, IoVector.several(call))
+        : seekable(call).readAt(call, IoVector.several(call), call.arg(3));
+  }
+
+  private static long writeWithFlags(Call call) throws IOException {
+    int flags = takeFlags(call);
+    IoVector from = IoVector.several(call);
+    OptionalLong offset =
+        call.arg(3) == PRESENT_POSITION ? OptionalLong.empty() : OptionalLong.of(call.arg(3));
+    if (call.description(0) instanceof RegularFile file) {
+      return file.write(
+          call,
+          from,
+          offset,
+          has(flags, RWF_SYNC) ? OpenFile.O_SYNC : has(flags, RWF_DSYNC) ? OpenFile.O_DSYNC : 0);
+    }
+    return offset.isEmpty()
+        ? call.description(0).write(call, from)
+        : seekable(call).writeAt(call, from, offset.getAsLong());
+  }
+
+  /** Returns the flags of preadv2(2) or pwritev2(2), and keeps them from the real call. */
+  private static int takeFlags(Call call) {
+    int flags = call.intArg(5);
+    if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC)) != 0) {
+      throw call.kernel().refuse(call.sys() + " with the flags " + flags, Errno.EOPNOTSUPP);
+    }
+    call.setArg(5, 0);
+    return flags;
   }
 
   private static OpenFile seekable(Call call) {

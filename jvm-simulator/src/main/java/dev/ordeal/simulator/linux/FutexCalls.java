@@ -2,6 +2,8 @@ package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +27,15 @@ final class FutexCalls {
   private static final int CLOCK_REALTIME = 0x100;
   private static final int ANY_BIT = -1;
   private static final int OWNER_BITS = 0x3fff_ffff;
+  private static final int OWNER_DIED = 1 << 30;
   private static final int HAS_WAITERS = 1 << 31;
+  private static final int ROBUST_HEAD_BYTES = 24;
+
+  /** Linux follows no more entries of a robust list, which may have a cycle. */
+  private static final int MOST_ROBUST_LOCKS = 2048;
+
+  /** Marks a pointer in such a list whose lock has priority inheritance. */
+  private static final long WITH_PRIORITY = 1;
 
   /** Identifies a futex, whatever address a process has for it. */
   private sealed interface Word {}
@@ -55,6 +65,7 @@ final class FutexCalls {
 
   void register(CallTable table) {
     table.simulate(Sys.FUTEX, this::futex);
+    table.simulateForFree(Sys.SET_ROBUST_LIST, FutexCalls::setRobustList);
     table.fail(Errno.ENOSYS, Sys.MEMBARRIER, Sys.RSEQ);
   }
 
@@ -89,16 +100,20 @@ final class FutexCalls {
   }
 
   private static Word word(Call call, int index) throws IOException {
-    long address = call.arg(index);
-    if (!call.has(1, PRIVATE)) {
-      for (SharedMapping mapping : SharedMapping.of(call.process())) {
+    return word(call.process(), call.arg(index), !call.has(1, PRIVATE));
+  }
+
+  private static Word word(LinuxProcess process, long address, boolean mayBeShared)
+      throws IOException {
+    if (mayBeShared) {
+      for (SharedMapping mapping : SharedMapping.of(process)) {
         if (mapping.contains(address)) {
           return new SharedWord(
               mapping.device(), mapping.inode(), mapping.offset() + address - mapping.start());
         }
       }
     }
-    return new OwnWord(call.process().id(), address);
+    return new OwnWord(process.id(), address);
   }
 
   private long await(Call call, int bits, Deadline deadline) throws IOException {
@@ -136,7 +151,8 @@ final class FutexCalls {
         return Errno.ETIMEDOUT.result();
       }
     }
-    call.memory().writeInt(call.arg(0), call.task().id() | HAS_WAITERS);
+    int died = call.memory().readInt(call.arg(0)) & OWNER_DIED;
+    call.memory().writeInt(call.arg(0), call.task().id() | HAS_WAITERS | died);
     return 0;
   }
 
@@ -151,6 +167,58 @@ final class FutexCalls {
 
   private static int owner(Call call) {
     return call.memory().readInt(call.arg(0)) & OWNER_BITS;
+  }
+
+  private static long setRobustList(Call call) {
+    if (call.arg(1) != ROBUST_HEAD_BYTES) {
+      throw Errno.EINVAL.error();
+    }
+    call.task().setRobustList(call.arg(0));
+    return 0;
+  }
+
+  void forgetWaiters(LinuxProcess ending) {
+    waiters.removeIf(waiter -> waiter.task.process() == ending);
+  }
+
+  /** Tells the next owner of each robust mutex that a thread holds that it has died. */
+  void abandonLocks(Task ending) {
+    long head = ending.robustList();
+    ending.setRobustList(0);
+    if (head == 0) {
+      return;
+    }
+    try {
+      ByteBuffer list = ending.memory().struct(head, ROBUST_HEAD_BYTES);
+      long entry = list.getLong() & ~WITH_PRIORITY;
+      long offset = list.getLong();
+      long changing = list.getLong() & ~WITH_PRIORITY;
+      for (int i = 0; i < MOST_ROBUST_LOCKS && entry != head; i++) {
+        if (entry != changing) {
+          abandon(ending, entry + offset);
+        }
+        entry = ending.memory().readLong(entry) & ~WITH_PRIORITY;
+      }
+      if (changing != 0) {
+        abandon(ending, changing + offset);
+      }
+    } catch (ErrnoException e) {
+      // As on Linux, a bad address ends the list.
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** A lock without an owner was released, perhaps without waking the next one. */
+  private void abandon(Task ending, long address) throws IOException {
+    int value = ending.memory().readInt(address);
+    boolean isHeld = (value & OWNER_BITS) == ending.id();
+    if (isHeld) {
+      ending.memory().writeInt(address, (value & HAS_WAITERS) | OWNER_DIED);
+    }
+    if ((isHeld || value == 0) && !ending.kernel().isEnded()) {
+      wake(word(ending.process(), address, true), ANY_BIT, 1);
+    }
   }
 
   /** Wakes the thread that joins one which ends. */

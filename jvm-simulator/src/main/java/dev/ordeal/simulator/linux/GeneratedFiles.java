@@ -137,6 +137,11 @@ final class GeneratedFiles {
         .or(() -> Optional.ofNullable(LINKS.get(path)));
   }
 
+  /** Returns whether a path without a file may have one on a real machine. */
+  boolean lacks(LinuxProcess reader, String path) {
+    return link(reader, path).isEmpty() && descriptor(path).isEmpty();
+  }
+
   /** Returns the number in a path such as {@code /proc/self/fd/2}. */
   static Optional<Integer> descriptor(String path) {
     return path.startsWith(DESCRIPTORS) && path.matches(DESCRIPTORS + "/\\d{1,9}")

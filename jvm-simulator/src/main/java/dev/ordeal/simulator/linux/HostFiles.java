@@ -25,6 +25,7 @@ public final class HostFiles {
   private static final int USUAL_PERMISSIONS = 0644;
   private static final int ALL_EXECUTE = 0111;
   private static final int OF_OTHERS = 077;
+  private static final int FIRST_PROCESS = 100;
 
   private final HostDisk disk;
   private final PreparedFiles prepared;
@@ -41,6 +42,7 @@ public final class HostFiles {
   private final Set<RealPath> missing = new HashSet<>();
 
   private final SortedSet<Path> binaries = new TreeSet<>();
+  private final ProcessIds ids = new ProcessIds(FIRST_PROCESS);
   private long nextNumber = 2;
   private int programs;
 
@@ -68,6 +70,11 @@ public final class HostFiles {
     for (String name : prepared.below(folder).keySet()) {
       find(new RealPath(folder.area(), folder.text() + "/" + name));
     }
+  }
+
+  /** Returns the host's ids, which count on at each start since its files may hold earlier ones. */
+  ProcessIds ids() {
+    return ids;
   }
 
   PreparedFiles prepared() {

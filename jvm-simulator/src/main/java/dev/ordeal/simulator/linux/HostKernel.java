@@ -14,6 +14,7 @@ import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +30,9 @@ import java.util.stream.Collectors;
  */
 public final class HostKernel extends Kernel {
 
-  /** How the note of a refusal begins. */
-  public static final String REFUSAL = "the simulation refuses ";
+  /** How a note begins that offers a gap of the simulation as the cause of a failure. */
+  public static final String POSSIBLE_CAUSE = "a possible cause: ";
 
-  private static final int FIRST_ID = 100;
   private static final long CALL_NANOS = 1_000;
 
   /** A thread yields before a system call with a probability of one in this number. */
@@ -55,7 +55,11 @@ public final class HostKernel extends Kernel {
   private boolean confined;
   private boolean closed;
   private String failure;
-  private Optional<String> lastRefusal = Optional.empty();
+  private Optional<LinuxProcess> first = Optional.empty();
+  private boolean terminated;
+
+  /** The calls of the process whose crash or exit is the {@link #failure}. */
+  private Optional<FailedCalls.Recent> beforeFailure = Optional.empty();
 
   /**
    * Creates a kernel without processes. Its threads pause and end with {@code owner}, after which
@@ -71,7 +75,7 @@ public final class HostKernel extends Kernel {
       long seed,
       IntConsumer whenEnded)
       throws IOException {
-    super(new SplittableRandom(seed), owner.clock(), FIRST_ID);
+    super(new SplittableRandom(seed), owner.clock(), hostFiles.ids());
     this.command = command;
     this.whenEnded = whenEnded;
     this.loop = loop;
@@ -89,9 +93,6 @@ public final class HostKernel extends Kernel {
     SignalCalls.registerDescriptors(table);
     new MachineCalls(this).registerIdentity(table);
     sharedMemory.register(table);
-    // The real kernel would not know the owners' ids. Without it, the C library offers no robust
-    // mutexes between processes.
-    table.fail(Errno.ENOSYS, Sys.SET_ROBUST_LIST);
   }
 
   /** Starts the first process with the next steps. It prints to the owner's output. */
@@ -119,10 +120,11 @@ public final class HostKernel extends Kernel {
       loop.note(
           "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unconfined");
     }
-    LinuxProcess first = new LinuxProcess(this, nextId(), tracee.process());
-    Task task = first.addTask(first.id(), tracee);
+    LinuxProcess process = new LinuxProcess(this, nextId(), tracee.process());
+    first = Optional.of(process);
+    Task task = process.addTask(process.id(), tracee);
     for (int number = 0; number < streams.size(); number++) {
-      first.descriptors().put(number, streams.get(number), false);
+      process.descriptors().put(number, streams.get(number), false);
     }
     command.exec(files, new Call(task, Sys.EXECVE));
     return task;
@@ -245,45 +247,83 @@ public final class HostKernel extends Kernel {
 
   @Override
   ErrnoException refuse(String what, Errno error) {
-    loop.note(REFUSAL + what + " with " + error);
-    lastRefusal = Optional.of(REFUSAL + what);
-    return error.error();
+    loop.note("the simulation refuses " + what + " with " + error);
+    return new ErrnoException(error.result(), Optional.of(what));
   }
 
   /** Remembers a crash, and ends the program if this was its first process. */
   @Override
   void ended(LinuxProcess process, ExitStatus status) {
-    boolean first = process.id() == FIRST_ID;
-    if (status.isCrash() || (first && status.isSignal() && failure == null)) {
+    boolean isFirst = first.equals(Optional.of(process));
+    if (status.isCrash() || (isFirst && status.isSignal() && failure == null)) {
       failure =
           process.name()
               + " was killed by "
               + Signal.name(status.signal())
               + output.crash().map(line -> ": " + line).orElse("");
-    } else if (first && status.shellCode() != 0 && failure == null) {
+    } else if (isFirst && status.shellCode() != 0 && failure == null) {
       failure = output.lastWords().orElse(null);
+    }
+    boolean givesUp = isFirst && status.shellCode() != 0 && !terminated && beforeFailure.isEmpty();
+    if (status.isCrash() || output.panic(status).isPresent() || givesUp) {
+      rememberCalls(process);
     }
     if (status.isCrash()) {
       crashed(failure);
     } else {
       output.panic(status).ifPresent(line -> crashed(process.name() + " ended with: " + line));
     }
-    if (first) {
+    if (isFirst) {
       close();
       whenEnded.accept(status.shellCode());
     }
   }
 
+  private void rememberCalls(LinuxProcess failed) {
+    FailedCalls.Recent recent = failed.failedCalls().beforeEnd(now());
+    beforeFailure = Optional.of(recent);
+    if (!recent.gaps().isEmpty() && !files.hasFailed()) {
+      loop.note(
+          "%sshortly before %s failed on %s, it found that %s"
+              .formatted(POSSIBLE_CAUSE, failed.name(), name(), gapsOf(recent)));
+    }
+  }
+
+  private static String gapsOf(FailedCalls.Recent recent) {
+    return "the simulation " + String.join(", and ", recent.gaps());
+  }
+
+  /**
+   * Describes the last calls that failed in the process that has crashed or ended the program, or
+   * else in those that run.
+   */
+  public List<String> failedCalls() {
+    FailedCalls.Recent recent = beforeFailure.orElseGet(this::callsOfAll);
+    List<String> words = new ArrayList<>();
+    if (!recent.calls().isEmpty()) {
+      words.add("the last calls that failed: " + String.join(", ", recent.calls()));
+    }
+    if (!recent.gaps().isEmpty()) {
+      words.add(POSSIBLE_CAUSE + gapsOf(recent));
+    }
+    return words;
+  }
+
+  private FailedCalls.Recent callsOfAll() {
+    FailedCalls all = new FailedCalls();
+    processes().stream()
+        .filter(process -> !process.isEnded())
+        .forEach(process -> all.addOfChild(process.failedCalls().recent(), now()));
+    return all.recent();
+  }
+
   /** To abort is a proper answer to an error of the disk. */
   private void crashed(String how) {
     if (owner.failedAssert().isEmpty() && !files.hasFailed()) {
-      String doubt = lastRefusal.map(refusal -> "perhaps since " + refusal + ", ").orElse("");
+
       owner.setFailedAssert(
           new ProgramDefect(
-              owner.toString(),
-              ProgramDefect.Kind.CRASH,
-              loop.now(),
-              "on " + owner + ", " + doubt + how));
+              owner.toString(), ProgramDefect.Kind.CRASH, loop.now(), "on " + owner + ", " + how));
     }
   }
 
@@ -299,6 +339,7 @@ public final class HostKernel extends Kernel {
 
   /** Sends SIGTERM to the first process, with the next steps. */
   public void terminate() {
+    terminated = true;
     startThread(
         "SIGTERM",
         () -> {

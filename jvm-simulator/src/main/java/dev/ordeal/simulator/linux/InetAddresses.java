@@ -26,12 +26,16 @@ final class InetAddresses {
     if (address[0] != LinuxSocket.AF_INET) {
       throw Errno.EAFNOSUPPORT.error();
     }
+    return new InetSocketAddress(
+        host(Arrays.copyOfRange(address, HOST, HOST + Integer.BYTES)),
+        ByteBuffer.wrap(address).getChar(PORT));
+  }
+
+  static InetAddress host(byte[] bytes) {
     try {
-      return new InetSocketAddress(
-          InetAddress.getByAddress(Arrays.copyOfRange(address, HOST, HOST + Integer.BYTES)),
-          ByteBuffer.wrap(address).getChar(PORT));
+      return InetAddress.getByAddress(bytes);
     } catch (UnknownHostException e) {
-      throw new IllegalStateException("four bytes are an address", e);
+      throw new IllegalArgumentException("an address has 4 or 16 bytes", e);
     }
   }
 

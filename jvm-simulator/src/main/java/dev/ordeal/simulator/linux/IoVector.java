@@ -59,6 +59,13 @@ final class IoVector {
     return length;
   }
 
+  /** Returns whether the address and length of each buffer are multiples of a size. */
+  boolean isAligned(int bytes) {
+    return parts.stream()
+        .allMatch(
+            part -> part.length == 0 || (part.address % bytes == 0 && part.length % bytes == 0));
+  }
+
   /** Returns the rest of the buffer in which an offset lies. */
   Part partAt(long offset) {
     long skip = offset;

@@ -27,21 +27,22 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
   private final SplittableRandom random;
   private final Clocks clocks;
   private final CallTable table = new CallTable();
+  private final FutexCalls futexes = new FutexCalls();
   private final GoMonitors goMonitors = new GoMonitors(this);
 
   /** Those that run, and those that their parents have not waited for yet. */
   private final List<LinuxProcess> processes = new ArrayList<>();
 
   private final List<Task> tasks = new ArrayList<>();
-  private int nextId;
+  private final ProcessIds ids;
 
-  Kernel(SplittableRandom random, HostClock clock, int firstId) {
+  Kernel(SplittableRandom random, HostClock clock, ProcessIds ids) {
     this.random = random;
-    nextId = firstId;
+    this.ids = ids;
     clocks = new Clocks(this, clock);
     new TimeCalls(this).register(table);
     new SignalCalls(this).register(table);
-    FutexCalls futexes = new FutexCalls();
+
     futexes.register(table);
     new ProcessCalls(this, futexes).register(table);
     new MachineCalls(this).register(table);
@@ -135,6 +136,10 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     return table;
   }
 
+  FutexCalls futexes() {
+    return futexes;
+  }
+
   GoMonitors goMonitors() {
     return goMonitors;
   }
@@ -166,7 +171,7 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
   }
 
   int nextId() {
-    return nextId++;
+    return ids.next();
   }
 
   /** Wakes the tasks whose conditions hold now. */

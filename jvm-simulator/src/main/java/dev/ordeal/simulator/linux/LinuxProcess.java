@@ -21,6 +21,7 @@ final class LinuxProcess {
   private final Descriptors descriptors = new Descriptors(this);
   private final ProcessFiles files = new ProcessFiles();
   private final ProcessSignals signals = new ProcessSignals(this);
+  private final FailedCalls failedCalls = new FailedCalls();
   private final List<Task> tasks = new ArrayList<>();
   private final List<Runnable> atExit = new ArrayList<>();
   private LinuxProcess parent;
@@ -93,6 +94,10 @@ final class LinuxProcess {
 
   ProcessSignals signals() {
     return signals;
+  }
+
+  FailedCalls failedCalls() {
+    return failedCalls;
   }
 
   List<Task> tasks() {
@@ -196,6 +201,9 @@ final class LinuxProcess {
     }
     if (parent != null) {
       parent.childExits++;
+      if (how.isCrash() || (!how.isSignal() && how.shellCode() != 0)) {
+        parent.failedCalls.addOfChild(failedCalls.beforeEnd(kernel.now()), kernel.now());
+      }
       parent.signals.send(Signal.ofChild(id, how));
       if (parent.signals.disownsChildren()) {
         parent = null;
@@ -206,9 +214,16 @@ final class LinuxProcess {
     kernel.ended(this, how);
   }
 
+  /** The other threads of the process end too, so none of them may take the wake-up. */
+  private void abandonLocks() {
+    kernel.futexes().forgetWaiters(this);
+    tasks.forEach(kernel.futexes()::abandonLocks);
+  }
+
   /** Kills the real process, and closes what it had open. */
   void destroy() {
     if (!isEnded()) {
+      abandonLocks();
       tasks.get(0).tracee().killProcess(tasks.stream().map(Task::tracee).toList());
       List.copyOf(tasks).forEach(this::removeTask);
       descriptors.closeAll();

@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 abstract class LinuxSocket extends Pollable {
   static final int AF_UNIX = 1;
   static final int AF_INET = 2;
+  static final int AF_INET6 = 10;
   static final int AF_NETLINK = 16;
   static final int SOCK_STREAM = 1;
   static final int SOCK_DGRAM = 2;
@@ -113,6 +114,11 @@ abstract class LinuxSocket extends Pollable {
   final Message receive(Call call, int most, int flags) {
     checkTransfer(flags);
     awaitEvent(call, POLLIN, flags);
+    if (type == SOCK_STREAM
+        && family != AF_UNIX
+        && (flags & (MSG_WAITALL | MSG_PEEK)) == (MSG_WAITALL | MSG_PEEK)) {
+      awaitAll(call, most, flags);
+    }
     Message first = take(most, (flags & MSG_PEEK) != 0);
     if (type != SOCK_STREAM || (flags & (MSG_WAITALL | MSG_PEEK)) != MSG_WAITALL) {
       return first;
@@ -130,6 +136,16 @@ abstract class LinuxSocket extends Pollable {
       // What has arrived counts.
     }
     return new Message(all.toByteArray(), NO_ADDRESS);
+  }
+
+  private void awaitAll(Call call, int bytes, int flags) {
+    int ends = POLLRDHUP | POLLERR | POLLHUP;
+    try {
+      await(
+          call, () -> available() >= bytes || (readiness(call.task()) & ends) != 0, POLLIN, flags);
+    } catch (ErrnoException e) {
+      // What has arrived counts.
+    }
   }
 
   final long send(Call call, IoVector from, byte[] address, int flags) {
@@ -163,7 +179,10 @@ abstract class LinuxSocket extends Pollable {
    * Waits until it is readable or writable, or fails with EAGAIN as its flags and time-outs say.
    */
   final void awaitEvent(Call call, int event, int flags) {
-    BooleanSupplier ready = () -> (readiness(call.task()) & (event | POLLERR | POLLHUP)) != 0;
+    await(call, () -> (readiness(call.task()) & (event | POLLERR | POLLHUP)) != 0, event, flags);
+  }
+
+  private void await(Call call, BooleanSupplier ready, int event, int flags) {
     if (ready.getAsBoolean()) {
       return;
     }

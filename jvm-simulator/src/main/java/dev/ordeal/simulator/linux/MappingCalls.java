@@ -2,6 +2,7 @@ package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 
@@ -38,7 +39,17 @@ final class MappingCalls {
     table.simulateWith(Sys.MPROTECT, 2, PROT_WRITE, this::protect);
     table.simulate(Sys.MREMAP, this::move);
     table.simulate(Sys.MSYNC, this::force);
+    table.simulate(Sys.MINCORE, MappingCalls::residentPages);
     table.harmless(Sys.MUNMAP, Sys.MADVISE);
+  }
+
+  /** Every page counts as resident, since the truth depends on the real machine. */
+  private static long residentPages(Call call) {
+    Errno.check(call.run());
+    byte[] pages =
+        new byte[Math.toIntExact((call.arg(1) + Inode.BLOCK_BYTES - 1) / Inode.BLOCK_BYTES)];
+    Arrays.fill(pages, (byte) 1);
+    return call.reply(2, pages);
   }
 
   private long map(Call call) throws IOException {

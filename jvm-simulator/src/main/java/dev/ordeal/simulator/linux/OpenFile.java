@@ -47,7 +47,7 @@ abstract class OpenFile extends Description {
   abstract long seek(Call call, long offset, int whence);
 
   /** Answers {@code pread} or {@code preadv}. */
-  long readAt(Call call, IoVector into) throws IOException {
+  long readAt(Call call, IoVector into, long offset) throws IOException {
     return read(call, into);
   }
 

@@ -30,6 +30,7 @@ record PathArgument(int folder, String text) {
 
   private static String text(Call call, int index) {
     String text = call.memory().readText(call.arg(index));
+    call.mention(text);
     if (text.indexOf(UNDECODABLE) >= 0) {
       throw call.kernel().refuse("a file name that is not UTF-8", Errno.EINVAL);
     }

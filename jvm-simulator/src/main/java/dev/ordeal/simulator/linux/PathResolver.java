@@ -99,7 +99,13 @@ final class PathResolver {
     if (real.area() == RealPath.Area.GENERATED || real.area() == RealPath.Area.MEMORY) {
       generated.prepare(call.process(), seen);
     }
-    return new Location(seen, real, folder, files.find(real));
+    Optional<Inode> file = files.find(real);
+    if (file.isEmpty()
+        && real.area() == RealPath.Area.GENERATED
+        && generated.lacks(call.process(), seen)) {
+      call.setGap("has no " + seen);
+    }
+    return new Location(seen, real, folder, file);
   }
 
   /** Returns the text of a symbolic link; empty if there is none. */

@@ -18,8 +18,7 @@ final class PollCalls {
   private static final int EPOLL_CTL_MOD = 3;
   private static final int POLLPRI = 2;
   private static final int POLLNVAL = 0x20;
-  private static final int POLLRDNORM = 0x40;
-  private static final int POLLWRNORM = 0x100;
+
   private static final int POLLFD_BYTES = 8;
   private static final int REVENTS = 6;
   static final long NO_MASK = 0;
@@ -39,10 +38,8 @@ final class PollCalls {
               : task.process()
                   .descriptors()
                   .find(number)
-                  .map(found -> found.readiness(task))
+                  .map(found -> found.events(task))
                   .orElse(POLLNVAL);
-      ready |= (ready & Description.POLLIN) == 0 ? 0 : POLLRDNORM;
-      ready |= (ready & Description.POLLOUT) == 0 ? 0 : POLLWRNORM;
       return ready & events;
     }
   }
@@ -60,7 +57,7 @@ final class PollCalls {
         Sys.PPOLL, call -> poll(call, TimeStruct.TIMESPEC.timeOut(call, 2), call.arg(3)));
     table.simulate(Sys.SELECT, call -> select(call, TimeStruct.TIMEVAL, NO_MASK));
     table.simulate(Sys.PSELECT6, call -> select(call, TimeStruct.TIMESPEC, selectMask(call)));
-    table.fail(Errno.ENOSYS, Sys.IO_URING_SETUP, Sys.IO_SETUP);
+    table.lack(Sys.IO_URING_SETUP, Sys.IO_SETUP);
   }
 
   static Deadline millis(Call call, int index) {

@@ -117,7 +117,9 @@ final class ProcessCalls {
   }
 
   private long exec(Call call) throws IOException {
-    call.process().exec(call, call.memory().readText(call.arg(0)), call.arg(1), call.arg(2));
+    String path = call.memory().readText(call.arg(0));
+    call.mention(path);
+    call.process().exec(call, path, call.arg(1), call.arg(2));
     Thread.currentThread().setName(call.process().name());
     return 0;
   }
@@ -127,6 +129,7 @@ final class ProcessCalls {
     if (call.process().tasks().size() == 1) {
       return exit(call);
     }
+    futexes.abandonLocks(task);
     Tracee tracee = task.tracee();
     if (tracee.ptrace().writeMemory(tracee.id(), task.idAddress(), new byte[Integer.BYTES])) {
       futexes.wakeJoiner(task);

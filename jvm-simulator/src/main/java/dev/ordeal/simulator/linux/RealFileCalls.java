@@ -1,8 +1,10 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.RealPipe;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -51,15 +53,34 @@ final class RealFileCalls {
     table.simulate(Sys.READV, call -> read(call, IoVector.several(call)));
     table.simulate(Sys.WRITE, call -> write(call, IoVector.single(call)));
     table.simulate(Sys.WRITEV, call -> write(call, IoVector.several(call)));
-    table.simulate(Sys.SENDTO, call -> transfer(call, IoVector.single(call), Sys.SENDTO));
+    table.simulateForFree(Sys.BIND, call -> useAddress(call, "bound"));
+    table.simulateForFree(Sys.CONNECT, call -> useAddress(call, "dialled"));
+    table.simulateForFree(Sys.LISTEN, this::listen);
+    table.simulateForFree(
+        Sys.SENDMMSG,
+        call -> {
+          tellReceiver(call);
+          return call.pass();
+        });
+    table.simulate(
+        Sys.SENDMSG,
+        call -> {
+          tellReceiver(call);
+          return complete(call);
+        });
+    table.simulate(
+        Sys.SENDTO,
+        call -> {
+          tell("sent to", address(call, call.arg(4), call.intArg(5)));
+          return transfer(call, IoVector.single(call), Sys.SENDTO);
+        });
     table.simulate(
         Sys.RECVFROM,
         call ->
             call.has(3, MSG_WAITALL) && !call.has(3, MSG_PEEK)
                 ? transfer(call, IoVector.single(call), Sys.RECVFROM)
                 : complete(call));
-    for (Sys sys :
-        List.of(Sys.SENDMSG, Sys.RECVMSG, Sys.ACCEPT, Sys.ACCEPT4, Sys.SPLICE, Sys.FLOCK)) {
+    for (Sys sys : List.of(Sys.RECVMSG, Sys.ACCEPT, Sys.ACCEPT4, Sys.SPLICE, Sys.FLOCK)) {
       table.simulate(sys, this::complete);
     }
     table.simulate(Sys.EPOLL_WAIT, call -> pollMillis(call, 3, PollCalls.NO_MASK));
@@ -70,6 +91,41 @@ final class RealFileCalls {
     table.simulate(Sys.SELECT, call -> select(call, TimeStruct.TIMEVAL, PollCalls.NO_MASK));
     table.simulate(
         Sys.PSELECT6, call -> select(call, TimeStruct.TIMESPEC, PollCalls.selectMask(call)));
+  }
+
+  /** The C library tries Unix sockets such as that of nscd, so only those count that exist. */
+  private long useAddress(Call call, String verb) {
+    byte[] address = address(call, call.arg(1), call.intArg(2));
+    long result =
+        address.length > 0 && address[0] == LinuxSocket.AF_UNIX
+            ? Errno.check(call.run())
+            : call.pass();
+    tell(verb, address);
+    return result;
+  }
+
+  /** A socket that was never bound gets an address now. */
+  private long listen(Call call) {
+    Errno.check(call.run());
+    long address = call.scratch(new byte[SocketAddresses.LONGEST]);
+    call.run(
+        Sys.GETSOCKNAME, call.arg(0), address, call.scratch(Struct.ints(SocketAddresses.LONGEST)));
+    tell("listened at", address(call, address, SocketAddresses.LONGEST));
+    return 0;
+  }
+
+  private void tellReceiver(Call call) {
+    ByteBuffer header = call.memory().struct(call.arg(1), Long.BYTES + Integer.BYTES);
+    tell("sent to", address(call, header.getLong(), header.getInt()));
+  }
+
+  private static byte[] address(Call call, long pointer, int length) {
+    return call.memory()
+        .read(pointer, pointer == 0 ? 0 : Math.min(length, SocketAddresses.LONGEST));
+  }
+
+  private void tell(String verb, byte[] address) {
+    SocketAddresses.inWords(address).ifPresent(words -> kernel.reached(verb, words));
   }
 
   private static long open(Call call, int index) {

@@ -2,12 +2,14 @@ package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
+import java.util.OptionalLong;
 
 /** An open file. The real kernel moves its data, and the disk is told where it is written. */
 final class RegularFile extends OpenFile {
   private static final int SEEK_DATA = 3;
   private static final int SEEK_HOLE = 4;
   private static final int FALLOC_FL_KEEP_SIZE = 1;
+  private static final int SECTOR_BYTES = 512;
   private static final int LONGEST_SHORT_WRITE = 1 << 16;
 
   /** One write in so many waits, as for the journal. Go runs other goroutines only then. */
@@ -27,6 +29,9 @@ final class RegularFile extends OpenFile {
 
   @Override
   long read(Call call, IoVector into) {
+    if (isDirect()) {
+      checkRead(into, seek(call, 0, SEEK_CUR));
+    }
     if (!writes()) {
       return call.pass();
     }
@@ -36,21 +41,44 @@ final class RegularFile extends OpenFile {
   }
 
   @Override
-  long readAt(Call call, IoVector into) {
+  long readAt(Call call, IoVector into, long offset) {
+    checkRead(into, offset);
     return call.pass();
+  }
+
+  private boolean isDirect() {
+    return has(O_DIRECT) && inode.name.isOnDisk();
+  }
+
+  private void checkRead(IoVector into, long offset) {
+    if (offset < inode.size && into.length() > 0) {
+      checkAlignment(into, offset);
+    }
+  }
+
+  private void checkAlignment(IoVector buffers, long offset) {
+    if (isDirect() && (offset % SECTOR_BYTES != 0 || !buffers.isAligned(SECTOR_BYTES))) {
+      throw Errno.EINVAL.error();
+    }
   }
 
   @Override
   long write(Call call, IoVector from) throws IOException {
-    return put(call, from, Sys.WRITE, position);
+    return write(call, from, OptionalLong.empty(), 0);
   }
 
   @Override
   long writeAt(Call call, IoVector from, long offset) throws IOException {
-    return offset < 0 ? Errno.EINVAL.result() : put(call, from, Sys.PWRITE64, offset);
+    return write(call, from, OptionalLong.of(offset), 0);
   }
 
-  private long put(Call call, IoVector from, Sys how, long offset) throws IOException {
+  /** Writes at an offset or else at its position, as if it also had these flags of open(2). */
+  long write(Call call, IoVector from, OptionalLong at, int moreFlags) throws IOException {
+    long offset = at.orElse(position);
+    Sys how = at.isEmpty() ? Sys.WRITE : Sys.PWRITE64;
+    if (offset < 0) {
+      throw Errno.EINVAL.error();
+    }
     if (!writes()) {
       throw Errno.EBADF.error();
     }
@@ -58,6 +86,7 @@ final class RegularFile extends OpenFile {
       return 0;
     }
     long start = has(O_APPEND) ? inode.size : offset;
+    checkAlignment(from, start);
     int fitting = changes.fitting(inode, start, from.length());
     int part = Math.min(fitting, LONGEST_SHORT_WRITE);
     long count =
@@ -71,8 +100,8 @@ final class RegularFile extends OpenFile {
     if (how == Sys.WRITE) {
       position = start + count;
     }
-    if (has(O_DSYNC)) {
-      changes.force(inode, start, start + count, has(O_SYNC));
+    if (has(O_DSYNC) || (moreFlags & O_DSYNC) != 0) {
+      changes.force(inode, start, start + count, has(O_SYNC) || moreFlags == O_SYNC);
     } else if (kernel.random().nextInt(SLOW_ONE_IN) == 0) {
       call.task()
           .awaitUninterruptibly(

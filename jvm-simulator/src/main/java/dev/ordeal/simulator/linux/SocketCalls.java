@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /** Calls on sockets. None of them reaches the real kernel, so no real socket ever exists. */
 final class SocketCalls {
-  private static final int AF_INET6 = 10;
+
   private static final int TYPE_BITS = 0xf;
   private static final int IPPROTO_TCP = 6;
   private static final int IPPROTO_UDP = 17;
@@ -19,7 +19,7 @@ final class SocketCalls {
   private static final int NETLINK_ROUTE = 0;
   private static final int SHUT_RD = 0;
   private static final int SHUT_WR = 1;
-  private static final int LONGEST_ARGUMENT = 128;
+
   private static final int MSGHDR_BYTES = 56;
   private static final int MMSGHDR_BYTES = 64;
   private static final int MSG_NAMELEN = 8;
@@ -38,8 +38,12 @@ final class SocketCalls {
   void register(CallTable table) {
     table.simulate(Sys.SOCKET, call -> create(call).open(call, call.intArg(1)));
     table.simulate(Sys.SOCKETPAIR, this::createPair);
-    table.simulate(Sys.BIND, succeeding(call -> socket(call).bind(call, argument(call, 1))));
-    table.simulate(Sys.CONNECT, succeeding(call -> socket(call).connect(call, argument(call, 1))));
+    table.simulate(
+        Sys.BIND,
+        succeeding(call -> socket(call).bind(call, address(call, call.arg(1), call.intArg(2)))));
+    table.simulate(
+        Sys.CONNECT,
+        succeeding(call -> socket(call).connect(call, address(call, call.arg(1), call.intArg(2)))));
     table.simulate(Sys.LISTEN, succeeding(call -> socket(call).listen(call, call.intArg(1))));
     table.simulate(
         Sys.SHUTDOWN,
@@ -54,7 +58,10 @@ final class SocketCalls {
     table.simulate(
         Sys.SETSOCKOPT,
         succeeding(
-            call -> socket(call).settings.set(call.intArg(1), call.intArg(2), argument(call, 3))));
+            call ->
+                socket(call)
+                    .settings
+                    .set(call.intArg(1), call.intArg(2), read(call, call.arg(3), call.intArg(4)))));
     table.simulate(
         Sys.GETSOCKOPT,
         succeeding(
@@ -66,7 +73,13 @@ final class SocketCalls {
                     socket(call).settings.get(call.intArg(1), call.intArg(2)))));
     table.simulate(
         Sys.SENDTO,
-        call -> socket(call).send(call, IoVector.single(call), argument(call, 4), call.intArg(3)));
+        call ->
+            socket(call)
+                .send(
+                    call,
+                    IoVector.single(call),
+                    address(call, call.arg(4), call.intArg(5)),
+                    call.intArg(3)));
     table.simulate(Sys.SENDMSG, call -> sendMessage(call, call.arg(1), call.intArg(2)));
     table.simulate(Sys.SENDMMSG, this::sendMessages);
     table.simulate(Sys.RECVFROM, this::receiveFrom);
@@ -84,13 +97,15 @@ final class SocketCalls {
     return call.description(0, LinuxSocket.class, Errno.ENOTSOCK);
   }
 
-  /** Returns the address or option to which an argument points; the next one is its length. */
-  private static byte[] argument(Call call, int index) {
-    return read(call, call.arg(index), call.intArg(index + 1));
+  private static byte[] address(Call call, long pointer, int length) {
+    byte[] address = read(call, pointer, length);
+    SocketAddresses.inWords(address).ifPresent(call::mention);
+    return address;
   }
 
   private static byte[] read(Call call, long address, int length) {
-    return call.memory().read(address, address == 0 ? 0 : Math.min(length, LONGEST_ARGUMENT));
+    return call.memory()
+        .read(address, address == 0 ? 0 : Math.min(length, SocketAddresses.LONGEST));
   }
 
   /** Writes as much of a value as the program has room for, and then its whole length. */
@@ -123,8 +138,8 @@ final class SocketCalls {
       return new RouteSocket(kernel, call.process().id());
     }
     // Many real machines lack these two, so programs try them and go on.
-    if (family == AF_INET6 || protocol == IPPROTO_MPTCP) {
-      throw (family == AF_INET6 ? Errno.EAFNOSUPPORT : Errno.EPROTONOSUPPORT).error();
+    if (family == LinuxSocket.AF_INET6 || protocol == IPPROTO_MPTCP) {
+      throw (family == LinuxSocket.AF_INET6 ? Errno.EAFNOSUPPORT : Errno.EPROTONOSUPPORT).error();
     }
     throw kernel.refuse(
         "sockets of family " + family + ", type " + type + " and protocol " + protocol,
@@ -143,6 +158,7 @@ final class SocketCalls {
 
   private long accept(Call call, int flags) {
     LinuxSocket accepted = socket(call).accept(call);
+    SocketAddresses.inWords(accepted.peerAddress()).ifPresent(call::mention);
     reply(call, call.arg(1), call.arg(2), accepted.peerAddress());
     return accepted.open(call, flags);
   }
@@ -167,7 +183,7 @@ final class SocketCalls {
         .send(
             call,
             buffers(call, header),
-            read(call, header.getLong(0), header.getInt(MSG_NAMELEN)),
+            address(call, header.getLong(0), header.getInt(MSG_NAMELEN)),
             flags);
   }
 

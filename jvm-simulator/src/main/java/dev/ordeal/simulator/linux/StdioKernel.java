@@ -55,18 +55,29 @@ public final class StdioKernel extends Kernel {
   /**
    * What stays the same when a node starts again.
    *
-   * @param number gives it its own process ids
    * @param time the virtual time
    * @param patience the processor time that it may use before all its threads wait
    * @param problems is told in one line why it cannot be simulated
+   * @param sockets is told in one line of each use of a real address
    */
   public record Node(
       String name,
-      int number,
+      Ids ids,
       SplittableRandom random,
       LongSupplier time,
       Duration patience,
-      Consumer<String> problems) {}
+      Consumer<String> problems,
+      Consumer<String> sockets) {}
+
+  /** The process ids of a node, which count on when it starts again. */
+  public static final class Ids {
+    private final ProcessIds own;
+
+    /** Begins far from those of nodes with other numbers. */
+    public Ids(int node) {
+      own = new ProcessIds(FIRST_ID + node * IDS_PER_NODE);
+    }
+  }
 
   private final TracerThread tracer;
   private final Node node;
@@ -92,7 +103,7 @@ public final class StdioKernel extends Kernel {
 
   /** Creates a kernel without processes, which must be used and closed in the tracer's thread. */
   public StdioKernel(TracerThread tracer, Node node) throws IOException {
-    super(node.random, clock(), FIRST_ID + node.number * IDS_PER_NODE);
+    super(node.random, clock(), node.ids.own);
     this.tracer = tracer;
     this.node = node;
     input = new RealPipe(tracer);
@@ -221,6 +232,11 @@ public final class StdioKernel extends Kernel {
   public Optional<String> exit() {
     return exit.map(
         how -> how.isSignal() ? "signal " + how.signal() : "exit code " + how.shellCode());
+  }
+
+  /** Tells that the program has used an address of the real machine or its network. */
+  void reached(String verb, String address) {
+    node.sockets.accept("%s %s the real address %s".formatted(name(), verb, address));
   }
 
   void changed() {

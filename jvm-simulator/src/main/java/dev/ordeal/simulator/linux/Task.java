@@ -13,6 +13,7 @@ final class Task {
   private final TaskSignals signals = new TaskSignals(this);
   private int id;
   private long idAddress;
+  private long robustList;
   private boolean ended;
 
   /** The simulated thread and what it waits for; null unless it waits. */
@@ -71,10 +72,20 @@ final class Task {
     idAddress = address;
   }
 
+  /** Returns the pointer of set_robust_list(2), which may be null. */
+  long robustList() {
+    return robustList;
+  }
+
+  void setRobustList(long address) {
+    robustList = address;
+  }
+
   /** Takes the id of its process, after an exec. */
   void becomeFirst() {
     id = process.id();
     idAddress = 0;
+    robustList = 0;
   }
 
   /**

@@ -66,10 +66,13 @@ final class TaskRunner {
   }
 
   private Stop atCall() {
-    spins = 0;
-    work();
     long number = registers.get(Registers.CALL);
-    Optional<Call> call = Sys.of(number).map(sys -> new Call(task, sys));
+    Optional<Sys> known = Sys.of(number);
+    if (known.filter(kernel.table()::isFree).isEmpty()) {
+      spins = 0;
+      work();
+    }
+    Optional<Call> call = known.map(sys -> new Call(task, sys));
     long result =
         call.isPresent()
             ? answer(call.get())
@@ -110,10 +113,12 @@ final class TaskRunner {
       result = kernel.table().answer(call);
     } catch (ErrnoException e) {
       result = e.result();
+      e.refusal().ifPresent(what -> call.setGap("refuses " + what));
     } catch (IOException e) {
       throw new UncheckedIOException(call.sys() + " failed: " + e, e);
     }
     CallLog.add(call, result);
+    task.process().failedCalls().add(call, result);
     return result;
   }
 
@@ -163,6 +168,9 @@ final class TaskRunner {
     long mask = task.signals().mask();
     if (!action.hasHandler()) {
       throw die(signal);
+    }
+    if ((Signal.bit(signal) & Signal.CRASHES) != 0) {
+      task.process().failedCalls().beforeCrashHandler(kernel.now());
     }
     if (action.has(SignalAction.SA_RESETHAND)) {
       task.process().signals().setAction(signal, SignalAction.DEFAULT);

@@ -27,6 +27,9 @@ public final class TcpPort {
   private Binding binding;
   private Listener listener;
 
+  /** Unlike a Java program, a Linux program still reads what has arrived. */
+  private boolean inputShut;
+
   /** Creates a socket that is neither bound nor connected. */
   public TcpPort() {
     this(new Endpoint());
@@ -133,7 +136,7 @@ public final class TcpPort {
 
   /** Returns whether no more bytes will arrive. */
   public boolean isInputOver() {
-    return endpoint.isInputOver() || failure().isPresent();
+    return inputShut || endpoint.isInputOver() || failure().isPresent();
   }
 
   /** Returns whether nothing can be written any more. */
@@ -168,7 +171,8 @@ public final class TcpPort {
     if (listens()) {
       listener.close();
     } else {
-      endpoint.shutInput();
+      inputShut = true;
+      observer.run();
     }
   }
 

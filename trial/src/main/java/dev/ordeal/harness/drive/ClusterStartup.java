@@ -181,7 +181,7 @@ public final class ClusterStartup {
   private void neverReady(String why, List<String> nodes) {
     String blame =
         deployment instanceof SimulatedPrograms programs && !nodes.isEmpty()
-            ? ". " + programs.blame(nodes.get(0))
+            ? ". " + programs.symptoms(nodes.get(0))
             : "";
     giveUp.accept(
         new TrialException(TrialException.Kind.NEVER_READY, why + blame + "; see the nodes' logs"));

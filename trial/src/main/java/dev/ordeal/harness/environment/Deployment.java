@@ -127,6 +127,11 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
+  /** Says what simulated nodes have done to the real machine, which even a search must tell. */
+  default List<String> warnings() {
+    return List.of();
+  }
+
   /** Describes where the nodes' environment differed from real machines. */
   default List<String> notes() {
     return List.of();

@@ -42,8 +42,8 @@ public interface SimulatedPrograms {
   /** Allows this many times the steps that the world has set. */
   default void extendBudget(int factor) {}
 
-  /** Says whether the program, the client or the simulator keeps a node from serving, and why. */
-  String blame(String node);
+  /** Describes how a node fails to serve, without saying who is at fault. */
+  String symptoms(String node);
 
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);

@@ -20,6 +20,7 @@ import java.util.List;
  * @param struckKinds those at which a fault landed
  * @param lateRecoveries each stall that ended by itself, in words
  * @param serving which nodes answered clients
+ * @param warnings what simulated nodes have done to the real machine
  */
 public record Course(
     List<ObservedViolation> violations,
@@ -29,7 +30,37 @@ public record Course(
     List<String> struckKinds,
     List<String> lateRecoveries,
     Liveness.Serving serving,
-    RaceReport races) {
+    RaceReport races,
+    List<String> warnings) {
+
+  /** Creates the course of a trial whose nodes have left the real machine alone. */
+  public Course(
+      List<ObservedViolation> violations,
+      List<String> doubts,
+      List<Taken> steps,
+      List<String> eventKinds,
+      List<String> struckKinds,
+      List<String> lateRecoveries,
+      Liveness.Serving serving,
+      RaceReport races) {
+    this(
+        violations,
+        doubts,
+        steps,
+        eventKinds,
+        struckKinds,
+        lateRecoveries,
+        serving,
+        races,
+        List.of());
+  }
+
+  /** Returns a copy with these warnings. */
+  public Course withWarnings(List<String> seen) {
+    return new Course(
+        violations, doubts, steps, eventKinds, struckKinds, lateRecoveries, serving, races, seen);
+  }
+
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,

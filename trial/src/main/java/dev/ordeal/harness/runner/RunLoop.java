@@ -6,8 +6,11 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.simulator.race.RaceReport;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -64,11 +67,25 @@ final class RunLoop {
       throw new TrialException(TrialException.Kind.FAILED, failure.get());
     }
     if (why.get() != null) {
+      TrialException explained = explained(why.get(), plan, deployment.warnings());
       throw deployment instanceof SimulatedPrograms programs
-          ? withSwitches(why.get(), programs.races())
-          : why.get();
+          ? withSwitches(explained, programs.races())
+          : explained;
     }
     return run;
+  }
+
+  /** A cluster that never gets ready and a client that fails its check have met no fault. */
+  private static TrialException explained(
+      TrialException why, TrialPlan plan, List<String> warnings) {
+    if (why.kind() != TrialException.Kind.NEVER_READY
+        && why.kind() != TrialException.Kind.REFUSED) {
+      return why;
+    }
+    List<String> parts = new ArrayList<>(List.of(why.getMessage()));
+    parts.addAll(warnings);
+    RealCheck.ofStart(plan).ifPresent(parts::add);
+    return parts.size() == 1 ? why : new TrialException(why.kind(), String.join("; ", parts), why);
   }
 
   private static TrialException withSwitches(TrialException why, RaceReport races) {

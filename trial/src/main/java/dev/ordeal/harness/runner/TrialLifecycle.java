@@ -20,6 +20,7 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.shell.Shell;
@@ -291,6 +292,7 @@ public final class TrialLifecycle {
       cluster.deployment().figures().forEach(listener::said);
       List<String> remarks = new ArrayList<>(cluster.deployment().endings());
       remarks.addAll(cluster.deployment().notes());
+      remarks.addAll(cluster.deployment().warnings());
       remarks.addAll(driven.remarks());
       remarks.addAll(driven.course().races().inWords());
       SingleNode.remark(plan).ifPresent(remarks::add);
@@ -387,6 +389,9 @@ public final class TrialLifecycle {
     List<String> remarks = new ArrayList<>(seen.remarks());
 
     boolean isInvalid = verdict.status() == Verdict.Status.INVALID;
+    if (isInvalid && course.races().switches().isEmpty()) {
+      RealCheck.ofFailure(plan, run, violations).ifPresent(remarks::add);
+    }
     if ((isInvalid || SimEnvironment.runsTwice(plan.environment())) && trace.isPresent()) {
       listener.said("running it again, to see whether its seed repeats it");
       List<Call> operations = MessageStory.operations(verdict);

@@ -130,6 +130,13 @@ public record Failure(String kind, String words, String cause) {
     return LostWrites.describe(verdict, history);
   }
 
+  /** Leaves out the refused call that the cause of a crash has in scenarios of earlier releases. */
+  static String withoutExcuse(String cause) {
+    return cause.replaceFirst(
+        "perhaps since the simulation refuses .*? ?(?=([^\\s,]+ )?(was killed by|ended with:))",
+        "");
+  }
+
   /** Leaves out paths and numbers, also hexadecimal ones. */
   public static String withoutNumbers(String message) {
     return message

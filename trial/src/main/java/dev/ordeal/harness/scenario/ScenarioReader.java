@@ -139,7 +139,7 @@ public final class ScenarioReader {
               injections,
               List.of(),
               expected.stream().findFirst(),
-              expected.stream().skip(1).findFirst());
+              expected.stream().skip(1).findFirst().map(Failure::withoutExcuse));
       return steps.isEmpty() ? timed : timed.withSteps(steps(timed));
     } catch (LaterVersionException e) {
       throw new ScenarioException(e.getMessage());

@@ -62,6 +62,7 @@ public final class ClusterSearch {
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final long startNanos = System.nanoTime();
   private long savedNanos = startNanos;
+  private boolean hasWarned;
 
   private ClusterSearch(
       SearchPlan plan,
@@ -133,7 +134,7 @@ public final class ClusterSearch {
     if (hasBudget()) {
       corpus.alternate();
     }
-    Triage triage = new Triage(plan, space, list, simulator, progress, this::changed);
+    Triage triage = new Triage(plan, space, list, simulator, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
         now -> {
           counts.update(now, triage.store());
@@ -231,6 +232,7 @@ public final class ClusterSearch {
                   @Override
                   public void ended(SeedPath path, RunOutcome outcome) {
                     outcome.run().ifPresent(counts::add);
+                    outcome.run().ifPresent(run -> warnOnce(run.course().warnings()));
                     progress.ran(outcome.plan());
                     if (outcome.failure().isPresent()) {
                       list.count(path, triage.signature(outcome));
@@ -238,6 +240,19 @@ public final class ClusterSearch {
                   }
                 });
     return plan.ending() == SearchPlan.Ending.LOST_WRITE ? explorer.untilBothKinds() : explorer;
+  }
+
+  private synchronized void warnOnce(List<String> warnings) {
+    if (!hasWarned && !warnings.isEmpty()) {
+      hasWarned = true;
+      warnings.forEach(this::note);
+    }
+  }
+
+  /** Says something at once, and keeps it for the page. */
+  private void note(String words) {
+    notes.add(words);
+    progress.say("note: " + words);
   }
 
   /** Writes the corpus, and returns its size. Other machines decide about their share. */

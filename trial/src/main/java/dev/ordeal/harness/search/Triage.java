@@ -10,6 +10,7 @@ import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Shrinks the failures of a search, and decides which of them are new. */
@@ -55,6 +57,7 @@ final class Triage implements SearchListener {
   private final FailureList list;
   private final TrialSimulator simulator;
   private final SearchProgress progress;
+  private final Consumer<String> notes;
   private final Runnable changed;
 
   /** The scenario files of the failures that are listed as new, but not shrunk yet. */
@@ -69,7 +72,9 @@ final class Triage implements SearchListener {
       FailureList list,
       TrialSimulator simulator,
       SearchProgress progress,
+      Consumer<String> notes,
       Runnable changed) {
+    this.notes = notes;
     this.plan = plan;
     this.space = space;
     this.list = list;
@@ -96,20 +101,26 @@ final class Triage implements SearchListener {
   /** Lists a failure as new at once, so that a killed search has it. */
   @Override
   public Optional<TrialResult> seen(SeedPath path, RunOutcome failed) throws TrialException {
-    return store.store(
-        path,
-        failed,
-        simulator,
-        directory -> {
-          forget(path);
-          unsettled.put(path, directory.resolve(FailureStore.SCENARIO));
-          listAsNew(path, signature(failed), directory, " Shrinking has not ended.");
-          progress.seen(
-              failed.failure().orElseThrow(),
-              space.drawnSettings(failed.plan()),
-              directory,
-              store.command(path));
-        });
+    Optional<TrialResult> result =
+        store.store(
+            path,
+            failed,
+            simulator,
+            directory -> {
+              forget(path);
+              unsettled.put(path, directory.resolve(FailureStore.SCENARIO));
+              listAsNew(path, signature(failed), directory, " Shrinking has not ended.");
+              progress.seen(
+                  failed.failure().orElseThrow(),
+                  space.drawnSettings(failed.plan()),
+                  directory,
+                  store.command(path));
+            });
+    result.stream()
+        .flatMap(stored -> stored.remarks().stream())
+        .filter(RealCheck::doubtsSimulation)
+        .forEach(remark -> notes.accept("seed " + path + ": " + remark));
+    return result;
   }
 
   private void forget(SeedPath path) {

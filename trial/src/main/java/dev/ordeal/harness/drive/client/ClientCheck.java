@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Checks the client of a {@link CheckedTarget} against the model, one operation at a time and
@@ -208,15 +207,13 @@ public final class ClientCheck {
                     + otherCauses()));
   }
 
-  /**
-   * Names likelier causes: a simulated node that has ended, and what the simulation has refused.
-   */
+  /** Describes a simulated node that has ended, or else the first one. */
   private String otherCauses() {
     if (!(deployment instanceof SimulatedPrograms programs)) {
       return "";
     }
-    return deployment.exited().isEmpty()
-        ? deployment.notes().stream().map(note -> ". Note: " + note).collect(Collectors.joining())
-        : ". " + programs.blame(deployment.exited().get(0));
+    List<String> exited = deployment.exited();
+    return ". "
+        + programs.symptoms((exited.isEmpty() ? deployment.cluster().nodes() : exited).get(0));
   }
 }

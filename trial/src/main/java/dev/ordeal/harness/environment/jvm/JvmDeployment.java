@@ -26,7 +26,6 @@ import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramEvent;
-import dev.ordeal.simulator.linux.HostKernel;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.workload.Client;
@@ -36,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +44,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A simulated cluster of Java and Linux programs, from its launch until it is closed. */
@@ -66,6 +65,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final boolean tracksFiles;
   private final Optional<TestBed> testBed;
   private final Map<String, Path> ownAssertions;
+  private final Set<String> suspects = new LinkedHashSet<>();
   private boolean settled;
   private boolean closed;
 
@@ -386,12 +386,13 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-  public String blame(String node) {
-    return machines.get(node).blame()
-        + simulation.notes().stream()
-            .filter(note -> note.startsWith(HostKernel.REFUSAL))
-            .map(note -> "; but " + note + ", which may be the cause")
-            .collect(Collectors.joining());
+  public String symptoms(String node) {
+    return machines.get(node).symptoms();
+  }
+
+  /** Notes that a test fails because of a node. */
+  void suspect(String node) {
+    suspects.add(node);
   }
 
   @Override
@@ -440,9 +441,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return Unready.among(nodes, clients::unready).thenApply(this::settled);
   }
 
-  /** A trial begins with a cluster that has run for a while, so all its files are on disk. */
+  /**
+   * A trial usually begins with a cluster that has run for a while, so all its files are on disk.
+   */
   private Map<String, String> settled(Map<String, String> unready) {
-    if (unready.isEmpty() && !settled) {
+    if (unready.isEmpty() && !settled && world.settled()) {
       settled = true;
       machines.values().forEach(JvmMachine::syncDisk);
     }
@@ -464,7 +467,15 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public List<String> notes() {
-    return Stream.concat(simulation.notes().stream(), network.notes().stream()).toList();
+    Stream<String> ofSuspects =
+        suspects.stream()
+            .flatMap(
+                node ->
+                    machines.get(node).failedCalls().stream()
+                        .map(words -> "on " + node + ", " + words));
+    return Stream.of(simulation.notes().stream(), network.notes().stream(), ofSuspects)
+        .flatMap(each -> each)
+        .toList();
   }
 
   @Override
@@ -495,8 +506,17 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
           Files.createDirectories(to.resolve(TestBed.HOST)).resolve(NODE_LOG));
     }
     for (JvmMachine machine : machines.values()) {
-      machine.copyLogs(Files.createDirectories(to.resolve(machine.name())));
+      Path folder = Files.createDirectories(to.resolve(machine.name()));
+      machine.copyLogs(folder);
+      if (testBed.isPresent() && hasFailed(machine.name())) {
+        machine.writeStartScript(folder);
+      }
     }
+  }
+
+  private boolean hasFailed(String node) {
+    return suspects.contains(node)
+        || simulation.defects().stream().anyMatch(defect -> defect.host().equals(node));
   }
 
   @Override

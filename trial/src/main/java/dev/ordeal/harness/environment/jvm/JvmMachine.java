@@ -131,19 +131,32 @@ final class JvmMachine implements Machine {
     return host.lastException().map(line -> line.replace(temporary, ""));
   }
 
-  /** Says whose fault it is that the node does not serve, and quotes its last exception. */
-  String blame() {
-    String quoted = lastException().map(line -> "; its last exception: " + line).orElse("");
-    if (host.isLastExceptionOfSimulator()) {
-      return "The simulator is at fault: it cannot run " + name() + quoted;
+  /** Describes how the node fails to serve. Whose fault that is, only real processes can tell. */
+  String symptoms() {
+    String state =
+        isListening()
+            ? " listens"
+            : lives() ? " does not listen on all its client ports" : " has ended";
+    String label =
+        host.isLastExceptionOfSimulator()
+            ? "its last exception, which the simulator threw: "
+            : "its last exception: ";
+    List<String> parts = new ArrayList<>(List.of(name() + state));
+    lastException().ifPresent(line -> parts.add(label + line));
+    parts.addAll(failedCalls());
+    if (clients.isBroken()) {
+      parts.add("the classes of the client cannot be loaded");
     }
-    if (!isListening()) {
-      String state = lives() ? " does not listen on all its client ports" : " has ended";
-      return "The program or its configuration is at fault: " + name() + state + quoted;
-    }
-    return clients.isBroken()
-        ? "The client is at fault: its classes cannot be loaded"
-        : name() + " listens, so the program or the client's question is at fault" + quoted;
+    return String.join("; ", parts);
+  }
+
+  List<String> failedCalls() {
+    return host.failedCalls();
+  }
+
+  /** Writes a script into a folder that starts the node as a real process. */
+  void writeStartScript(Path folder) throws IOException {
+    StartScript.write(launch, command.seenHome(), host, folder);
   }
 
   /** Returns how its processes ended by themselves, in words. */

@@ -80,6 +80,11 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
   }
 
   @Override
+  public Path seenHome() {
+    return LinuxProgram.HOME;
+  }
+
+  @Override
   public void prepareData(Host host) throws IOException {
     if (launch.files().containsKey(Launch.PREPARATION)) {
       // They are written only into an empty folder.

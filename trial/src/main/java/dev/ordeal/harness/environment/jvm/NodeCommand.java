@@ -17,6 +17,9 @@ interface NodeCommand {
   /** Returns the launch, with paths as the node sees them. */
   Launch launch();
 
+  /** Returns the path under which the node sees its folder. */
+  Path seenHome();
+
   /** Sets the host up, before its first process. */
   default void prepare(Host host) {}
 
@@ -52,6 +55,11 @@ interface NodeCommand {
   /** A Java program, which sees the real paths of its files. */
   record OfJava(Launch launch, JavaCommand command, Path home, ProgramWorld world)
       implements NodeCommand {
+    @Override
+    public Path seenHome() {
+      return home;
+    }
+
     @Override
     public void prepare(Host host) {
       host.setAssertions(world.assertions(command));

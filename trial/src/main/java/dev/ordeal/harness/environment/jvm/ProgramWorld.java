@@ -25,6 +25,8 @@ import java.util.SplittableRandom;
  * @param date the day on which the simulation starts, at midnight UTC
  * @param backOff whether a connection waits for its next retry after a heal, instead of 200 ms
  * @param shortcuts whether polling is slowed and RSA keys are reused, to save processor time
+ * @param settled whether all that the first start has written is on the disk once the cluster is
+ *     ready
  */
 public record ProgramWorld(
     InterleavingKind interleaving,
@@ -36,6 +38,7 @@ public record ProgramWorld(
     LocalDate date,
     boolean backOff,
     boolean shortcuts,
+    boolean settled,
     Races races) {
 
   /** The world of a trial that says nothing else. */
@@ -70,7 +73,18 @@ public record ProgramWorld(
       boolean asserts,
       long steps,
       LocalDate date) {
-    this(interleaving, window, shortReads, ext4, asserts, steps, date, false, false, Races.NONE);
+    this(
+        interleaving,
+        window,
+        shortReads,
+        ext4,
+        asserts,
+        steps,
+        date,
+        false,
+        false,
+        true,
+        Races.NONE);
   }
 
   /** Returns a world for one trial of a search. */
@@ -87,6 +101,7 @@ public record ProgramWorld(
         DEFAULT.date,
         random.nextInt(4) == 0,
         true,
+        true,
         Races.NONE);
   }
 
@@ -101,6 +116,7 @@ public record ProgramWorld(
     all.put("date", date.toString());
     all.put("backOff", backOff);
     all.put("shortcuts", shortcuts);
+    all.put("settled", settled);
     all.putAll(races.settings());
     return all;
   }
@@ -135,13 +151,14 @@ public record ProgramWorld(
         date(all.get("date")),
         flag(all, "backOff"),
         flag(all, "shortcuts"),
+        flag(all, "settled"),
         Races.of(all));
   }
 
   /** Returns a copy with another interleaving. */
   public ProgramWorld with(InterleavingKind other) {
     return new ProgramWorld(
-        other, window, shortReads, ext4, asserts, steps, date, backOff, shortcuts, races);
+        other, window, shortReads, ext4, asserts, steps, date, backOff, shortcuts, settled, races);
   }
 
   private static long number(Map<String, Object> all, String name, long least, long most) {

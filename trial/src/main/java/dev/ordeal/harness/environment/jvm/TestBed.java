@@ -124,6 +124,11 @@ public final class TestBed {
     }
   }
 
+  /** Notes that the test fails because of a node, so that its run helps to examine that node. */
+  public void suspect(String node) {
+    deployment.suspect(node);
+  }
+
   /** Returns the nodes whose process has ended by itself with an error. */
   public List<String> crashed() {
     return deployment.exited().stream()

@@ -29,6 +29,11 @@ public interface ProgramHost extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Says what its programs have done to the real machine although they are simulated. */
+  default List<String> warnings() {
+    return List.of();
+  }
+
   /**
    * Ends all processes. May be called from any thread and more than once.
    *

@@ -164,6 +164,11 @@ public final class StdioDeployment implements Deployment {
   }
 
   @Override
+  public List<String> warnings() {
+    return host.warnings();
+  }
+
+  @Override
   public Cluster cluster() {
     return cluster;
   }

@@ -30,6 +30,7 @@ public final class TracedHost implements ProgramHost {
   private final List<TracedProgram> programs = new CopyOnWriteArrayList<>();
   private volatile String failure;
   private boolean closed;
+  private Optional<String> firstSocket = Optional.empty();
 
   /**
    * Creates a host that must be used in the calling thread only.
@@ -71,6 +72,21 @@ public final class TracedHost implements ProgramHost {
     failure = failure == null ? why : failure;
   }
 
+  private void reached(String what) {
+    firstSocket = firstSocket.or(() -> Optional.of(what));
+  }
+
+  @Override
+  public List<String> warnings() {
+    return firstSocket
+        .map(
+            what ->
+                what
+                    + ": the sockets of a node on standard input are not simulated, so every trial uses them for real, and faults do not reach them")
+        .stream()
+        .toList();
+  }
+
   @Override
   public Optional<String> failure() {
     return Optional.ofNullable(failure);
@@ -90,7 +106,13 @@ public final class TracedHost implements ProgramHost {
   public NodeProgram program(String node, List<String> command, Path directory) {
     StdioKernel.Node settings =
         new StdioKernel.Node(
-            node, programs.size(), seeds.split(), loop::now, patience, this::failed);
+            node,
+            new StdioKernel.Ids(programs.size()),
+            seeds.split(),
+            loop::now,
+            patience,
+            this::failed,
+            this::reached);
     TracedProgram program = new TracedProgram(loop, tracer, settings, command, directory);
     programs.add(program);
     return program;

@@ -169,7 +169,12 @@ final class RunningTest {
     String what =
         "is not ready after %s (%s)%s"
             .formatted(TimeText.of(limitNanos), Unready.text(unready), lastWords(first));
-    fail(TestFailure.ofNode(what, first));
+    failFor(first, what);
+  }
+
+  private void failFor(String node, String what) {
+    bed.suspect(node);
+    fail(TestFailure.ofNode(what, node));
   }
 
   void allowFaults(List<TestFault> harms, List<List<String>> services) {
@@ -204,11 +209,11 @@ final class RunningTest {
         .forEach(node -> bed.endFailedStart(node, roles.get(node)));
     for (String node : bed.crashed()) {
       if (!stage.faults().hasHadAny()) {
-        fail(TestFailure.ofNode("has crashed without any fault" + lastWords(node), node));
+        failFor(node, "has crashed without any fault" + lastWords(node));
       } else if (awaitsNodes
           && stage.faults().in().containsAll(roles.keySet())
           && crashes.merge(node, 1, Integer::sum) > CRASHES_MAX) {
-        fail(TestFailure.ofNode("cannot start again" + lastWords(node), node));
+        failFor(node, "cannot start again" + lastWords(node));
       } else if (stage.faults().lives(node)) {
         stage.faults().restart(Set.of(node));
       }

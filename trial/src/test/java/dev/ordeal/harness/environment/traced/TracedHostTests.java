@@ -7,6 +7,9 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.testing.Needs;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TracedHostTests {
+  private List<String> warnings = List.of();
   @TempDir private Path directory;
 
   @BeforeEach
@@ -42,6 +46,24 @@ class TracedHostTests {
     assertThat(linesAtStart(children)).containsExactly("done");
   }
 
+  @Test
+  void the_first_use_of_a_real_socket_is_told() throws Exception {
+    try (ServerSocket real = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      linesAtStart("id -un; read");
+      assertThat(warnings).isEmpty();
+
+      linesAtStart("echo hello >/dev/tcp/127.0.0.1/%s; read".formatted(real.getLocalPort()));
+
+      assertThat(warnings)
+          .singleElement()
+          .asString()
+          .startsWith("n0 dialled the real address 127.0.0.1:" + real.getLocalPort());
+      try (Socket accepted = real.accept()) {
+        assertThat(accepted.getInputStream()).hasContent("hello\n");
+      }
+    }
+  }
+
   /** Returns what a program in bash has written when it first comes to rest. */
   private List<String> linesAtStart(String program) throws Exception {
     Files.createDirectories(directory.resolve(WorkDirectory.DATA));
@@ -58,6 +80,7 @@ class TracedHostTests {
                 @Override
                 public void ended(String how) {}
               });
+      warnings = host.warnings();
       return List.copyOf(lines);
     }
   }
