@@ -39,6 +39,10 @@ public abstract class JoinedTarget implements Target {
     return runName;
   }
 
+  final Target usual() {
+    return usual;
+  }
+
   @Override
   public String name() {
     return usual.name();

@@ -279,6 +279,10 @@ public final class Server implements SearchableTarget {
     return launch.apply(original, view);
   }
 
+  Optional<Target> original() {
+    return original;
+  }
+
   @Override
   public Settings settings() {
     return original.map(Target::settings).orElse(Settings.NONE);

@@ -3,6 +3,7 @@ package dev.ordeal.harness.target;
 import dev.ordeal.nemesis.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a target can do and what it promises. No other code tests the type of a target, because a
@@ -37,7 +38,20 @@ public final class TargetAbilities {
   private TargetAbilities(Target target) {
     this.target = target;
     this.roles = target instanceof RoleTarget system ? system.roles() : List.of();
-    this.wrapped = roles.stream().map(Role::target).map(TargetAbilities::new).toList();
+    this.wrapped =
+        Stream.concat(original(target).stream(), roles.stream().map(Role::target))
+            .map(TargetAbilities::new)
+            .toList();
+  }
+
+  private static Optional<Target> original(Target target) {
+    if (target instanceof DescribedTarget file) {
+      return file.borrowedClients();
+    }
+    if (target instanceof JoinedTarget joined) {
+      return Optional.of(joined.usual());
+    }
+    return target instanceof Server server ? server.original() : Optional.empty();
   }
 
   public static TargetAbilities of(Target target) {
@@ -87,7 +101,13 @@ public final class TargetAbilities {
   public Optional<String> unpromised(Fault fault) {
     return find(SearchableTarget.class)
         .flatMap(own -> own.unpromised(fault))
-        .or(() -> wrapped.stream().flatMap(part -> part.unpromised(fault).stream()).findFirst());
+        .or(
+            () ->
+                wrapped.stream()
+                    .flatMap(
+                        part ->
+                            part.unpromised(fault).or(() -> part.target.refusal(fault)).stream())
+                    .findFirst());
   }
 
   /** Returns whether a majority of each group must serve; empty if the target does not say. */
@@ -97,6 +117,9 @@ public final class TargetAbilities {
         && !Overrides.inherits(own, SearchableTarget.class, "servesWithMajority")) {
       return Optional.of(own.servesWithMajority());
     }
-    return Optional.empty();
+    // Roles that each serve with a majority need not do so together.
+    return roles.isEmpty()
+        ? wrapped.stream().findFirst().flatMap(TargetAbilities::servesWithMajority)
+        : Optional.empty();
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.drive.client;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.CheckedTarget;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
@@ -91,7 +92,7 @@ public final class ClientCheck {
       return;
     }
     attempt.ifPresent(last -> last.client().close());
-    List<String> nodes = deployment.cluster().nodes();
+    List<String> nodes = RoleTarget.servingClients(target, deployment.cluster().nodes());
     String node = nodes.get(attempts % nodes.size());
     // The process number is far from those that the trial uses.
     Client own = deployment.client(Integer.MAX_VALUE - attempts, node);

@@ -1,0 +1,141 @@
+package dev.ordeal.harness.target;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Faults;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Wraps a target that has every ability, in every way and in every pair of ways. */
+class TargetAbilitiesTests {
+  private static final Fault POWER = Faults.BUILT_IN.family("power");
+  private static final Fault KILL = Faults.BUILT_IN.family("kill");
+
+  @TempDir private static Path directory;
+
+  /** Returns the interfaces that extend {@link Target}, so a new ability needs no line here. */
+  private static List<Class<? extends Target>> abilities() throws Exception {
+    List<Class<? extends Target>> abilities = new ArrayList<>();
+    try (DirectoryStream<Path> sources =
+        Files.newDirectoryStream(
+            Path.of("src/main/java/dev/ordeal/harness/target"), "[A-Z]*.java")) {
+      for (Path source : sources) {
+        String name = source.getFileName().toString().replace(".java", "");
+        Class<?> type = Class.forName(Target.class.getPackageName() + "." + name);
+        if (type.isInterface() && Target.class.isAssignableFrom(type)) {
+          abilities.add(type.asSubclass(Target.class));
+        }
+      }
+    }
+    return abilities;
+  }
+
+  enum Wrapper {
+    FILE,
+    JOINED,
+    ROLE,
+    SERVER;
+
+    Target around(Target inner) throws IOException {
+      return switch (this) {
+        case FILE ->
+            TargetFile.read(
+                Files.writeString(directory.resolve("target.yml"), "built-in: inner").toString(),
+                name -> inner);
+        case JOINED -> new JoinedTarget(inner) {};
+        case ROLE -> new OneRole(new Role("store", 3, inner));
+        case SERVER -> Server.like(inner);
+      };
+    }
+  }
+
+  private record OneRole(Role role) implements RoleTarget {
+    @Override
+    public List<Role> roles() {
+      return List.of(role);
+    }
+
+    @Override
+    public String name() {
+      return "system";
+    }
+
+    @Override
+    public String description() {
+      return "one role";
+    }
+  }
+
+  /** Returns a target with one ability, which promises a majority but no power failure. */
+  private static Target having(Class<? extends Target> ability) {
+    Class<?>[] types = Stream.of(Promising.class, ability).distinct().toArray(Class<?>[]::new);
+    InvocationHandler answers =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "name", "toString" -> "inner";
+              case "ports" -> List.of(new Port("client", 1, Port.Role.CLIENT));
+              case "roles" -> List.of(new Role("part", 1, having(Promising.class)));
+              case "borrowedClients", "survivedLoss", "survivedFaults" -> Optional.empty();
+              case "valueBytes" -> 7;
+              default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+            };
+    return (Target) Proxy.newProxyInstance(Promising.class.getClassLoader(), types, answers);
+  }
+
+  /** Public, so that the proxy may call its defaults. */
+  public interface Promising extends SearchableTarget {
+    @Override
+    default Optional<String> unpromised(Fault fault) {
+      return Optional.of("no fsync").filter(why -> fault.equals(POWER));
+    }
+
+    @Override
+    default boolean servesWithMajority() {
+      return true;
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_wrapper_has_every_ability_that_does_not_depend_on_the_launch(Wrapper outer)
+      throws Exception {
+    assertThat(abilities()).contains(CheckedTarget.class).containsAll(TargetAbilities.OF_LAUNCH);
+    for (Class<? extends Target> ability : abilities()) {
+      for (Wrapper inner : Wrapper.values()) {
+        Target wrapped = outer.around(inner.around(having(ability)));
+
+        assertThat(TargetAbilities.of(wrapped).has(ability))
+            .as("%s within %s", ability.getSimpleName(), inner)
+            .isEqualTo(ability.isInstance(wrapped) || !TargetAbilities.OF_LAUNCH.contains(ability));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_wrapper_keeps_the_promises_and_the_size_of_values(Wrapper outer) throws IOException {
+    for (Wrapper inner : Wrapper.values()) {
+      Target wrapped = outer.around(inner.around(having(LargeValueTarget.class)));
+      TargetAbilities abilities = TargetAbilities.of(wrapped);
+
+      assertThat(abilities.unpromised(POWER)).as("%s", inner).contains("no fsync");
+      assertThat(abilities.unpromised(KILL)).isEmpty();
+      assertThat(LargeValueTarget.valueBytes(wrapped)).isEqualTo(7);
+      assertThat(abilities.servesWithMajority().isPresent())
+          .isEqualTo(outer != Wrapper.ROLE && inner != Wrapper.ROLE);
+    }
+  }
+}
