@@ -281,6 +281,37 @@ class WalkTests {
             "stop-partition 31");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "partition n1 deaf to n2, kill n1",
+    "kill n1, partition n1 deaf to n2",
+    "pause n1, 'loss {\"nodes\":[\"n1\"],\"way\":\"both\",\"perMillion\":5,\"nanos\":0,\"jitterNanos\":0}'",
+    "'clock {\"kind\":\"jump\",\"nodes\":[\"n1\"],\"nanos\":5,\"ratePerMillion\":0}', pause n1"
+  })
+  void faults_that_overlap_on_a_node_mean_the_same_with_and_without_steps(
+      String first, String second) throws Exception {
+    String timed =
+        "target paxos\nnodes 3\nat 10s: %s for 5s\nat 11s: %s for 1s\n".formatted(first, second);
+
+    assertThat(faultsBySecond(timed + "write n1")).hasSize(4).isEqualTo(faultsBySecond(timed));
+  }
+
+  @Test
+  void the_end_of_a_fault_leaves_another_fault_of_its_node_in_force() throws Exception {
+    assertThat(
+            faultsBySecond("target paxos\nnodes 3\nat 10s: cut n1 for 5s\nat 11s: kill n1 for 1s"))
+        .containsExactly(
+            "start-partition 10", "start-kill 11", "stop-kill 12", "stop-partition 15");
+  }
+
+  private static List<String> faultsBySecond(String text) throws Exception {
+    Scenario scenario = read(text);
+    return SimulatedTrial.of(scenario.plan(), scenario.script()).history().events().stream()
+        .filter(event -> event.isNemesis() && event.type() == EventType.INVOKE)
+        .map(event -> event.operation().f() + " " + event.time() / 1_000_000_000L)
+        .toList();
+  }
+
   @Test
   void a_fault_that_lands_while_a_step_waits_is_no_stall() throws Exception {
     Scenario scenario =

@@ -186,7 +186,11 @@ public class FaultInjector {
 
   /** Returns whether clients may get an answer from a node, now or when it resumes. */
   public boolean lives(String node) {
-    return runs(node) || inForce.get(node).injection().family().equals(Way.PAUSE.fault());
+    return runs(node) || has(node, Way.PAUSE.fault());
+  }
+
+  private boolean has(String node, String family) {
+    return !runs(node) && inForce.get(node).injection().family().equals(family);
   }
 
   boolean runs(String node) {
@@ -217,10 +221,20 @@ public class FaultInjector {
     }
   }
 
-  /** Ends the fault of a step. */
+  /** Ends the fault of a step, and leaves other faults of its nodes in force. */
   void heal(WalkStep fault, Runnable then) {
-    if (fault instanceof WalkStep.Out) {
-      back(fault.nodes(), then);
+    if (fault instanceof WalkStep.Out out) {
+      if (out.way().isOfDisk()) {
+        back(out.nodes(), then);
+      } else if (out.way() == Way.CUT) {
+        rejoin(out.nodes(), then);
+      } else {
+        goOn(
+            out.nodes().stream()
+                .filter(node -> has(node, out.way().fault()) && !retired.contains(node))
+                .toList(),
+            then);
+      }
       return;
     }
     Join all = new Join(then);
@@ -241,7 +255,7 @@ public class FaultInjector {
     Join all = new Join(then);
     if (step.way().isOfDisk()) {
       String kind = (step.way() == Way.FULL ? DiskFault.Kind.FULL : DiskFault.Kind.EIO).word();
-      for (String node : step.nodes().stream().filter(each -> !hasFailedDisk(each)).toList()) {
+      for (String node : step.nodes().stream().filter(each -> adds(step.way(), each)).toList()) {
         Map<String, Object> details = Map.of("kind", kind, "nodes", List.of(node));
         begin(FAILED_DISK_OF + node, injection(DiskFault.FAMILY, kind + ": " + node, details), all);
       }
@@ -260,8 +274,14 @@ public class FaultInjector {
     all.run();
   }
 
-  /** A paused node can still be killed, and a killed one can still lose its power. */
-  private boolean adds(Way way, String node) {
+  /**
+   * Returns whether a fault would change a node. A paused node can still be killed, and a killed
+   * one can still lose its power.
+   */
+  boolean adds(Way way, String node) {
+    if (way.isOfDisk() || way == Way.CUT) {
+      return way == Way.CUT ? !cut.contains(node) : !hasFailedDisk(node);
+    }
     List<String> severity =
         List.of(
             Way.PAUSE.fault(), SHUTDOWN, Way.KILL.fault(), Way.VANISH.fault(), Way.POWER.fault());

@@ -26,10 +26,12 @@ public final class ScheduledFaults {
   private static final class Waiting {
     private final Scheduled line;
     private final Trigger trigger;
+    private final boolean isDrawn;
     private long seen;
 
-    Waiting(Scheduled line, long seen) {
+    Waiting(Scheduled line, boolean isDrawn, long seen) {
       this.line = line;
+      this.isDrawn = isDrawn;
       this.trigger = line.trigger().orElse(new Trigger.AtTime(0));
       this.seen = seen;
     }
@@ -67,9 +69,21 @@ public final class ScheduledFaults {
     whenLanded = listener;
   }
 
-  /** Adds a fault, whose node has had {@code seen} events of its trigger already. */
-  public void add(Scheduled line, long seen) {
-    Waiting each = new Waiting(line, seen);
+  /** Adds a line of a scenario. As in the nemesis' schedule, its fault may overlap with others. */
+  public void add(Scheduled line) {
+    add(new Waiting(line, false, 0));
+  }
+
+  /**
+   * Adds a fault that a search has drawn. It is dropped if a victim has another fault by then.
+   *
+   * @param seen how many events of its trigger the node has had already
+   */
+  public void addDrawn(Scheduled line, long seen) {
+    add(new Waiting(line, true, seen));
+  }
+
+  private void add(Waiting each) {
     waiting.add(each);
     if (open) {
       setTimer(each);
@@ -93,7 +107,7 @@ public final class ScheduledFaults {
           Math.max(0, time.nanos() - elapsed()),
           () -> {
             if (open && elapsed() >= time.nanos() && waiting.remove(each)) {
-              land(each.line);
+              land(each);
             }
           });
     }
@@ -135,8 +149,8 @@ public final class ScheduledFaults {
           && ++each.seen == at.count()) {
         waiting.remove(each);
         // A dropped fault must not end the thread's step, because a replay omits it.
-        if (canLand(each.line.action())) {
-          scheduler.execute(() -> land(each.line));
+        if (canLand(each)) {
+          scheduler.execute(() -> land(each));
           any = true;
         }
       }
@@ -144,13 +158,17 @@ public final class ScheduledFaults {
     return any;
   }
 
-  /** A node gets one fault at a time, so that each fault lasts its stated length. */
-  private boolean canLand(WalkStep fault) {
+  /** A fault must have an effect, and must not cut another one of its family short. */
+  private boolean canLand(Waiting due) {
+    WalkStep fault = due.line.action();
     List<String> nodes = victims(fault);
-    return inForce.stream()
-            .noneMatch(
-                other -> replaces(fault, other) || !Collections.disjoint(victims(other), nodes))
-        && faults.in().containsAll(nodes)
+    boolean hitsOnlyHealthyNodes =
+        faults.in().containsAll(nodes)
+            && inForce.stream().allMatch(other -> Collections.disjoint(victims(other), nodes));
+    return (hitsOnlyHealthyNodes || !due.isDrawn)
+        && inForce.stream().noneMatch(other -> replaces(fault, other))
+        && (!(fault instanceof WalkStep.Out out)
+            || nodes.stream().allMatch(node -> faults.adds(out.way(), node)))
         && (!(fault instanceof WalkStep.Reset)
             || nodes.stream().anyMatch(((SimulatedPrograms) deployment)::hasConnections));
   }
@@ -166,9 +184,10 @@ public final class ScheduledFaults {
     return fault instanceof WalkStep.Inject any ? Victims.of(any.injection()) : fault.nodes();
   }
 
-  private void land(Scheduled line) {
+  private void land(Waiting due) {
+    Scheduled line = due.line;
     WalkStep fault = line.action();
-    if (canLand(fault)) {
+    if (canLand(due)) {
       beforeLanding.accept(line);
       landed.add(new TakenStep(line, recorder.now()));
       Runnable lasting = () -> line.nanos().ifPresent(nanos -> after(nanos, () -> end(fault)));

@@ -208,7 +208,7 @@ public final class Walker implements Walk.Position {
         step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
     taken.add(new Taken(step, nowNanos(), trap));
     if (step instanceof WalkStep.Scheduled line) {
-      scheduled.add(line, 0);
+      scheduled.add(line);
       if (line.trigger().isPresent() && line.trigger().get() instanceof Trigger.AtTime time) {
         untilNanos = Math.max(untilNanos, later(time.nanos() - scheduled.elapsed() + 1));
       }

@@ -32,7 +32,7 @@ final class FaultPhases {
     this.scheduled = stage.newSchedule();
     scheduled.beforeLanding(beforeLanding);
     this.given = given;
-    given.forEach(line -> scheduled.add(line, 0));
+    given.forEach(scheduled::add);
   }
 
   /**
@@ -45,9 +45,9 @@ final class FaultPhases {
       }
       Trigger trigger = line.trigger().orElse(new Trigger.AtTime(0));
       if (trigger instanceof Trigger.AtEvent event) {
-        scheduled.add(line, heard.stream().filter(event::counts).count());
+        scheduled.addDrawn(line, heard.stream().filter(event::counts).count());
       } else if (trigger instanceof Trigger.AtTime time && time.nanos() >= scheduled.elapsed()) {
-        scheduled.add(line, 0);
+        scheduled.addDrawn(line, 0);
       }
     }
     wasOpen = true;
