@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** A primary with passive standbys. The clients' memory stands for their shared storage. */
 public final class StandbyTarget implements Target {
@@ -28,6 +29,8 @@ public final class StandbyTarget implements Target {
       new Setting<>("restart", ValueType.whole(0, 10_000), 0, "Seconds that a restart takes");
   private static final Setting<Boolean> TAKEOVER =
       new Setting<>("takeover", ValueType.flag(), true, "Whether a standby ever takes over");
+  private static final Setting<Integer> LEASE =
+      new Setting<>("lease", ValueType.whole(0, 10_000), 0, "Seconds until a standby takes over");
   private static final Setting<Boolean> HOT =
       new Setting<>("hot", ValueType.flag(), false, "Whether standbys serve reads");
   private static final Setting<Boolean> PICKY =
@@ -46,9 +49,11 @@ public final class StandbyTarget implements Target {
 
   private final Settings settings;
   private final Map<String, String> registers = new ConcurrentHashMap<>();
+  private volatile String leaseHolder = "n1";
+  private volatile long leasedAt;
 
   public StandbyTarget() {
-    this(Settings.of(RESTART, TAKEOVER, HOT, PICKY, START, HANGS, RACE));
+    this(Settings.of(RESTART, TAKEOVER, LEASE, HOT, PICKY, START, HANGS, RACE));
   }
 
   private StandbyTarget(Settings settings) {
@@ -156,6 +161,12 @@ public final class StandbyTarget implements Target {
         if (!(node.ask("active").equals("true") && mayLead) && !standbyServes) {
           throw new RefusedException("a standby");
         }
+        if (!view.node().equals(leaseHolder)
+            && System.nanoTime() - leasedAt < TimeUnit.SECONDS.toNanos(settings.get(LEASE))) {
+          throw new RefusedException("another node has the lease");
+        }
+        leaseHolder = view.node();
+        leasedAt = System.nanoTime();
       }
     };
   }

@@ -99,6 +99,14 @@ class SystemShapesTests {
   }
 
   @Test
+  void the_probe_waits_out_a_failover_of_minutes() throws Exception {
+    ExplorationSpace space =
+        learned(space(new StandbyTarget(), "register", "lease=100").withNodes(2));
+
+    assertThat(space.world()).containsEntry("survives", "all-but-one").containsKey("failover");
+  }
+
+  @Test
   void a_stall_that_ends_is_reported_and_is_no_finding() throws Exception {
     ExplorationSpace space =
         space(new StandbyTarget(), "register", "restart=60 patience=10s window=65536").withNodes(1);

@@ -114,7 +114,7 @@ class StandstillTests {
 
   @Test
   void a_majority_must_answer_but_a_minority_need_not() throws Exception {
-    String twice = "kill n1 n2\nback n1 n2\nread n1 n2\nkill n1 n2 n3";
+    String twice = "world survives=\"minority\"\nkill n1 n2\nback n1 n2\nread n1 n2\nkill n1 n2 n3";
 
     assertThat(failure(twice, "back n1 n2", "write n1 n2").words())
         .contains("(no-answer)", "n1 n2 ran and were connected, but served no write");
@@ -202,8 +202,43 @@ class StandstillTests {
   }
 
   @Test
-  void a_system_that_survives_no_loss_owes_an_answer_only_while_all_nodes_run() throws Exception {
-    assertThat(Failure.of(standby("takeover=false", "kill n1", "write n2")).map(Failure::kind))
+  void a_stall_that_breaks_no_promise_is_listed_with_the_line_that_would_promise_it()
+      throws Exception {
+    SimulatedTrial run = standby("takeover=false", "kill n1", "write n2");
+
+    assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(run.course().unpromisedStalls())
+        .singleElement()
+        .asString()
+        .startsWith("n2 n3 were a majority, but served no write for 20 s.")
+        .endsWith("servesWithMajority() { return true; }");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, kill n1",
+    "true, kill n2; back n2; write n2; wait 6s; kill n1",
+    "false, kill n2; back n2; write n2; kill n1",
+    "false, kill n2; back n2; wait 6s; kill n1",
+    "false, kill n2; kill n1; back n2; wait 6s"
+  })
+  void one_loss_must_be_survived_only_from_a_cluster_that_has_recovered(boolean fails, String steps)
+      throws Exception {
+    String world = "world survives=\"one\" serving=\"leader\" onStall=\"fail\" patience=\"30s\"";
+
+    SimulatedTrial run = standby("takeover=false", world, steps.replace("; ", "\n"), "write n2");
+
+    assertThat(Failure.of(run).map(Failure::kind))
+        .isEqualTo(Optional.of("no-answer").filter(any -> fails));
+    assertThat(run.course().unpromisedStalls()).hasSize(fails ? 0 : 1);
+  }
+
+  @Test
+  void a_system_that_survives_no_loss_must_answer_only_while_all_nodes_run() throws Exception {
+    assertThat(
+            Failure.of(
+                    standby("takeover=false", "world survives=\"minority\"", "kill n1", "write n2"))
+                .map(Failure::kind))
         .contains("no-answer");
     assertThat(
             standby("takeover=false", "world survives=\"nothing\"", "kill n1", "write n2")

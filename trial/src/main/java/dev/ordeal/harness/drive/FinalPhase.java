@@ -67,7 +67,8 @@ public final class FinalPhase {
     List<String> healed = heal.core(deployment.cluster().nodes());
     if (deployment instanceof SimulatedPrograms programs) {
       programs.retransmit();
-      if (trial.liveness().isOwed(trial.target(), heal.lost().size())) {
+      // To heal only a core is to claim that a majority serves.
+      if (heal.lost().isEmpty() || trial.liveness().assumesMajority(trial.target())) {
         new Recovery(trial, healed)
             .await(
                 failure -> {

@@ -5,6 +5,10 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.target.DescribedTarget;
+import dev.ordeal.harness.target.Survives;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,7 @@ public final class Stalls {
   private final Liveness liveness;
   private final Deployment deployment;
   private final List<String> lateRecoveries = new ArrayList<>();
+  private Optional<String> unpromised = Optional.empty();
   private final List<String> doubts = new ArrayList<>();
   private Optional<ObservedViolation> failure = Optional.empty();
 
@@ -72,6 +77,30 @@ public final class Stalls {
       failure =
           Optional.of(new ObservedViolation(how, deployment.loop().now(), trace.get().events()));
     }
+  }
+
+  /** Notes a silent majority, unless the target says that it needs more nodes. */
+  public void unpromised(Target target, List<String> in, String what) {
+    TargetAbilities abilities = TargetAbilities.of(target);
+    if (unpromised.isEmpty()
+        && target.messageProgram().isEmpty()
+        && abilities.survives().orElse(Survives.ONE) == Survives.ONE) {
+      unpromised =
+          Optional.of(
+              "%s were a majority, but served no %s for %s s. That is no failure, because the target does not promise it; this would: %s"
+                  .formatted(
+                      String.join(" ", in),
+                      what,
+                      TimeUnit.NANOSECONDS.toSeconds(liveness.failoverNanos()),
+                      abilities.has(DescribedTarget.class)
+                          ? "survives: {nodes: minority}"
+                          : "SearchableTarget's servesWithMajority() { return true; }"));
+    }
+  }
+
+  /** Returns the first stall that broke no promise, with the line that would promise more. */
+  public List<String> unpromised() {
+    return unpromised.stream().toList();
   }
 
   public List<String> lateRecoveries() {

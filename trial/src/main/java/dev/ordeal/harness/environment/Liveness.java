@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.workload.settings.Setting;
@@ -9,9 +10,10 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * When a simulated system owes its clients an answer. These are settings of the world, so that a
+ * When a simulated system must answer its clients. These are settings of the world, so that a
  * scenario keeps what a search has learned about its system.
  */
 public record Liveness(Settings settings) {
@@ -21,17 +23,6 @@ public record Liveness(Settings settings) {
     /** Every node serves reads. */
     LEADER_WRITES,
     LEADER
-  }
-
-  /** Which nodes of each group the system can lose. */
-  public enum Survives {
-    /** A minority, unless the target says that it needs more nodes. */
-    AS_PROMISED,
-    MINORITY,
-    /** One node, however many there are. */
-    ONE,
-    ALL_BUT_ONE,
-    NOTHING
   }
 
   /** What a trial does when its cluster has stalled. */
@@ -123,42 +114,45 @@ public record Liveness(Settings settings) {
     return Math.min(patienceNanos(), Long.MAX_VALUE / factor) * factor;
   }
 
-  /**
-   * Returns whether any majority of each group must serve. Other systems may wait for the node with
-   * the newest data.
-   */
-  public boolean isOwedByMajority(Target target) {
-    return switch (survives()) {
-      case AS_PROMISED -> target.messageProgram().isEmpty() && servesWithMajority(target);
-      case MINORITY -> true;
-      case ONE, ALL_BUT_ONE, NOTHING -> false;
-    };
-  }
-
-  /** Returns whether a quorum must serve while this many nodes are out. */
-  public boolean isOwed(Target target, int out) {
-    return out <= (survives() == Survives.ONE ? 1 : 0) || isOwedByMajority(target);
-  }
-
-  /** Roles are seldom built on majorities, so each with several nodes must say so itself. */
-  private static boolean servesWithMajority(Target target) {
+  /** Returns the losses that the world or else the target states; empty if neither does. */
+  public Optional<Survives> survives(Target target) {
+    if (survives() != Survives.AS_PROMISED) {
+      return Optional.of(survives());
+    }
     TargetAbilities abilities = TargetAbilities.of(target);
+    // Roles are seldom built on majorities, so each with several nodes must say so itself.
+    boolean mayUseMajorities =
+        target.messageProgram().isEmpty()
+            && abilities.roles().stream()
+                .allMatch(
+                    role ->
+                        role.nodes() == 1 || TargetAbilities.of(role.target()).promisesMajority());
     return abilities
-        .servesWithMajority()
-        .orElseGet(
-            () ->
-                abilities.roles().stream()
-                    .filter(role -> role.nodes() > 1)
-                    .allMatch(role -> promisesMajority(role.target())));
+        .survives()
+        .or(() -> mayUseMajorities ? Optional.empty() : Optional.of(Survives.NOTHING));
   }
 
-  public static boolean promisesMajority(Target target) {
-    return TargetAbilities.of(target).servesWithMajority().orElse(false);
+  /** Returns whether trials treat the system as one of majorities, which is the usual kind. */
+  public boolean assumesMajority(Target target) {
+    return survives(target).orElse(Survives.MINORITY) == Survives.MINORITY;
+  }
+
+  /**
+   * Returns whether a quorum must serve, so that a stall is a failure.
+   *
+   * @param out how many nodes are out
+   * @param affected how many nodes are out, or have not caught up since they were
+   */
+  public boolean isPromised(Target target, int out, int affected) {
+    Survives survives = survives(target).orElse(Survives.NOTHING);
+    return out == 0 || survives == Survives.MINORITY || (survives == Survives.ONE && affected == 1);
   }
 
   /** Returns how many nodes of a group a walk leaves in. */
   public int quorum(Target target, int groupSize) {
-    boolean isPair = groupSize == 2 && !isOwedByMajority(target);
-    return isPair || survives() == Survives.ALL_BUT_ONE ? 1 : groupSize / 2 + 1;
+    boolean isPair = groupSize == 2 && !assumesMajority(target);
+    return isPair || survives(target).equals(Optional.of(Survives.ALL_BUT_ONE))
+        ? 1
+        : groupSize / 2 + 1;
   }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param spared those that occurred, but never with a fault
  * @param reasons why trials had no verdict
  * @param lateRecoveries each stall that ended by itself, in words after its seed
+ * @param unpromisedStalls each stall that broke no promise, in the same form
  */
 public record Coverage(
     long walks,
@@ -27,7 +28,8 @@ public record Coverage(
     SortedSet<String> struck,
     SortedSet<String> spared,
     List<Reason> reasons,
-    List<String> lateRecoveries) {
+    List<String> lateRecoveries,
+    List<String> unpromisedStalls) {
   private static final int NAMED = 5;
 
   /** The coverage before the first trial. */
@@ -53,7 +55,7 @@ public record Coverage(
       List<SeedPath> firstUndecided,
       SortedSet<String> struck,
       SortedSet<String> spared) {
-    this(walks, undecided, firstUndecided, struck, spared, List.of(), List.of());
+    this(walks, undecided, firstUndecided, struck, spared, List.of(), List.of(), List.of());
   }
 
   /** Returns the coverage with one more trial. */
@@ -73,10 +75,13 @@ public record Coverage(
         nowStruck,
         nowSpared,
         isUndecided ? reasonsWith(path, run.verdict().reason()) : reasons,
-        Stream.concat(
-                lateRecoveries.stream(),
-                run.course().lateRecoveries().stream().map(words -> path + ": " + words))
-            .toList());
+        plus(lateRecoveries, path, run.course().lateRecoveries()),
+        plus(unpromisedStalls, path, run.course().unpromisedStalls()));
+  }
+
+  private static List<String> plus(List<String> earlier, SeedPath path, List<String> more) {
+    return Stream.concat(earlier.stream(), more.stream().map(words -> path + ": " + words))
+        .toList();
   }
 
   private List<Reason> reasonsWith(SeedPath path, String words) {

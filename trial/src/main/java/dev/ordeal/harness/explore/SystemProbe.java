@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.workload.settings.Durations;
 import java.time.Duration;
@@ -26,6 +27,12 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
    */
   private static final Duration FAILOVER = Duration.ofSeconds(60);
 
+  /** A second probe waits this long, before the search concludes that no loss is survived. */
+  private static final Duration SLOW_FAILOVER = Duration.ofMinutes(5);
+
+  private static final long SEED = 1;
+  private static final long SEED_OF_SECOND = 2;
+
   /** Ten times what a walk gets, since the cost of the system is not known yet. */
   private static final long STEPS = 30_000_000;
 
@@ -34,10 +41,20 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     return space.isOfJavaPrograms() && !space.walkFaults().isEmpty();
   }
 
-  /** Runs it. All searches of a space use the same seed, so that they agree on what they learn. */
+  /** Runs it. All searches of a space use the same seeds, so that they agree on what they learn. */
   public static SystemProbe run(ExplorationSpace space, TrialSimulator simulator)
       throws TrialException {
-    SeedPath path = new SeedPath(1, List.of(), SeedPath.Kind.PROBE);
+    SystemProbe first = run(space, SEED, simulator);
+    boolean mayBeSlow =
+        first.failed().isEmpty()
+            && first.profile().filter(profile -> !profile.fatal().isEmpty()).isPresent()
+            && Liveness.DEFAULT.with(space.world()).survives(space.target()).isEmpty();
+    return mayBeSlow ? run(space, SEED_OF_SECOND, simulator) : first;
+  }
+
+  private static SystemProbe run(ExplorationSpace space, long seed, TrialSimulator simulator)
+      throws TrialException {
+    SeedPath path = new SeedPath(seed, List.of(), SeedPath.Kind.PROBE);
     SearchRunner runner = new SearchRunner(space.world()::containsKey, simulator);
     return new SystemProbe(
         path,
@@ -45,7 +62,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
   }
 
   static TrialPlan plan(ExplorationSpace space, long seed) {
-    boolean isPromised = Liveness.promisesMajority(space.target());
+    boolean isPromised = TargetAbilities.of(space.target()).promisesMajority();
     List<String> ways =
         Stream.of("kill", "partition", "pause", "power")
             .filter(space.walkFaults()::contains)
@@ -56,8 +73,9 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     world.put(WorldSettings.STEPS, STEPS);
     world.putIfAbsent(WorldSettings.SHORTCUTS, true);
     world.remove(Liveness.SERVING.name());
-    if (Liveness.DEFAULT.with(world).failoverNanos() < FAILOVER.toNanos()) {
-      world.put(Liveness.FAILOVER.name(), Durations.text(FAILOVER));
+    Duration failover = seed == SEED_OF_SECOND ? SLOW_FAILOVER : FAILOVER;
+    if (Liveness.DEFAULT.with(world).failoverNanos() < failover.toNanos()) {
+      world.put(Liveness.FAILOVER.name(), Durations.text(failover));
     }
     world.put(Liveness.SURVIVES.name(), isPromised ? "as-promised" : "all-but-one");
     int nodes = space.size(3);

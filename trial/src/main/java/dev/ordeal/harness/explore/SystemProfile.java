@@ -4,12 +4,13 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.Liveness.Serving;
-import dev.ordeal.harness.environment.Liveness.Survives;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.EventType;
 import dev.ordeal.workload.settings.Settings;
@@ -99,8 +100,13 @@ public record SystemProfile(
         .max(Comparator.naturalOrder());
   }
 
+  private static boolean isPromised(ExplorationSpace space) {
+    return TargetAbilities.of(space.target()).survives().orElse(Survives.NOTHING)
+        != Survives.NOTHING;
+  }
+
   private Survives survives(ExplorationSpace space) {
-    if (Liveness.promisesMajority(space.target()) || losses.isEmpty()) {
+    if (isPromised(space) || losses.isEmpty()) {
       return Survives.AS_PROMISED;
     }
     if (!fatal().isEmpty()) {
@@ -117,7 +123,7 @@ public record SystemProfile(
       return Survives.ALL_BUT_ONE;
     }
     // That three nodes survive one loss does not show that five survive two.
-    return Liveness.DEFAULT.isOwedByMajority(target) ? Survives.ONE : Survives.AS_PROMISED;
+    return Liveness.DEFAULT.assumesMajority(target) ? Survives.ONE : Survives.AS_PROMISED;
   }
 
   /** Returns the space with what was learned, except where the user has set something else. */
@@ -172,13 +178,13 @@ public record SystemProfile(
       return "not "
           + String.join(", ", fatal())
           + (survives(space) == Survives.NOTHING
-              ? "; so it owes an answer only while all nodes run"
-              : "; but the target promises that a majority serves");
+              ? "; so it must answer only while all nodes run"
+              : "; but the target promises to survive that");
     }
-    boolean isOwed = Liveness.DEFAULT.with(space.world()).isOwed(space.target(), 1);
+    boolean mustServe = Liveness.DEFAULT.with(space.world()).isPromised(space.target(), 1, 1);
     return (survives(space) == Survives.ALL_BUT_ONE
             ? "the loss of all replicas but one"
             : "the loss of any one replica")
-        + (isOwed ? "" : "; it owes an answer only while all nodes run");
+        + (mustServe ? "" : "; it must answer only while all nodes run");
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
  * @param eventKinds the kinds of events that the nodes of a walk had, in words
  * @param struckKinds those at which a fault landed
  * @param lateRecoveries each stall that ended by itself, in words
+ * @param unpromisedStalls stalls in states that the target need not survive, in words
  * @param serving which nodes answered clients
  * @param warnings what simulated nodes have done to the real machine
  */
@@ -29,6 +30,7 @@ public record Course(
     List<String> eventKinds,
     List<String> struckKinds,
     List<String> lateRecoveries,
+    List<String> unpromisedStalls,
     Liveness.Serving serving,
     RaceReport races,
     List<String> warnings) {
@@ -75,6 +77,7 @@ public record Course(
         eventKinds,
         struckKinds,
         List.of(),
+        List.of(),
         Liveness.Serving.ALL,
         RaceReport.NONE);
   }
@@ -109,6 +112,14 @@ public record Course(
       }
     }
     return new Course(
-        confirmed, more, steps, eventKinds, struckKinds, lateRecoveries, serving, races);
+        confirmed,
+        more,
+        steps,
+        eventKinds,
+        struckKinds,
+        lateRecoveries,
+        unpromisedStalls,
+        serving,
+        races);
   }
 }

@@ -268,6 +268,7 @@ final class TrialRunner {
         driven.course().eventKinds(),
         driven.course().struckKinds(),
         stalls.lateRecoveries(),
+        stalls.unpromised(),
         driven.serving().orElse(Liveness.of(plan.environment()).serving()),
         races);
   }
@@ -277,6 +278,7 @@ final class TrialRunner {
     List<String> all = new ArrayList<>(driver.result().remarks());
     running.ifPresent(trial -> all.addAll(trial.nemesis().remarks()));
     all.addAll(stalls.lateRecoveries());
+    all.addAll(stalls.unpromised());
     finalPhase.map(FinalPhase::remarks).ifPresent(all::addAll);
     all.addAll(remarks);
     return all;

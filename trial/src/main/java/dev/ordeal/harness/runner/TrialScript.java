@@ -88,7 +88,7 @@ public record TrialScript(
       List<String> nodes = plan.nodeNames();
       long until = plan.timeLimit().toNanos();
       List<List<String>> groups = plan.target().groups(nodes);
-      boolean isUnknown = !Liveness.of(plan.environment()).isOwedByMajority(plan.target());
+      boolean isUnknown = !Liveness.of(plan.environment()).assumesMajority(plan.target());
       List<Fault> injected =
           plan.nemesis().faults().stream()
               .filter(each -> WalkText.isInjected(each.family()) && !(each instanceof ActionFault))

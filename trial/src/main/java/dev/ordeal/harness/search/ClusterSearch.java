@@ -168,6 +168,12 @@ public final class ClusterSearch {
                 + " looked like a listed failure, and there was no time to make sure.");
       }
     }
+    List<String> stalls = trials.coverage().unpromisedStalls();
+    if (!stalls.isEmpty()) {
+      notes.add(
+          "%s stalled, such as %s, or for one search --set survives=minority"
+              .formatted(Phrases.count(stalls.size(), "trial"), stalls.get(0)));
+    }
     if (space.isOfJavaPrograms()
         && space.target().upgraded().isPresent()
         && !counts.hasUpgraded()) {

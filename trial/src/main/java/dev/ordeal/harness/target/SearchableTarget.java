@@ -34,8 +34,8 @@ public interface SearchableTarget extends Target {
 
   /**
    * Returns whether any majority of each of its {@link #groups} serves clients. If not, the cluster
-   * is blamed for not answering only when all nodes run. Unless a target overrides this, a search
-   * goes by what its probe shows, and a single trial assumes yes.
+   * is blamed for not answering only when all nodes run. Only a target that overrides this makes
+   * the promise; for any other, a search goes by what its probe shows.
    */
   default boolean servesWithMajority() {
     return true;

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import java.util.List;
 import java.util.Optional;
@@ -99,27 +100,42 @@ public final class TargetAbilities {
    * any node, so all roles must promise it.
    */
   public Optional<String> unpromised(Fault fault) {
+    if (target instanceof PromisingTarget stated && stated.survivedFaults().isPresent()) {
+      return isAmong(fault, stated.survivedFaults().get())
+          ? Optional.empty()
+          : Optional.of("it is not among the faults that " + target.name() + " survives");
+    }
+    Stream<Optional<String>> inherited =
+        wrapped.stream().map(part -> part.unpromised(fault).or(() -> part.target.refusal(fault)));
     return find(SearchableTarget.class)
         .flatMap(own -> own.unpromised(fault))
-        .or(
-            () ->
-                wrapped.stream()
-                    .flatMap(
-                        part ->
-                            part.unpromised(fault).or(() -> part.target.refusal(fault)).stream())
-                    .findFirst());
+        .or(() -> inherited.flatMap(Optional::stream).findFirst());
   }
 
-  /** Returns whether a majority of each group must serve; empty if the target does not say. */
-  public Optional<Boolean> servesWithMajority() {
+  private static boolean isAmong(Fault fault, List<String> names) {
+    return names.contains(fault.family())
+        || (fault instanceof DiskFault disk
+            && disk.kinds().stream()
+                .allMatch(kind -> names.contains(DiskFault.FAMILY + ":" + kind.word())));
+  }
+
+  /** Returns the losses of nodes that the system promises to survive; empty if it does not say. */
+  public Optional<Survives> survives() {
+    if (target instanceof PromisingTarget stated && stated.survivedLoss().isPresent()) {
+      return stated.survivedLoss();
+    }
     // The interface's default is an assumption; only the target's own method is a promise.
     if (target instanceof SearchableTarget own
         && !Overrides.inherits(own, SearchableTarget.class, "servesWithMajority")) {
-      return Optional.of(own.servesWithMajority());
+      return Optional.of(own.servesWithMajority() ? Survives.MINORITY : Survives.NOTHING);
     }
     // Roles that each serve with a majority need not do so together.
     return roles.isEmpty()
-        ? wrapped.stream().findFirst().flatMap(TargetAbilities::servesWithMajority)
+        ? wrapped.stream().findFirst().flatMap(TargetAbilities::survives)
         : Optional.empty();
+  }
+
+  public boolean promisesMajority() {
+    return survives().equals(Optional.of(Survives.MINORITY));
   }
 }

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * write.
  */
 public final class ProbeSteps {
-  /** A backup that serves no client cannot show that it has caught up. */
-  private static final WalkStep CATCH_UP = new WalkStep.Wait(5_000_000_000L);
+  /** How long a node gets to catch up after it has served; a backup cannot show that it has. */
+  public static final long CATCH_UP_NANOS = 5_000_000_000L;
 
   private ProbeSteps() {}
 
@@ -31,7 +31,7 @@ public final class ProbeSteps {
       for (String node : nodes) {
         steps.addAll(loss(way, List.of(node), nodes));
         if (isUnknown) {
-          steps.add(CATCH_UP);
+          steps.add(new WalkStep.Wait(CATCH_UP_NANOS));
         }
       }
     }

@@ -134,7 +134,7 @@ class TargetAbilitiesTests {
       assertThat(abilities.unpromised(POWER)).as("%s", inner).contains("no fsync");
       assertThat(abilities.unpromised(KILL)).isEmpty();
       assertThat(LargeValueTarget.valueBytes(wrapped)).isEqualTo(7);
-      assertThat(abilities.servesWithMajority().isPresent())
+      assertThat(abilities.promisesMajority())
           .isEqualTo(outer != Wrapper.ROLE && inner != Wrapper.ROLE);
     }
   }

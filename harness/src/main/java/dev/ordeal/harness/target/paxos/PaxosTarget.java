@@ -17,8 +17,10 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.PartitionedTarget;
 import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.target.paxos.sim.EventualMapping;
 import dev.ordeal.harness.target.paxos.sim.NodeChange;
@@ -54,7 +56,7 @@ import java.util.concurrent.CompletionStage;
  * <p>Its nodes run in storage mode {@code writeback}, where a killed process loses its unforced
  * writes. So a kill has the effect of a power loss.
  */
-public final class PaxosTarget implements JoiningTarget, PartitionedTarget {
+public final class PaxosTarget implements JoiningTarget, PartitionedTarget, SearchableTarget {
 
   private static final String CLIENT = "client";
   private static final String PEER = "peer";
@@ -349,6 +351,16 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget {
   @Override
   public Settings settings() {
     return layout.settings();
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of();
+  }
+
+  @Override
+  public boolean servesWithMajority() {
+    return true;
   }
 
   @Override

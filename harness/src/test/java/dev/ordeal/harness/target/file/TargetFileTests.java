@@ -3,14 +3,19 @@ package dev.ordeal.harness.target.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.file.SchemaCase;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
+import dev.ordeal.nemesis.Faults;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.RegisterWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +51,8 @@ class TargetFileTests {
       """;
   private static final String BUILT_IN =
       """
-      {"built-in": "paxos", "port": 7, "ports": {"b": 8}, "node": {"command": ["b"], "image": "a/b:1"}}
+      {"built-in": "paxos", "port": 7, "ports": {"b": 8}, "node": {"command": ["b"], "image": "a/b:1"},
+       "survives": {"nodes": "one", "faults": ["kill", "disk:slow"]}}
       """;
 
   private static final String AWKWARD = "a: ${key} $${X} \\ $1 '\"";
@@ -91,6 +97,8 @@ class TargetFileTests {
           {port: '${WORD}', http: 1}      | 1:8: expected a whole number from 1 to 65535, found the value of '${WORD}'
           {port: 1, sql: {driver: a.jar, url: '${host}', user: '${me}'}} | 1:54: there are no placeholders here
           {sql: {password: '${NONE}'}}    | 1:18: the environment variable NONE is not set
+          {built-in: paxos, survives: {nodes: majority}} | 1:37: expected minority or one or all-but-one or nothing
+          {built-in: paxos, survives: {faults: [kil]}} | 1:39: unknown fault 'kil'; did you mean kill?
           {built-in: paxo}                | 1:12: unknown target 'paxo'; did you mean paxos?
           {built-in: paxos, prot: 1}      | 1:19: unknown key 'prot'; did you mean port?
           {port: 1, http: {read: {request: 'GET /${ky}'}}} | 1:34: unknown placeholder 'ky'; did you mean key?
@@ -104,6 +112,17 @@ class TargetFileTests {
     assertThatThrownBy(() -> read(yaml))
         .isInstanceOf(FileException.class)
         .hasMessageStartingWith("t.yml:" + message);
+  }
+
+  @Test
+  void a_file_replaces_the_promises_of_its_built_in_with_those_that_it_states() {
+    Target stated = read(BUILT_IN);
+
+    assertThat(TargetAbilities.of(read("{built-in: paxos}")).survives())
+        .contains(Survives.MINORITY);
+    assertThat(TargetAbilities.of(stated).survives()).contains(Survives.ONE);
+    assertThat(ExplorationSpace.of(stated, new RegisterWorkload(), Faults.BUILT_IN, "all").faults())
+        .containsExactlyInAnyOrder("kill", "disk:slow");
   }
 
   @Test

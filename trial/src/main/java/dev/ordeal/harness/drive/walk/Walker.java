@@ -73,6 +73,7 @@ public final class Walker implements Walk.Position {
   private final ScheduledFaults scheduled;
   private final List<String> nodes;
   private final List<List<String>> groups;
+  private final RecoveringNodes recovering = new RecoveringNodes();
   private final List<Taken> taken = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
   private final List<String> doubts = new ArrayList<>();
@@ -207,6 +208,10 @@ public final class Walker implements Walk.Position {
     Optional<Traps.Trap> trap =
         step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
     taken.add(new Taken(step, nowNanos(), trap));
+    noteOut();
+    if (step instanceof WalkStep.Operate) {
+      recovering.noteOut(step.nodes(), nowNanos());
+    }
     if (step instanceof WalkStep.Scheduled line) {
       scheduled.add(line);
       if (line.trigger().isPresent() && line.trigger().get() instanceof Trigger.AtTime time) {
@@ -293,6 +298,7 @@ public final class Walker implements Walk.Position {
 
   /** After a further fault, the cluster may be unable to give the answer that a step waits for. */
   private void stopAsking() {
+    noteOut();
     WalkStep last = taken.get(taken.size() - 1).step();
     if (ending || last.isOfClients() || last instanceof WalkStep.OfOperator) {
       retrier.cancel();
@@ -320,7 +326,25 @@ public final class Walker implements Walk.Position {
     some.stream().filter(faults::lives).forEach(node -> request.send(node, outcome -> {}));
   }
 
-  private void ask(List<String> some, Request request, String what, Consumer<Boolean> served) {
+  private void noteOut() {
+    recovering.noteOut(nodes.stream().filter(node -> !in().contains(node)).toList(), nowNanos());
+  }
+
+  private void ask(List<String> some, Request request, String what, Consumer<Boolean> then) {
+    noteOut();
+    Consumer<Boolean> served =
+        answered -> {
+          // Where not every node serves, an answer is all that a returning node can show.
+          in().stream()
+              .filter(
+                  node ->
+                      answered
+                          && (serving() != Liveness.Serving.ALL
+                              || !hasClients(node)
+                              || clients.hasJustServed(node)))
+              .forEach(node -> recovering.noteServed(node, nowNanos()));
+          then.accept(answered);
+        };
     if (!isServed(some)) {
       send(some, request);
       after(ARRIVAL_NANOS, () -> served.accept(false));
@@ -347,20 +371,38 @@ public final class Walker implements Walk.Position {
             if (!answered) {
               stalled = hasStalled;
               noteSilence(asked, what);
+              if (couldBePromised() && hasMajorities()) {
+                trial.stalls().unpromised(trial.target(), in(), what);
+              }
             }
             served.accept(answered);
           });
     }
   }
 
-  /** Only a simulation can tell a cluster that has stopped from a machine that is slow. */
+  private boolean hasMajorities() {
+    return groups.stream()
+        .allMatch(group -> 2 * group.stream().filter(in()::contains).count() > group.size());
+  }
+
+  private boolean hasClients(String node) {
+    return trial.withClients().contains(node);
+  }
+
   private boolean isPromised() {
+    return couldBePromised()
+        && trial
+            .liveness()
+            .isPromised(trial.target(), nodes.size() - in().size(), recovering.count());
+  }
+
+  /** Only a simulation can tell a cluster that has stopped from a machine that is slow. */
+  private boolean couldBePromised() {
     return trial.deployment().trace().isPresent()
         && !hasStalled
         // A node that has missed a change still counts the earlier members.
         && Walk.Position.super.hasQuorum(actions.members().settled(in()), groups)
-        && !faults.isAnyDiskFull()
-        && trial.liveness().isOwed(trial.target(), nodes.size() - in().size());
+        && !faults.isAnyDiskFull();
   }
 
   private void noteSilence(List<String> silent, String what) {

@@ -17,7 +17,9 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
+import dev.ordeal.harness.target.PromisingTarget;
 import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.UpgradableTarget;
@@ -53,6 +55,7 @@ record FileTarget(
     Map<String, Integer> nodePorts,
     Optional<NodeStart> node,
     FileActions actions,
+    FilePromises promises,
     Optional<ReadyTest> readyTest,
     Duration startLimit)
     implements CheckedTarget,
@@ -60,6 +63,7 @@ record FileTarget(
         JoiningTarget,
         LargeValueTarget,
         NodePortsTarget,
+        PromisingTarget,
         UpgradableTarget,
         MaintainedTarget,
         MembershipTarget {
@@ -155,6 +159,16 @@ record FileTarget(
   }
 
   @Override
+  public Optional<Survives> survivedLoss() {
+    return promises.nodes();
+  }
+
+  @Override
+  public Optional<List<String>> survivedFaults() {
+    return promises.faults();
+  }
+
+  @Override
   public int valueBytes() {
     return LargeValueTarget.valueBytes(clients);
   }
@@ -195,7 +209,8 @@ record FileTarget(
   }
 
   private FileTarget withClients(Target others) {
-    return new FileTarget(name, others, port, nodePorts, node, actions, readyTest, startLimit);
+    return new FileTarget(
+        name, others, port, nodePorts, node, actions, promises, readyTest, startLimit);
   }
 
   private Optional<OwnClients> ownClients() {
@@ -247,6 +262,7 @@ record FileTarget(
                     nodePorts,
                     Optional.of(next),
                     actions.afterUpgrade(),
+                    promises,
                     readyTest,
                     startLimit));
   }

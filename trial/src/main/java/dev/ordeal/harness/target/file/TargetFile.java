@@ -32,6 +32,7 @@ public final class TargetFile {
           "upgrade",
           "maintenance",
           "members",
+          "survives",
           "ready",
           "start-limit");
 
@@ -94,6 +95,7 @@ public final class TargetFile {
         nodePorts,
         file.optional("node").map(node -> NodeStart.read(node, folder)),
         FileActions.read(file, folder),
+        FilePromises.read(file),
         file.optional("ready").map(ReadyTest::read),
         file.optional("start-limit").map(Value::length).orElse(clients.startLimit()));
   }

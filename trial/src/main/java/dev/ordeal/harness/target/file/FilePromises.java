@@ -1,0 +1,44 @@
+package dev.ordeal.harness.target.file;
+
+import dev.ordeal.harness.file.Fields;
+import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.Survives;
+import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.workload.settings.Nearest;
+import dev.ordeal.workload.settings.ValueType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The section {@code survives} of a target file. */
+record FilePromises(Optional<Survives> nodes, Optional<List<String>> faults) {
+  private static final List<String> LOSSES = List.of("minority", "one", "all-but-one", "nothing");
+
+  /** The families of faults, and the single faults of disks. */
+  private static final List<String> FAULTS =
+      Stream.concat(
+              Faults.BUILT_IN.known().stream().map(Fault::family),
+              Stream.of(DiskFault.Kind.values()).map(kind -> DiskFault.FAMILY + ":" + kind.word()))
+          .toList();
+
+  static FilePromises read(Fields file) {
+    Optional<Fields> section =
+        file.optional("survives").map(value -> value.fields(List.of("nodes", "faults")));
+    return new FilePromises(
+        section
+            .flatMap(fields -> fields.optional("nodes"))
+            .map(word -> ValueType.oneOf(Survives.class).parse(word.oneOf(LOSSES))),
+        section
+            .flatMap(fields -> fields.optional("faults"))
+            .map(list -> list.list().stream().map(FilePromises::fault).toList()));
+  }
+
+  private static String fault(Value word) {
+    if (!FAULTS.contains(word.text())) {
+      throw word.wrong(Nearest.unknown("fault", word.text(), FAULTS));
+    }
+    return word.text();
+  }
+}
