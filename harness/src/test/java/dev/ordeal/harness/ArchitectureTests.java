@@ -4,12 +4,16 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.history.text.Json;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -157,6 +161,55 @@ class ArchitectureTests {
         .check(CLASSES);
   }
 
+  /** A test of the type would miss the abilities of a wrapped target. */
+  @Test
+  void only_the_abilities_test_the_type_of_a_target() {
+    assertThat(CLASSES)
+        .filteredOn(c -> !c.isEquivalentTo(TargetAbilities.class))
+        .flatMap(JavaClass::getInstanceofChecks)
+        .filteredOn(check -> check.getRawType().isAssignableTo(Target.class))
+        .isEmpty();
+  }
+
+  /** Clients are loaded with their own Jackson, and the verifier of proofs shares no code. */
+  @Test
+  void only_one_package_creates_json_mappers_for_all_but_the_targets() {
+    noClasses()
+        .that()
+        .resideInAPackage("..target..")
+        .should()
+        .dependOnClassesThat()
+        .areAssignableTo(Json.class)
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "dev.ordeal.history.text",
+            "..target..",
+            "dev.ordeal.check.proof",
+            "dev.ordeal.node..",
+            "dev.ordeal.testing")
+        .should()
+        .callCodeUnitWhere(
+            DescribedPredicate.describe(
+                "a mapper is created",
+                call ->
+                    call.getTargetOwner().getSimpleName().matches("(Object|Json)Mapper")
+                        && List.of("<init>", "builder").contains(call.getName())))
+        .check(CLASSES);
+  }
+
+  @Test
+  void the_parts_that_drive_a_trial_know_no_runner_scenario_or_search() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.ordeal.harness.drive..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("..harness.runner..", "..harness.scenario..", "..harness.explore..")
+        .check(CLASSES);
+  }
+
   @Test
   void what_a_simulator_will_run_has_no_clock_no_sleep_and_no_chance_of_its_own() {
     DescribedPredicate<JavaClass> worldly =
@@ -166,26 +219,20 @@ class ArchitectureTests {
                 List.of(Thread.class, Clock.class, Instant.class, Random.class, UUID.class).stream()
                         .anyMatch(type -> c.isEquivalentTo(type))
                     || c.isEquivalentTo(ThreadLocalRandom.class));
+    JavaClass driver = CLASSES.get("dev.ordeal.harness.runner.Driver");
     DescribedPredicate<JavaClass> simulated =
         resideInAnyPackage(
-                "dev.ordeal.workload..", "dev.ordeal.nemesis..", "dev.ordeal.harness.walk..")
+                "dev.ordeal.workload..",
+                "dev.ordeal.nemesis..",
+                "dev.ordeal.harness.walk..",
+                "dev.ordeal.harness.drive..")
             .or(resideInAnyPackage(SIMULATOR))
             .or(
                 DescribedPredicate.describe(
-                    "the runner",
+                    "the drivers and their users",
                     c ->
-                        List.of(
-                                "TrialRunner",
-                                "ClientThreads",
-                                "NemesisProcess",
-                                "Recorder",
-                                "Walker",
-                                "WalkFaults",
-                                "WalkClients",
-                                "WalkRouting",
-                                "Patience",
-                                "ScheduledFaults")
-                            .contains(c.getSimpleName())));
+                        c.getDirectDependenciesFromSelf().stream()
+                            .anyMatch(use -> use.getTargetClass().equals(driver))));
     noClasses().that(simulated).should().dependOnClassesThat(worldly).check(CLASSES);
     noClasses().that(simulated).should().callMethod(System.class, "nanoTime").check(CLASSES);
     noClasses()

@@ -1,9 +1,8 @@
 package dev.ordeal.harness.target.paxos;
 
-import static dev.ordeal.history.text.Json.JSON;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.Version;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
@@ -57,6 +56,8 @@ import java.util.concurrent.CompletionStage;
  * writes. So a kill has the effect of a power loss.
  */
 public final class PaxosTarget implements JoiningTarget, PartitionedTarget, SearchableTarget {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final String CLIENT = "client";
   private static final String PEER = "peer";

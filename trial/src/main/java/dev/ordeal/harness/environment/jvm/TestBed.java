@@ -5,6 +5,7 @@ import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Server;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.net.HostNetwork;
@@ -77,13 +78,14 @@ public final class TestBed {
     roles.roles().add(role);
     try {
       deployment.grow(roles, role.nodeNames());
-      if (role.target() instanceof Server server && server.keepsWrites()) {
+      Optional<Server> server = TargetAbilities.of(role.target()).find(Server.class);
+      if (server.filter(Server::keepsWrites).isPresent()) {
         role.nodeNames().forEach(node -> deployment.machine(node).keepWrites());
       }
-      if (role.target() instanceof Server server && server.probesClients()) {
+      if (server.filter(Server::probesClients).isPresent()) {
         role.nodeNames().forEach(node -> deployment.host(node).network().probeClients());
       }
-      if (role.target() instanceof Server server && server.isProbedByClients()) {
+      if (server.filter(Server::isProbedByClients).isPresent()) {
         role.nodeNames().forEach(node -> deployment.host(node).network().letClientsProbe());
       }
     } catch (EnvironmentException e) {

@@ -6,6 +6,7 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Server;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.world.Service;
 import java.time.Duration;
@@ -55,7 +56,10 @@ record SimulatedService(SimulatedWorld world, Role role, List<String> names) imp
   @Override
   public String url() {
     HostPort first = address(names.get(0));
-    return role.target() instanceof Server server ? server.url(first) : "http://" + first;
+    return TargetAbilities.of(role.target())
+        .find(Server.class)
+        .map(server -> server.url(first))
+        .orElse("http://" + first);
   }
 
   private FaultInjector faults() {

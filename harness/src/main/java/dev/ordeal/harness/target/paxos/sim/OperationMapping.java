@@ -1,8 +1,7 @@
 package dev.ordeal.harness.target.paxos.sim;
 
-import static dev.ordeal.history.text.Json.JSON;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.node.json.CanonicalJson;
@@ -25,6 +24,7 @@ import java.util.Optional;
  * node's HTTP interface together with its client.
  */
 final class OperationMapping {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** The key of operations without a key. */
   static final String SINGLE_KEY = "x";
