@@ -207,7 +207,7 @@ class StandstillTests {
     SimulatedTrial run = standby("takeover=false", "kill n1", "write n2");
 
     assertThat(run.verdict().status()).isEqualTo(Verdict.Status.VALID);
-    assertThat(run.course().unpromisedStalls())
+    assertThat(run.course().warnings())
         .singleElement()
         .asString()
         .startsWith("n2 n3 were a majority, but served no write for 20 s.")
@@ -230,7 +230,7 @@ class StandstillTests {
 
     assertThat(Failure.of(run).map(Failure::kind))
         .isEqualTo(Optional.of("no-answer").filter(any -> fails));
-    assertThat(run.course().unpromisedStalls()).hasSize(fails ? 0 : 1);
+    assertThat(run.course().warnings()).hasSize(fails ? 0 : 1);
   }
 
   @Test

@@ -99,8 +99,8 @@ public final class Stalls {
   }
 
   /** Returns the first stall that broke no promise, with the line that would promise more. */
-  public List<String> unpromised() {
-    return unpromised.stream().toList();
+  public Optional<String> unpromised() {
+    return unpromised;
   }
 
   public List<String> lateRecoveries() {

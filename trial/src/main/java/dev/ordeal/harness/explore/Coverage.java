@@ -19,7 +19,6 @@ import java.util.stream.Stream;
  * @param spared those that occurred, but never with a fault
  * @param reasons why trials had no verdict
  * @param lateRecoveries each stall that ended by itself, in words after its seed
- * @param unpromisedStalls each stall that broke no promise, in the same form
  */
 public record Coverage(
     long walks,
@@ -28,8 +27,7 @@ public record Coverage(
     SortedSet<String> struck,
     SortedSet<String> spared,
     List<Reason> reasons,
-    List<String> lateRecoveries,
-    List<String> unpromisedStalls) {
+    List<String> lateRecoveries) {
   private static final int NAMED = 5;
 
   /** The coverage before the first trial. */
@@ -55,7 +53,7 @@ public record Coverage(
       List<SeedPath> firstUndecided,
       SortedSet<String> struck,
       SortedSet<String> spared) {
-    this(walks, undecided, firstUndecided, struck, spared, List.of(), List.of(), List.of());
+    this(walks, undecided, firstUndecided, struck, spared, List.of(), List.of());
   }
 
   /** Returns the coverage with one more trial. */
@@ -75,13 +73,10 @@ public record Coverage(
         nowStruck,
         nowSpared,
         isUndecided ? reasonsWith(path, run.verdict().reason()) : reasons,
-        plus(lateRecoveries, path, run.course().lateRecoveries()),
-        plus(unpromisedStalls, path, run.course().unpromisedStalls()));
-  }
-
-  private static List<String> plus(List<String> earlier, SeedPath path, List<String> more) {
-    return Stream.concat(earlier.stream(), more.stream().map(words -> path + ": " + words))
-        .toList();
+        Stream.concat(
+                lateRecoveries.stream(),
+                run.course().lateRecoveries().stream().map(words -> path + ": " + words))
+            .toList());
   }
 
   private List<Reason> reasonsWith(SeedPath path, String words) {

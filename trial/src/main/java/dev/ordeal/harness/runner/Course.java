@@ -19,9 +19,9 @@ import java.util.List;
  * @param eventKinds the kinds of events that the nodes of a walk had, in words
  * @param struckKinds those at which a fault landed
  * @param lateRecoveries each stall that ended by itself, in words
- * @param unpromisedStalls stalls in states that the target need not survive, in words
  * @param serving which nodes answered clients
- * @param warnings what simulated nodes have done to the real machine
+ * @param warnings what a user should know although it is no failure, such as a stall that broke no
+ *     promise
  */
 public record Course(
     List<ObservedViolation> violations,
@@ -30,39 +30,9 @@ public record Course(
     List<String> eventKinds,
     List<String> struckKinds,
     List<String> lateRecoveries,
-    List<String> unpromisedStalls,
     Liveness.Serving serving,
     RaceReport races,
     List<String> warnings) {
-
-  /** Creates the course of a trial whose nodes have left the real machine alone. */
-  public Course(
-      List<ObservedViolation> violations,
-      List<String> doubts,
-      List<Taken> steps,
-      List<String> eventKinds,
-      List<String> struckKinds,
-      List<String> lateRecoveries,
-      Liveness.Serving serving,
-      RaceReport races) {
-    this(
-        violations,
-        doubts,
-        steps,
-        eventKinds,
-        struckKinds,
-        lateRecoveries,
-        serving,
-        races,
-        List.of());
-  }
-
-  /** Returns a copy with these warnings. */
-  public Course withWarnings(List<String> seen) {
-    return new Course(
-        violations, doubts, steps, eventKinds, struckKinds, lateRecoveries, serving, races, seen);
-  }
-
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -77,9 +47,9 @@ public record Course(
         eventKinds,
         struckKinds,
         List.of(),
-        List.of(),
         Liveness.Serving.ALL,
-        RaceReport.NONE);
+        RaceReport.NONE,
+        List.of());
   }
 
   /** A line of a scenario, and when its step began. */
@@ -112,14 +82,6 @@ public record Course(
       }
     }
     return new Course(
-        confirmed,
-        more,
-        steps,
-        eventKinds,
-        struckKinds,
-        lateRecoveries,
-        unpromisedStalls,
-        serving,
-        races);
+        confirmed, more, steps, eventKinds, struckKinds, lateRecoveries, serving, races, warnings);
   }
 }

@@ -63,7 +63,7 @@ record Recording(
                           "only the simulation can run this, not " + plan.environment().name()));
       return new Recording(
           new History(memory.events),
-          run.course().withWarnings(deployment.warnings()),
+          run.course(),
           trace,
           deployment.footprint(),
           run.begunAtNanos(),

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.runner;
 
-
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Checker;
 import dev.ordeal.check.Verdict;
@@ -292,7 +291,7 @@ public final class TrialLifecycle {
       cluster.deployment().figures().forEach(listener::said);
       List<String> remarks = new ArrayList<>(cluster.deployment().endings());
       remarks.addAll(cluster.deployment().notes());
-      remarks.addAll(cluster.deployment().warnings());
+      remarks.addAll(driven.course().warnings());
       remarks.addAll(driven.remarks());
       remarks.addAll(driven.course().races().inWords());
       SingleNode.remark(plan).ifPresent(remarks::add);

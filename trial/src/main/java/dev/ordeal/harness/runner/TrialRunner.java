@@ -268,9 +268,9 @@ final class TrialRunner {
         driven.course().eventKinds(),
         driven.course().struckKinds(),
         stalls.lateRecoveries(),
-        stalls.unpromised(),
         driven.serving().orElse(Liveness.of(plan.environment()).serving()),
-        races);
+        races,
+        Stream.concat(deployment.warnings().stream(), stalls.unpromised().stream()).toList());
   }
 
   /** Returns observations that weaken the verdict, in words. */
@@ -278,7 +278,6 @@ final class TrialRunner {
     List<String> all = new ArrayList<>(driver.result().remarks());
     running.ifPresent(trial -> all.addAll(trial.nemesis().remarks()));
     all.addAll(stalls.lateRecoveries());
-    all.addAll(stalls.unpromised());
     finalPhase.map(FinalPhase::remarks).ifPresent(all::addAll);
     all.addAll(remarks);
     return all;

@@ -168,12 +168,6 @@ public final class ClusterSearch {
                 + " looked like a listed failure, and there was no time to make sure.");
       }
     }
-    List<String> stalls = trials.coverage().unpromisedStalls();
-    if (!stalls.isEmpty()) {
-      notes.add(
-          "%s stalled, such as %s, or for one search --set survives=minority"
-              .formatted(Phrases.count(stalls.size(), "trial"), stalls.get(0)));
-    }
     if (space.isOfJavaPrograms()
         && space.target().upgraded().isPresent()
         && !counts.hasUpgraded()) {
@@ -238,7 +232,7 @@ public final class ClusterSearch {
                   @Override
                   public void ended(SeedPath path, RunOutcome outcome) {
                     outcome.run().ifPresent(counts::add);
-                    outcome.run().ifPresent(run -> warnOnce(run.course().warnings()));
+                    outcome.run().ifPresent(run -> warnOnce(path, run.course().warnings()));
                     progress.ran(outcome.plan());
                     if (outcome.failure().isPresent()) {
                       list.count(path, triage.signature(outcome));
@@ -248,10 +242,10 @@ public final class ClusterSearch {
     return plan.ending() == SearchPlan.Ending.LOST_WRITE ? explorer.untilBothKinds() : explorer;
   }
 
-  private synchronized void warnOnce(List<String> warnings) {
+  private synchronized void warnOnce(SeedPath path, List<String> warnings) {
     if (!hasWarned && !warnings.isEmpty()) {
       hasWarned = true;
-      warnings.forEach(this::note);
+      warnings.forEach(words -> note("seed " + path + ": " + words));
     }
   }
 
