@@ -1,5 +1,7 @@
 package dev.ordeal.harness.bench;
 
+import static dev.ordeal.history.text.Json.STORED_JSON;
+
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
@@ -23,7 +25,7 @@ public record BenchmarkStore(Path directory) {
     Path file = directory.resolve(run.started().replaceAll("[-:]", "") + ".json");
     Files.createDirectories(directory);
     new RunDirectory(directory, "bench", Instant.parse(run.started()))
-        .write(file, BenchmarkRun.JSON.writerWithDefaultPrettyPrinter().writeValueAsString(run));
+        .write(file, STORED_JSON.writerWithDefaultPrettyPrinter().writeValueAsString(run));
     return file;
   }
 
@@ -49,7 +51,7 @@ public record BenchmarkStore(Path directory) {
   private static BenchmarkRun read(Path file) throws IOException {
     StoredFormat.BENCHMARK_RESULT.checkJson(file, "format");
     try {
-      BenchmarkRun run = BenchmarkRun.JSON.readValue(file.toFile(), BenchmarkRun.class);
+      BenchmarkRun run = STORED_JSON.readValue(file.toFile(), BenchmarkRun.class);
       run.parsedResults(); // Checks them.
       return run;
     } catch (IOException | IllegalArgumentException e) {
