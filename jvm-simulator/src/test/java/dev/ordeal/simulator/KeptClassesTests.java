@@ -112,6 +112,16 @@ class KeptClassesTests {
   }
 
   @Test
+  void events_of_the_flight_recorder_are_initialised_in_each_process() throws Exception {
+    List<List<String>> parts = run("RecorderEvents");
+
+    assertThat(parts.get(0)).isEqualTo(parts.get(1)).isEqualTo(parts.get(2));
+    assertThat(parts.get(2))
+        .filteredOn(line -> line.endsWith(" 1 false Typed Named"))
+        .hasSize(STARTS);
+  }
+
+  @Test
   void a_native_library_without_state_is_kept_with_the_classes() throws Exception {
     List<List<String>> parts = run("Library", "stateless");
 

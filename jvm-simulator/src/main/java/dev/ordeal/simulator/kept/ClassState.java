@@ -59,6 +59,16 @@ public final class ClassState {
     }
   }
 
+  /**
+   * The same where the JDK has the JVM initialise a class. That does nothing within the JVM's own
+   * initialiser of the class, to which the flight recorder adds such a call for each event.
+   */
+  void ensureForJdk() {
+    if (!ready && Memory.initialiseForJvm(type)) {
+      initialise();
+    }
+  }
+
   private void initialise() {
     if (failure != null) {
       throw (Error)

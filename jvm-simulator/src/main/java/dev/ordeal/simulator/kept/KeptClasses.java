@@ -94,7 +94,7 @@ public final class KeptClasses {
   /** Initialises one of its classes for the present process. */
   public void initialise(Class<?> type) {
     if (!type.isHidden() && generated.shapes().find(nameInFiles(type)).isPresent()) {
-      state(type).ensure();
+      state(type).ensureForJdk();
     }
   }
 

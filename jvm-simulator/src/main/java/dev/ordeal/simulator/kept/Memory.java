@@ -11,6 +11,10 @@ final class Memory {
       unsafe("objectFieldOffset", long.class, Class.class, String.class);
   private static final MethodHandle GET_REFERENCE =
       unsafe("getReference", Object.class, Object.class, long.class);
+  private static final MethodHandle INITIALISE =
+      unsafe("ensureClassInitialized0", void.class, Class.class);
+  private static final MethodHandle IS_UNINITIALISED =
+      unsafe("shouldBeInitialized0", boolean.class, Class.class);
   private static final MethodHandle PUT_REFERENCE = putter("putReference", Object.class);
   private static final MethodHandle PUT_BYTE = putter("putByte", byte.class);
   private static final MethodHandle PUT_SHORT = putter("putShort", short.class);
@@ -39,6 +43,18 @@ final class Memory {
   static long offset(Class<?> type, String field) {
     try {
       return (long) OFFSET.invokeExact(type, field);
+    } catch (Throwable e) {
+      throw failed(e);
+    }
+  }
+
+  /** Has the JVM initialise a class; returns false if this thread is doing that already. */
+  static boolean initialiseForJvm(Class<?> type) {
+    try {
+      INITIALISE.invokeExact(type);
+      return !(boolean) IS_UNINITIALISED.invokeExact(type);
+    } catch (Error e) {
+      throw e;
     } catch (Throwable e) {
       throw failed(e);
     }
