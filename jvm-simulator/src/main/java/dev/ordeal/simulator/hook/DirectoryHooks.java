@@ -35,8 +35,8 @@ public final class DirectoryHooks {
 
   /** The same for a stream that reads, which may get the host's own {@code /etc/hosts}. */
   public static String toRead(Object caller, String path) {
-    SimulatedProcess process = path.equals(HostNetwork.HOSTS) ? Running.process() : null;
-    return process == null ? absolute(caller, path) : process.network().hostsFile();
+    SimulatedProcess process = HostNetwork.NAME_FILES.contains(path) ? Running.process() : null;
+    return process == null ? absolute(caller, path) : process.network().nameFile(path);
   }
 
   /** Resolves a file against the process's working folder. */

@@ -170,6 +170,10 @@ final class DatagramPort extends Waiters {
     }
     if (!isForMany && last != null) {
       last.put(sender, data);
+    } else if (NameServer.isAt(to)) {
+      NameServer.answer(data, at::addressOf)
+          .filter(any -> accepts(to, sender.getAddress()))
+          .ifPresent(answer -> put(to, answer));
     } else if (!isForMany && remote != null) {
       at.to(host).sendDatagram(this::refused);
     }

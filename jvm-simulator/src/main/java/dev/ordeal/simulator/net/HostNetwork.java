@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The network of one host, as its kernel has it: ports, connections and links to other hosts. */
@@ -21,8 +23,13 @@ public final class HostNetwork {
   /** The address at which a host reaches only itself. */
   public static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-  /** Where resolvers other than the JDK's, such as Netty's, find the names of hosts. */
+  /** The file with the names of hosts. */
   public static final String HOSTS = "/etc/hosts";
+
+  private static final String RESOLVER = "/etc/resolv.conf";
+
+  /** Where resolvers other than the JDK's, such as Netty's, find hosts and name servers. */
+  public static final List<String> NAME_FILES = List.of(HOSTS, RESOLVER);
 
   private static final List<String> BROADCASTS = List.of("10.0.0.255", "255.255.255.255");
   private static final int FIRST_FREE_PORT = 40_000;
@@ -50,7 +57,7 @@ public final class HostNetwork {
   private boolean backsOff = true;
   private boolean probesClients;
   private boolean isProbedByClients;
-  private String hostsFile = HOSTS;
+  private Map<String, String> nameFiles = Map.of();
 
   HostNetwork(Internet internet, String name, int index, InetAddress address) {
     this.internet = internet;
@@ -154,18 +161,26 @@ public final class HostNetwork {
         .collect(Collectors.joining("", "127.0.0.1 localhost\n", ""));
   }
 
-  /**
-   * Writes those names to a file, which the Java programs of these hosts then read as {@link
-   * #HOSTS}.
-   */
-  public void publishNames(Path file) throws IOException {
-    Files.writeString(file, hostsText());
-    all().forEach(host -> host.hostsFile = file.toString());
+  /** Writes the {@link #NAME_FILES} of these hosts' Java programs to a folder. */
+  public void publishNames(Path folder) throws IOException {
+    Files.createDirectories(folder);
+    Path hosts = Files.writeString(folder.resolve("hosts"), hostsText());
+    Path resolver =
+        Files.writeString(folder.resolve("resolv.conf"), "nameserver " + NameServer.ADDRESS + "\n");
+    Map<String, String> files = Map.of(HOSTS, hosts.toString(), RESOLVER, resolver.toString());
+    all().forEach(host -> host.nameFiles = files);
   }
 
-  /** Returns what its Java programs read as {@link #HOSTS}. */
-  public String hostsFile() {
-    return hostsFile;
+  /** Returns what its Java programs read in place of one of the {@link #NAME_FILES}. */
+  public String nameFile(String path) {
+    return nameFiles.getOrDefault(path, path);
+  }
+
+  Optional<InetAddress> addressOf(String name) {
+    return all().stream()
+        .filter(host -> host.name().equalsIgnoreCase(name))
+        .map(HostNetwork::address)
+        .findFirst();
   }
 
   boolean backsOff() {

@@ -97,6 +97,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       this.clientHost = simulation.addHost(own, directory.nodeDirectory(own));
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
+      publishNames();
       Path asserted = JvmMachine.assertions(directory.nodeDirectory(own));
       Files.createDirectories(asserted.getParent());
       this.ownAssertions = Map.of(own, asserted);
@@ -185,8 +186,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   /** Starts more nodes. */
   void grow(Target target, List<String> nodes) throws EnvironmentException, IOException {
     addHosts(nodes);
-    host(nodes.get(0)).network().publishNames(directory.path().resolve(".hosts"));
+    publishNames();
     start(target, nodes);
+  }
+
+  private void publishNames() throws IOException {
+    clientHost.network().publishNames(directory.path().resolve(".names"));
   }
 
   Host host(String node) {
