@@ -10,7 +10,6 @@ import dev.ordeal.simulator.process.Assertions;
 import dev.ordeal.simulator.process.HostClock;
 import dev.ordeal.simulator.process.HostDisk;
 import dev.ordeal.simulator.process.JvmOptions;
-import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.process.SystemProperties;
 import dev.ordeal.simulator.thread.StuckThreads;
@@ -61,6 +60,9 @@ public final class Host {
 
   /** The output of the last program; null before the first one. */
   private TimedLines log;
+
+  /** The file of that output; null before the first program. */
+  private LimitedLog logFile;
 
   Host(ThreadLoop loop, HostNetwork network, HostDisk disk, long seed) {
     this.kernelSeeds = new SplittableRandom(seed);
@@ -303,9 +305,11 @@ public final class Host {
       Properties properties, Map<String, String> environment, Path file, IntConsumer whenEnded)
       throws IOException {
     Files.createDirectories(file.getParent());
+    if (logFile == null || !logFile.file().equals(file)) {
+      logFile = new LimitedLog(file, LimitedLog.KEPT_BYTES);
+    }
     TimedLines lines =
-        new TimedLines(
-            new OutputFile(file), loop::now, line -> process.lastException().printed(line));
+        new TimedLines(logFile.open(), loop::now, line -> process.lastException().printed(line));
     begin(properties, environment, new PrintStream(lines, true, StandardCharsets.UTF_8), whenEnded);
     closeLog();
     log = lines;

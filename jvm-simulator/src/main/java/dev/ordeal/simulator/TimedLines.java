@@ -21,6 +21,9 @@ final class TimedLines extends FilterOutputStream {
   private static final int DIGITS = 6;
   private static final int BUFFER = 1 << 16;
 
+  /** Listeners get no more of a line, which a program may never end. */
+  private static final int LONGEST_LINE = 1 << 20;
+
   private final LongSupplier now;
   private final Consumer<String> reader;
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -52,7 +55,7 @@ final class TimedLines extends FilterOutputStream {
       }
       lineBegins = stop < end;
       out.write(data, begin, stop - begin + (lineBegins ? 1 : 0));
-      line.write(data, begin, stop - begin);
+      line.write(data, begin, Math.min(stop - begin, LONGEST_LINE - line.size()));
       if (lineBegins) {
         String text = line.toString(StandardCharsets.UTF_8);
         reader.accept(text);

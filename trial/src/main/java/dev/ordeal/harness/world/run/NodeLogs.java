@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The log lines of each node that {@code awaitLog} has not consumed yet. */
+/** The last log lines of each node that {@code awaitLog} has not consumed yet. */
 final class NodeLogs {
+  private static final int LINES_MAX = 100_000;
+
   private final Map<String, Deque<String>> unread = new LinkedHashMap<>();
   private final Map<String, Wait> waits = new LinkedHashMap<>();
 
@@ -17,6 +19,9 @@ final class NodeLogs {
 
   void add(String node, String line) {
     lines(node).add(line);
+    if (lines(node).size() > LINES_MAX) {
+      lines(node).remove();
+    }
     Wait wait = waits.get(node);
     if (wait != null && line.contains(wait.text())) {
       stopWaiting(wait.nodes());
