@@ -197,14 +197,6 @@ final class ExploreOutput implements SearchProgress {
 
   /** Prints what limits the result. */
   void caveats(ExplorationProgress progress) {
-    progress
-        .newClassesSince()
-        .ifPresent(
-            path ->
-                say(
-                    "seed "
-                        + path
-                        + " took another course with kept classes, so all later trials loaded new ones"));
     for (Coverage.Reason reason : progress.coverage().reasons()) {
       say(
           "%s without a verdict, such as %s: %s"

@@ -30,6 +30,7 @@ public final class Keeping {
   private static volatile KeptClasses[] all = {};
 
   private static boolean on;
+  private static boolean hasReused;
 
   private Keeping() {}
 
@@ -50,6 +51,7 @@ public final class Keeping {
       throws E {
     while (true) {
       on = ClassHeaders.areKnown();
+      hasReused = false;
       try {
         T result = simulation.run();
         if (OBSTACLES.isEmpty()) {
@@ -97,8 +99,15 @@ public final class Keeping {
       kept = new KeptClasses(fresh.get(), source, shapes);
       BY_HOST.put(host, kept);
       all = BY_HOST.values().toArray(new KeptClasses[0]);
+    } else {
+      hasReused = true;
     }
     return kept.loader();
+  }
+
+  /** Returns whether a process of the last {@link #run} got the classes of an earlier one. */
+  public static boolean hasReused() {
+    return hasReused;
   }
 
   /** Returns the classes of a loader; null unless they are kept. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -9,10 +10,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Searches for failures: runs simulated trials with different parameters on all cores until enough
@@ -49,7 +53,7 @@ public final class Explorer {
 
   private final Strategy strategy;
   private final Bounds bounds;
-  private final SearchRunner runner;
+  private final TrialSimulator simulator;
   private final long startNanos = System.nanoTime();
   private final List<Finding> findings = new ArrayList<>();
   private Coverage coverage = Coverage.NONE;
@@ -60,6 +64,11 @@ public final class Explorer {
   private SearchListener trialListener = SearchListener.NONE;
   private Predicate<ExplorationProgress> isEnough = progress -> false;
   private BiPredicate<SeedPath, Failure> isWanted = (path, failure) -> true;
+  private Shortcuts shortcuts = new Shortcuts();
+  private BooleanSupplier concludes = () -> true;
+  private SearchRunner runner;
+  private int working;
+  private boolean isStopped;
   private boolean isCutOff;
   private long started;
   private long finished;
@@ -78,7 +87,7 @@ public final class Explorer {
   public Explorer(Strategy strategy, Bounds bounds, TrialSimulator simulator) {
     this.strategy = strategy;
     this.bounds = bounds;
-    this.runner = new SearchRunner(strategy::isFixed, simulator);
+    this.simulator = simulator;
   }
 
   /**
@@ -145,6 +154,18 @@ public final class Explorer {
     return this;
   }
 
+  /**
+   * Makes the exploration a part of a search with these shortcuts. If one is turned off before
+   * there is a finding, the exploration stops, and the caller {@link Shortcuts#beginsAgain}.
+   *
+   * @param concludes asked at the end whether the search would pass now, and so needs a comparison
+   */
+  public Explorer taking(Shortcuts shared, BooleanSupplier concludes) {
+    this.shortcuts = shared;
+    this.concludes = concludes;
+    return until(now -> now.findings().isEmpty() && shared.isOutdated());
+  }
+
   static boolean hasBothKinds(ExplorationProgress progress) {
     boolean other = progress.findings().stream().anyMatch(each -> !each.failure().isWrongAnswer());
     return progress.findings().stream()
@@ -155,7 +176,10 @@ public final class Explorer {
   /** Explores, as {@link #run(ExplorationSpace, Bounds, Consumer)} does. */
   public ExplorationProgress run(Consumer<ExplorationProgress> listener)
       throws TrialException, InterruptedException {
-
+    runner =
+        new SearchRunner(
+            new ShortcutCheck(shortcuts, simulator, strategy::isFixed, strategy::isAbandoned));
+    working = bounds.threads();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < bounds.threads(); i++) {
       Thread thread = new Thread(this::work, "ordeal-explore-" + i);
@@ -196,7 +220,7 @@ public final class Explorer {
   }
 
   private synchronized void stop() {
-    started = bounds.seeds();
+    isStopped = true;
   }
 
   private void work() {
@@ -204,7 +228,13 @@ public final class Explorer {
     try {
       while (more()) {
         path = strategy.next();
-        explore(strategy.trial(path));
+        Strategy.Choice trial = strategy.trial(path);
+        attempt(
+            () -> settle(trial, runner.run(trial, seen -> isToReport(trial, seen), trialListener)));
+        attempt(() -> compare(shortcuts::due));
+      }
+      if (isLastWithoutFinding() && concludes.getAsBoolean()) {
+        attempt(() -> compare(shortcuts::last));
       }
     } catch (RuntimeException | Error e) {
       // If the thread just ended, the exploration would report "nothing found".
@@ -212,21 +242,61 @@ public final class Explorer {
     }
   }
 
-  private void explore(Strategy.Choice trial) {
+  private synchronized boolean isLastWithoutFinding() {
+    return --working == 0 && findings.isEmpty();
+  }
+
+  private boolean isToReport(Strategy.Choice trial, RunOutcome seen) {
+    return seen.failure().filter(failure -> isNew(trial.path(), failure)).isPresent()
+        && !trialListener.isKnown(seen);
+  }
+
+  /** Counts a trial, and reports its failure if that is new. */
+  private void settle(Strategy.Choice trial, RunOutcome unconfirmed)
+      throws TrialException, IOException, InterruptedException {
     SeedPath path = trial.path();
+    RunOutcome seen =
+        unconfirmed.failure().filter(failure -> isNew(path, failure)).isPresent()
+            ? runner.waitedOut(trial, unconfirmed, trialListener)
+            : unconfirmed;
+    if (!isToReport(trial, seen) || !claim(path, seen.failure().orElseThrow())) {
+      done(path, seen, /* isRepeated= */ false);
+      return;
+    }
     try {
-      RunOutcome seen = runner.run(trial, failure -> isNew(path, failure), trialListener);
-      if (seen.failure().isPresent()
-          && !trialListener.isKnown(seen)
-          && claim(path, seen.failure().get())) {
-        try {
-          done(path, runner.repeat(trial, seen, trialListener), /* isRepeated= */ true);
-        } finally {
-          release(seen.failure().get());
-        }
-      } else {
-        done(path, seen, /* isRepeated= */ false);
+      if (trialListener
+          .seen(path, seen)
+          .filter(stored -> stored.verdict().status() == Verdict.Status.VALID)
+          .isPresent()) {
+        trialListener.note(path, "the trial does not repeat from its seed");
       }
+      done(path, seen, /* isRepeated= */ true);
+    } finally {
+      release(seen.failure().orElseThrow());
+    }
+  }
+
+  /** Runs an earlier trial without shortcuts. The first comparison ends even if the time is up. */
+  private void compare(Supplier<Optional<Sample>> choice)
+      throws TrialException, IOException, InterruptedException {
+    boolean mayAbort = shortcuts.hasCompared();
+    Optional<Sample> sample =
+        isBroken() || (mayAbort && cutsOff()) ? Optional.empty() : choice.get();
+    if (sample.isPresent()) {
+      RunOutcome exact = runner.compare(sample.get(), mayAbort, trialListener);
+      if (exact.failure().filter(each -> !sample.get().outcome().shows(each)).isPresent()) {
+        settle(sample.get().trial(), exact);
+      }
+    }
+  }
+
+  private interface Step {
+    void take() throws TrialException, IOException, InterruptedException;
+  }
+
+  private void attempt(Step step) {
+    try {
+      step.take();
     } catch (TrialException e) {
       brokeOff(e);
     } catch (IOException | InterruptedException e) {
@@ -238,10 +308,13 @@ public final class Explorer {
     return findings.size() >= bounds.stopAfter() || isEnough.test(progress());
   }
 
+  private synchronized boolean isBroken() {
+    return harnessFailure != null || crash != null || isStopped;
+  }
+
   private synchronized boolean more() {
     boolean more =
-        harnessFailure == null
-            && crash == null
+        !isBroken()
             && started < bounds.seeds()
             && !hasEnough()
             && System.nanoTime() - startNanos < bounds.time().toNanos();
@@ -275,7 +348,7 @@ public final class Explorer {
                 catcher,
                 finished,
                 System.nanoTime() - startNanos,
-                runner.newClassesSince().isEmpty()));
+                shortcuts.newClassesSince().isEmpty()));
       }
     }
   }
@@ -322,6 +395,6 @@ public final class Explorer {
         failed,
         findings,
         coverage,
-        runner.newClassesSince());
+        shortcuts.newClassesSince());
   }
 }

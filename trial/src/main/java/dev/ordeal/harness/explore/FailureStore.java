@@ -120,8 +120,16 @@ public final class FailureStore {
 
   private String command(SeedPath path, TrialPlan plan) {
     OnStall onStall = Liveness.of(plan.environment()).onStall();
-    String setting = " --set onStall=" + onStall.name().toLowerCase(Locale.ROOT);
-    return command(path, onStall == OnStall.WAIT ? "" : setting);
+    StringBuilder options = new StringBuilder();
+    if (onStall != OnStall.WAIT) {
+      options.append(" --set onStall=").append(onStall.name().toLowerCase(Locale.ROOT));
+    }
+    if (!Sample.hasWorldShortcuts(plan) && Sample.hasWorldShortcuts(path.plan(space))) {
+      options.append(" --set shortcuts=false");
+      Optional.ofNullable(plan.environment().settings().get(WorldSettings.STEPS))
+          .ifPresent(steps -> options.append(" --set steps=").append(steps));
+    }
+    return command(path, options.toString());
   }
 
   private String command(SeedPath path, String options) {

@@ -15,7 +15,7 @@ public interface SearchListener {
   default void note(SeedPath path, String words) {}
 
   /**
-   * Hears of a new failure, and may store it, which repeats it with new classes.
+   * Hears of a new failure that no shortcut has caused, and may store it.
    *
    * @return the stored run, if there is one
    */

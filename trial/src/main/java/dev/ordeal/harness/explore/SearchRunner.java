@@ -3,49 +3,33 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Liveness.OnStall;
-import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
-import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Runs the trials of a search cheaply: with kept classes, and without waiting for a late recovery.
- * A new failure must hold without both savings. Thread-safe.
+ * Runs the trials of a search cheaply: with {@link Shortcuts}, and without waiting for a late
+ * recovery. A new failure must hold without these savings. Thread-safe.
  */
 final class SearchRunner {
-  /** Now and then a passing trial runs again too, since kept classes could hide failures. */
-  private static final long COMPARE_EVERY = 200;
-
   private static final String WINDOW = "window";
 
-  private final TrialSimulator simulator;
-  private final Predicate<String> isFixed;
-  private final AtomicLong trials = new AtomicLong();
+  private final ShortcutCheck check;
+  private final Shortcuts shortcuts;
   private final Set<Thread> abortable = ConcurrentHashMap.newKeySet();
   private final Set<Thread> confirming = ConcurrentHashMap.newKeySet();
-  private volatile Optional<SeedPath> newClassesSince = Optional.empty();
 
-  SearchRunner(Predicate<String> isFixed, TrialSimulator simulator) {
-    this.simulator = simulator;
-    this.isFixed = isFixed;
-  }
-
-  /** Returns the trial whose two runs differed; all later ones load new classes. */
-  Optional<SeedPath> newClassesSince() {
-    return newClassesSince;
+  SearchRunner(ShortcutCheck check) {
+    this.check = check;
+    this.shortcuts = check.shortcuts();
   }
 
   /** Aborts the trials of Java programs that have shown no failure yet; each can take a minute. */
@@ -59,11 +43,11 @@ final class SearchRunner {
     confirming.forEach(Thread::interrupt);
   }
 
-  private interface Work {
-    RunOutcome run() throws TrialException;
+  private interface Work<T> {
+    T run() throws TrialException;
   }
 
-  private RunOutcome among(Set<Thread> threads, Work work) throws TrialException {
+  private <T> T among(Set<Thread> threads, Work<T> work) throws TrialException {
     threads.add(Thread.currentThread());
     try {
       return work.run();
@@ -75,11 +59,59 @@ final class SearchRunner {
     }
   }
 
-  /** Runs a trial; if its failure is a new stall, it waits for a late recovery. */
-  RunOutcome run(Strategy.Choice trial, Predicate<Failure> isNew, SearchListener listener)
+  /**
+   * Runs a trial without waiting for a late recovery.
+   *
+   * @param isDoubtful whether an outcome counts only once it has been checked without shortcuts
+   */
+  RunOutcome run(Strategy.Choice trial, Predicate<RunOutcome> isDoubtful, SearchListener listener)
       throws TrialException {
-    RunOutcome seen = runAbortably(trial);
-    if (!seen.isStall() || !isNew.test(seen.failure().orElseThrow())) {
+    if (!SimEnvironment.runsJavaPrograms(trial.plan().target())) {
+      return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(check.simulator()));
+    }
+    Sample sample = among(abortable, () -> sample(trial, listener));
+    if (isDoubtful.test(sample.outcome())
+        || sample.outcome().run().filter(check.isAbandoned()).isPresent()) {
+      return check.outcome(sample, RunOutcome::unconfirmed, listener);
+    }
+    shortcuts.add(sample);
+    return sample.outcome();
+  }
+
+  private Sample sample(Strategy.Choice trial, SearchListener listener) throws TrialException {
+    TrialPlan plan = shortcuts.applyTo(trial.plan());
+    boolean keeps = shortcuts.newClassesSince().isEmpty();
+    if (keeps) {
+      AtomicBoolean isReused = new AtomicBoolean();
+      TrialSimulator keeping = check.simulator().keepingClasses(() -> isReused.set(true));
+      try {
+        RunOutcome seen = RunOutcome.unconfirmed(plan, trial.runner().apply(keeping));
+        return new Sample(
+            trial, seen, isReused.get() ? Sample.Classes.REUSED : Sample.Classes.KEPT);
+      } catch (TrialException e) {
+        if (e.kind() == TrialException.Kind.INTERRUPTED) {
+          throw e;
+        }
+      }
+    }
+    RunOutcome fresh = RunOutcome.unconfirmed(plan, trial.runner().apply(check.simulator()));
+    if (keeps) {
+      shortcuts.stopKeepingClasses(trial.path(), listener);
+    }
+    return new Sample(trial, fresh, Sample.Classes.NEW);
+  }
+
+  /** Returns the outcome of an earlier run without shortcuts. */
+  RunOutcome compare(Sample sample, boolean mayAbort, SearchListener listener)
+      throws TrialException {
+    Work<RunOutcome> comparison = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
+    return mayAbort ? among(abortable, comparison) : comparison.run();
+  }
+
+  /** Waits for a late recovery, if an outcome is a stall. */
+  RunOutcome waitedOut(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
+      throws TrialException {
+    if (!seen.isStall()) {
       return seen;
     }
     try {
@@ -102,10 +134,10 @@ final class SearchRunner {
     listener.note(
         trial.path(), "the cluster stalled; running it again with ten times the patience");
     Object window = plan.environment().settings().get(WINDOW);
-    if (window != null && !isFixed.test(WINDOW)) {
+    if (window != null && !check.isFixed().test(WINDOW)) {
       TrialPlan usual =
           plan.with(plan.environment().with(Map.of(WINDOW, ProgramWorld.DEFAULT.window())));
-      if (RunOutcome.unconfirmed(usual, trial.runner().apply(quick()))
+      if (RunOutcome.unconfirmed(usual, trial.runner().apply(check.quick()))
           .run()
           .filter(run -> run.verdict().status() == Verdict.Status.VALID)
           .isPresent()) {
@@ -116,7 +148,9 @@ final class SearchRunner {
                 + " that counts as a failure.");
       }
     }
-    RunOutcome waited = RunOutcome.of(plan, trial.runner().apply(quick()));
+    Sample.Classes classes =
+        shortcuts.newClassesSince().isEmpty() ? Sample.Classes.KEPT : Sample.Classes.NEW;
+    RunOutcome waited = RunOutcome.of(plan, trial.runner().apply(check.quick()));
     List<String> late = waited.run().map(run -> run.course().lateRecoveries()).orElse(List.of());
     late.forEach(words -> listener.note(trial.path(), words));
     if (late.isEmpty() && waited.shows(seen.failure().orElseThrow())) {
@@ -124,83 +158,13 @@ final class SearchRunner {
           trial.path(), waited.run().orElseThrow().violations().get(0).violation().observed());
       return seen.onStall(OnStall.FAIL);
     }
-    return waited;
+    return waited.failure().isPresent()
+        ? check.outcome(new Sample(trial, waited, classes), RunOutcome::of, listener)
+        : waited;
   }
 
   private static RunOutcome doubted(RunOutcome stalled, String why) {
     return RunOutcome.of(
         stalled.plan(), stalled.run().orElseThrow().judged(new Verdict.Unknown(why)));
-  }
-
-  private TrialSimulator quick() {
-    return newClassesSince.isEmpty() ? simulator.keepingClasses() : simulator;
-  }
-
-  private RunOutcome runAbortably(Strategy.Choice trial) throws TrialException {
-    if (!SimEnvironment.runsJavaPrograms(trial.plan().target())) {
-      return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(simulator));
-    }
-    return among(abortable, () -> runWithKeptClasses(trial));
-  }
-
-  private RunOutcome runWithKeptClasses(Strategy.Choice trial) throws TrialException {
-    Optional<Trace> kept = Optional.empty();
-    try {
-      RunOutcome seen = RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(quick()));
-      if (seen.failure().isPresent()
-          || newClassesSince.isPresent()
-          || trials.incrementAndGet() % COMPARE_EVERY != 0) {
-        return seen;
-      }
-      kept = trace(seen);
-    } catch (TrialException e) {
-      if (e.kind() == TrialException.Kind.INTERRUPTED) {
-        throw e;
-      }
-    }
-    return compared(
-        trial.path(), kept, RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(simulator)));
-  }
-
-  /** Reports a new failure, and returns the outcome of its trial with new classes. */
-  RunOutcome repeat(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
-      throws TrialException, IOException {
-    Optional<TrialResult> stored = listener.seen(trial.path(), seen);
-    Optional<Trace> trace = stored.flatMap(TrialResult::trace);
-    if (!SimEnvironment.runsJavaPrograms(seen.plan().target())
-        || (trace.isPresent() && trace.equals(trace(seen)))) {
-      return seen;
-    }
-    // A failure with new classes is real, even if its program does not repeat it.
-    boolean isReal =
-        newClassesSince.isPresent()
-            || stored.filter(run -> run.verdict().status() == Verdict.Status.INVALID).isPresent();
-    RunOutcome again =
-        compared(
-            trial.path(), trace(seen), RunOutcome.of(seen.plan(), trial.runner().apply(simulator)));
-    if (again.failure().isPresent()) {
-      if (!trace(again).equals(trace(seen))) {
-        listener.seen(trial.path(), again);
-      }
-      return again;
-    }
-    if (isReal) {
-      listener.note(trial.path(), "the trial does not repeat from its seed");
-      return seen;
-    }
-    listener.note(
-        trial.path(), "that failure did not repeat with newly loaded classes, and does not count");
-    return again;
-  }
-
-  private RunOutcome compared(SeedPath path, Optional<Trace> kept, RunOutcome again) {
-    if (!kept.equals(trace(again)) && newClassesSince.isEmpty()) {
-      newClassesSince = Optional.of(path);
-    }
-    return again;
-  }
-
-  private static Optional<Trace> trace(RunOutcome outcome) {
-    return outcome.run().map(SimulatedTrial::trace);
   }
 }

@@ -33,4 +33,9 @@ public interface Strategy {
 
   /** Returns whether the user has fixed a setting of the world, so that no trial draws it. */
   boolean isFixed(String setting);
+
+  /** Returns whether a run was ended since it took too much real time. */
+  default boolean isAbandoned(SimulatedTrial run) {
+    return false;
+  }
 }

@@ -44,21 +44,33 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
   /** Runs it. All searches of a space use the same seeds, so that they agree on what they learn. */
   public static SystemProbe run(ExplorationSpace space, TrialSimulator simulator)
       throws TrialException {
-    SystemProbe first = run(space, SEED, simulator);
+    return run(space, simulator, new Shortcuts());
+  }
+
+  /** The same for a search with these shortcuts, which must not be why it learns nothing. */
+  public static SystemProbe run(
+      ExplorationSpace space, TrialSimulator simulator, Shortcuts shortcuts) throws TrialException {
+    SystemProbe first = run(space, SEED, simulator, shortcuts);
     boolean mayBeSlow =
         first.failed().isEmpty()
             && first.profile().filter(profile -> !profile.fatal().isEmpty()).isPresent()
             && Liveness.DEFAULT.with(space.world()).survives(space.target()).isEmpty();
-    return mayBeSlow ? run(space, SEED_OF_SECOND, simulator) : first;
+    return mayBeSlow ? run(space, SEED_OF_SECOND, simulator, shortcuts) : first;
   }
 
-  private static SystemProbe run(ExplorationSpace space, long seed, TrialSimulator simulator)
+  private static SystemProbe run(
+      ExplorationSpace space, long seed, TrialSimulator simulator, Shortcuts shortcuts)
       throws TrialException {
     SeedPath path = new SeedPath(seed, List.of(), SeedPath.Kind.PROBE);
-    SearchRunner runner = new SearchRunner(space.world()::containsKey, simulator);
+    SearchRunner runner =
+        new SearchRunner(
+            new ShortcutCheck(shortcuts, simulator, space.world()::containsKey, any -> false));
     return new SystemProbe(
         path,
-        runner.run(new Strategy.Choice(path, path.plan(space)), any -> false, SearchListener.NONE));
+        runner.run(
+            new Strategy.Choice(path, path.plan(space)),
+            seen -> seen.run().filter(run -> !run.course().steps().isEmpty()).isEmpty(),
+            SearchListener.NONE));
   }
 
   static TrialPlan plan(ExplorationSpace space, long seed) {

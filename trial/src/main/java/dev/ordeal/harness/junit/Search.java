@@ -216,9 +216,21 @@ public final class Search {
     end(search.outcome() == SearchRecord.Outcome.PASSED, String.join("\n", lines));
   }
 
+  /** The search may have turned the world's shortcuts off, so a trial must pass both ways. */
   private void repeat(SeedPath path) throws TrialException {
-    TrialSimulator simulator = SimulationSearch.simulator(test, List.of());
     ExplorationSpace given = space();
+    TrialResult result = repeat(path, given);
+    if (result.verdict().status() == Verdict.Status.VALID
+        && given.isOfJavaPrograms()
+        && !given.world().containsKey("shortcuts")) {
+      TrialResult exact = repeat(path, given.set("world.shortcuts", "false"));
+      result = exact.verdict().status() == Verdict.Status.INVALID ? exact : result;
+    }
+    end(result.verdict().status() == Verdict.Status.VALID, result.account());
+  }
+
+  private TrialResult repeat(SeedPath path, ExplorationSpace given) throws TrialException {
+    TrialSimulator simulator = SimulationSearch.simulator(test, List.of());
     ExplorationSpace space =
         SystemProbe.fits(given)
             ? SystemProbe.run(given, simulator)
@@ -226,10 +238,8 @@ public final class Search {
                 .map(profile -> profile.applyTo(given))
                 .orElse(given)
             : given;
-    TrialResult result =
-        simulator.store(
-            new FailureStore(space, run.store(), 0, Optional.of(this::command)).plan(path), run);
-    end(result.verdict().status() == Verdict.Status.VALID, result.account());
+    return simulator.store(
+        new FailureStore(space, run.store(), 0, Optional.of(this::command)).plan(path), run);
   }
 
   private void recheck(Path path) throws TrialException, IOException, InterruptedException {

@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 
 /** Lets a debugger attach to the JVM that simulates, which is not the one that an IDE starts. */
-final class Debugging {
+public final class Debugging {
 
   /** The property with the port on which the JVM that simulates waits for a debugger. */
   private static final String PROPERTY = "ordeal.debug";
@@ -12,7 +12,7 @@ final class Debugging {
   private Debugging() {}
 
   /** Returns whether a debugger is wanted. Classes are then loaded anew for each process. */
-  static boolean isOn() {
+  public static boolean isOn() {
     return !System.getProperty(PROPERTY, "").isEmpty();
   }
 

@@ -38,6 +38,7 @@ public final class TrialSimulator implements AutoCloseable {
 
   private final Pools workers;
   private final boolean keepsClasses;
+  private final Runnable whenReused;
   private final Inspection inspection;
 
   /** Creates a simulator that loads new classes for each process. */
@@ -64,6 +65,12 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   private TrialSimulator(Pools workers, boolean keepsClasses, Inspection inspection) {
+    this(workers, keepsClasses, () -> {}, inspection);
+  }
+
+  private TrialSimulator(
+      Pools workers, boolean keepsClasses, Runnable whenReused, Inspection inspection) {
+    this.whenReused = whenReused;
     this.inspection = inspection;
     this.workers = workers;
     this.keepsClasses = keepsClasses;
@@ -75,12 +82,17 @@ public final class TrialSimulator implements AutoCloseable {
    * failure counts only once it has repeated with new classes. Closing either closes both.
    */
   public TrialSimulator keepingClasses() {
-    return new TrialSimulator(workers, true, inspection);
+    return keepingClasses(() -> {});
+  }
+
+  /** The same, and tells of each run in which a process got the classes of an earlier one. */
+  public TrialSimulator keepingClasses(Runnable whenReused) {
+    return new TrialSimulator(workers, true, whenReused, inspection);
   }
 
   /** Returns a view on the same workers whose trials are inspected. */
   public TrialSimulator with(Inspection other) {
-    return new TrialSimulator(workers, keepsClasses, other);
+    return new TrialSimulator(workers, keepsClasses, whenReused, other);
   }
 
   /** A trial to run. */
@@ -160,6 +172,9 @@ public final class TrialSimulator implements AutoCloseable {
                   trial, history.toString(), keepsClasses && !Debugging.isOn()),
               WorkerChannel.Searched.class,
               TrialListener.NONE);
+      if (answer.reusedClasses()) {
+        whenReused.run();
+      }
       return new Recording(
           JsonlHistory.read(history),
           answer.course(),

@@ -67,7 +67,12 @@ final class WorkerChannel {
   record Search(TrialText trial, String history, boolean keepsClasses) implements Message {}
 
   record Searched(
-      Course course, Trace trace, List<Long> footprint, long begunAtNanos, long endedAtNanos)
+      Course course,
+      Trace trace,
+      List<Long> footprint,
+      long begunAtNanos,
+      long endedAtNanos,
+      boolean reusedClasses)
       implements Message {}
 
   /** Asks for the {@link SimulatedState} of a trial at a time of the simulation. */

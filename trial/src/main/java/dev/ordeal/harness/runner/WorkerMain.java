@@ -67,7 +67,7 @@ final class WorkerMain implements TrialListener {
   private Message answer(Message request) {
     try {
       if (request instanceof WorkerChannel.Search search) {
-        return searched(record(search), Path.of(search.history()));
+        return searched(record(search), search);
       }
       if (request instanceof WorkerChannel.Look look) {
         return new WorkerChannel.Looked(look(look));
@@ -178,8 +178,9 @@ final class WorkerMain implements TrialListener {
     System.err.println("each process loads its classes anew, which is slower: " + reason);
   }
 
-  private static Message searched(Recording recording, Path history) throws IOException {
-    try (HistoryWriter file = JsonlHistory.writer(history)) {
+  private static Message searched(Recording recording, WorkerChannel.Search search)
+      throws IOException {
+    try (HistoryWriter file = JsonlHistory.writer(Path.of(search.history()))) {
       for (Event event : recording.history().events()) {
         file.append(event);
       }
@@ -189,7 +190,8 @@ final class WorkerMain implements TrialListener {
         recording.trace(),
         LongStream.of(recording.footprint().toLongArray()).boxed().toList(),
         recording.begunAtNanos(),
-        recording.endedAtNanos());
+        recording.endedAtNanos(),
+        search.keepsClasses() && Keeping.hasReused());
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -58,9 +59,10 @@ public final class ClusterSearch {
   private final RunDirectory directory;
   private final Deadline end;
   private final FailureList list = new FailureList();
-  private final TrialCounts counts = new TrialCounts();
+  private final Shortcuts shortcuts = new Shortcuts();
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final long startNanos = System.nanoTime();
+  private volatile TrialCounts counts = new TrialCounts();
   private long savedNanos = startNanos;
   private boolean hasWarned;
 
@@ -119,11 +121,19 @@ public final class ClusterSearch {
       new KnownFailures(plan, plan.known().get(), list, simulator, notes::add)
           .check(end.share(0.5), this::changed);
     }
-    ExplorationSpace given = plan.space();
+    return search(earlier);
+  }
+
+  private Result search(List<SeedPath> earlier)
+      throws TrialException, IOException, InterruptedException {
+    ExplorationSpace given = shortcuts.applyTo(plan.space());
     Optional<SystemProbe> probe = Optional.empty();
     if (SystemProbe.fits(given)) {
       progress.say("probing " + given.target().name() + ", with each node out in turn");
-      probe = Optional.of(SystemProbe.run(given, simulator));
+      probe = Optional.of(SystemProbe.run(given, simulator, shortcuts));
+      if (shortcuts.beginsAgain()) {
+        return search(earlier);
+      }
     }
     ExplorationSpace space =
         probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
@@ -146,6 +156,12 @@ public final class ClusterSearch {
           }
         };
     ExplorationProgress trials = explorer(space, corpus, triage).run(tell);
+    if (trials.findings().isEmpty() && shortcuts.beginsAgain()) {
+      progress.say("beginning again, since the trials so far took that shortcut");
+      counts = new TrialCounts();
+      return search(earlier);
+    }
+    notes.addAll(shortcuts.notes());
     tell.accept(trials);
     plan.corpus()
         .ifPresent(
@@ -194,6 +210,7 @@ public final class ClusterSearch {
     List<Signature> known = list.known();
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
+            .taking(shortcuts, () -> !end.interrupted().getAsBoolean())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
             // A finding that looks like a known failure may still turn out to be that one.
             .until(

@@ -6,9 +6,11 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -143,28 +145,42 @@ public record Recheck(
       } catch (EnvironmentException e) {
         throw e.ofTrial();
       }
+      return run(scenario, runs, before, isEnough, new Shortcuts());
+    }
+
+    private Recheck run(
+        Scenario scenario,
+        int runs,
+        Optional<Count> before,
+        Predicate<Recheck> isEnough,
+        Shortcuts shortcuts)
+        throws TrialException, InterruptedException {
       VariantStrategy variants = new VariantStrategy(scenario, firstSeed);
       AtomicReference<Recheck> soFar =
           new AtomicReference<>(new Recheck(List.of(), List.of(), 0, List.of(), before));
       boolean waits = Liveness.of(scenario.plan().environment()).onStall() != Liveness.OnStall.FAIL;
       Duration time = deadline.atLeast(Duration.ofSeconds(1)).left();
-      new Explorer(
-              variants,
-              new Explorer.Bounds(firstSeed, runs, time, Integer.MAX_VALUE, threads),
-              simulator)
-          .onlyFor((path, failure) -> waits || !failure.isStall())
-          .until(any -> isEnough.test(soFar.get()) || deadline.interrupted().getAsBoolean())
-          .telling(
-              new SearchListener() {
-                @Override
-                public void ended(SeedPath path, RunOutcome outcome) {
-                  if (!isEnough.test(soFar.get())) {
-                    soFar.set(soFar.get().with(variants.variant(path), outcome));
-                  }
-                }
-              })
-          .run(any -> {});
-      return soFar.get();
+      ExplorationProgress done =
+          new Explorer(
+                  variants,
+                  new Explorer.Bounds(firstSeed, runs, time, Integer.MAX_VALUE, threads),
+                  simulator)
+              .taking(shortcuts, () -> !deadline.interrupted().getAsBoolean())
+              .onlyFor((path, failure) -> waits || !failure.isStall())
+              .until(any -> isEnough.test(soFar.get()) || deadline.interrupted().getAsBoolean())
+              .telling(
+                  new SearchListener() {
+                    @Override
+                    public void ended(SeedPath path, RunOutcome outcome) {
+                      if (!isEnough.test(soFar.get())) {
+                        soFar.set(soFar.get().with(variants.variant(path), outcome));
+                      }
+                    }
+                  })
+              .run(any -> {});
+      return done.findings().isEmpty() && shortcuts.beginsAgain()
+          ? run(scenario, runs, before, isEnough, shortcuts)
+          : soFar.get();
     }
   }
 
@@ -175,7 +191,7 @@ public record Recheck(
 
   private Recheck with(Scenario variant, RunOutcome outcome) {
     if (outcome.failure().isPresent()) {
-      Failed failed = new Failed(variant, outcome.failure().get());
+      Failed failed = new Failed(Shortcuts.asIn(outcome, variant), outcome.failure().get());
       return variant.expectedFailure().map(outcome::shows).orElse(true)
           ? new Recheck(plus(same, failed), others, valid, doubts, before)
           : new Recheck(same, plus(others, failed), valid, doubts, before);

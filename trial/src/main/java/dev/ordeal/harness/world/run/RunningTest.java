@@ -38,6 +38,7 @@ final class RunningTest {
   private final SearchFaults incidents;
   private final RoleSettings settings;
   private final OwnThreads threads;
+  private final RunTime time;
   private final NodeLogs logs = new NodeLogs();
   private final Map<String, Role> roles = new LinkedHashMap<>();
   private final Map<String, Integer> crashes = new LinkedHashMap<>();
@@ -50,6 +51,7 @@ final class RunningTest {
     this.trial = trial;
     this.stage = stage;
     this.done = done;
+    this.time = new RunTime(trial.draw().limitMillis());
     this.bed = stage.deployment().testBed();
     this.threads = new OwnThreads(trial.test(), bed);
     this.incidents = new SearchFaults(trial.draw(), stage, sends, threads);
@@ -193,7 +195,7 @@ final class RunningTest {
   }
 
   private void supervise() {
-    if (!over && System.currentTimeMillis() > trial.draw().untilMillis()) {
+    if (!over && time.isUsedUp()) {
       over = true;
       stage.record(new Operation(TestOutcome.ABANDON, null, null), Completion.ok(null));
       done.run();

@@ -9,7 +9,7 @@ import java.util.List;
  * @param calm the moments of the run without faults, or of the run that is mutated, in words
  * @param troubled more such moments, which only runs with faults have had
  * @param inherited the faults of an earlier run; each is injected if the test allows it
- * @param untilMillis the real time at which the run is abandoned
+ * @param limitMillis the real time after which the run is abandoned
  */
 record TestDraw(
     Kind kind,
@@ -18,7 +18,7 @@ record TestDraw(
     List<String> calm,
     List<String> troubled,
     List<String> inherited,
-    long untilMillis) {
+    long limitMillis) {
   static final TestDraw NONE = inheriting(List.of());
 
   enum Kind {
@@ -43,7 +43,7 @@ record TestDraw(
     return new TestDraw(Kind.ONE_MORE_FAULT, seed, 0, later, List.of(), faults, Long.MAX_VALUE);
   }
 
-  TestDraw until(long millis) {
+  TestDraw within(long millis) {
     return new TestDraw(kind, seed, run, calm, troubled, inherited, millis);
   }
 }

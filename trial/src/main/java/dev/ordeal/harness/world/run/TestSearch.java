@@ -13,6 +13,7 @@ import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
+import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -91,7 +92,9 @@ public final class TestSearch {
   private record Stored(RunOutcome outcome, TrialResult result) {}
 
   private final Map<SeedPath, Stored> stored = new ConcurrentHashMap<>();
+  private final Shortcuts shortcuts = new Shortcuts();
   private final long begunNanos = System.nanoTime();
+  private TestStrategy strategy;
   private long toldSeconds;
 
   /**
@@ -121,9 +124,8 @@ public final class TestSearch {
   public Outcome run(int threads, Consumer<String> progress) {
     try {
       Optional<TestRecipe> saved = folder.saved();
-      TestStrategy strategy = new TestStrategy(request, test, folder, saved);
       try {
-        return search(strategy, saved.isPresent(), threads, progress);
+        return search(saved, threads, progress);
       } catch (TrialException e) {
         return notSimulated(
             e,
@@ -141,27 +143,31 @@ public final class TestSearch {
     }
   }
 
-  private Outcome search(
-      TestStrategy strategy, boolean hasSaved, int threads, Consumer<String> progress)
+  private Outcome search(Optional<TestRecipe> earlier, int threads, Consumer<String> progress)
       throws TrialException, InterruptedException, IOException {
+    strategy = new TestStrategy(request, test, folder, earlier);
     Optional<Finding> saved =
-        hasSaved ? worst(explore(strategy, 1, 1, progress)) : Optional.empty();
+        earlier.isPresent() ? worst(explore(1, 1, progress)) : Optional.empty();
     String whereSaved = "saved in " + folder.failure();
     if (saved.isPresent() && !isSpin(saved.get())) {
       return shrunk(saved.get(), whereSaved);
     }
-    ExplorationProgress done = explore(strategy, 1, 1, progress);
-    String which = "run 1 of the search";
-    if (done.findings().isEmpty() && request.seeds() > 1) {
-      done = explore(strategy, request.seeds() - 1, threads, progress);
-      which = "run %s of the search".formatted(1 + worst(done).map(Finding::afterSeeds).orElse(0L));
+    // Each part ends with a comparison. Only the run without faults surely does all of the test.
+    Optional<Finding> found = worst(explore(1, 1, progress));
+    strategy.beginBudget();
+    if (found.isEmpty() && request.seeds() > 1) {
+      found = worst(explore(request.seeds() - 1, threads, progress));
     }
-    if (done.findings().isEmpty() && saved.isPresent()) {
+    if (found.isPresent()) {
+      return shrunk(
+          found.get(), "run %s of the search".formatted(strategy.number(found.get().path())));
+    }
+    if (saved.isPresent()) {
       return shrunk(saved.get(), whereSaved);
     }
-    return done.findings().isEmpty()
-        ? strategy.outcome(done.newClassesSince())
-        : shrunk(worst(done).orElseThrow(), which);
+    return shortcuts.beginsAgain()
+        ? search(earlier, threads, progress)
+        : strategy.outcome(shortcuts.notes());
   }
 
   /** Returns the first failure, but a spin only if there is no other. */
@@ -180,11 +186,15 @@ public final class TestSearch {
         .isPresent();
   }
 
-  private ExplorationProgress explore(
-      TestStrategy strategy, int runs, int threads, Consumer<String> progress)
+  private ExplorationProgress explore(int runs, int threads, Consumer<String> progress)
       throws TrialException, InterruptedException {
     SearchListener storing =
         new SearchListener() {
+          @Override
+          public void note(SeedPath path, String words) {
+            progress.accept("seed %s: %s".formatted(path, words));
+          }
+
           @Override
           public synchronized Optional<TrialResult> seen(SeedPath path, RunOutcome failed)
               throws TrialException, IOException {
@@ -203,6 +213,7 @@ public final class TestSearch {
             strategy,
             new Explorer.Bounds(request.firstSeed(), runs, Durations.LONGEST, runs, threads),
             simulator)
+        .taking(shortcuts, () -> true)
         .telling(storing)
         .until(any -> strategy.isEnough())
         .until(this::hasFailed)
@@ -259,7 +270,10 @@ public final class TestSearch {
   private Stored store(RunOutcome failed) throws TrialException {
     Scenario scenario = failed.scenario();
     TrialPlan plan =
-        scenario.plan().change().origin(TestRecipe.of(scenario).command(request)).plan();
+        TestTarget.within(Long.MAX_VALUE, scenario.plan())
+            .change()
+            .origin(TestRecipe.of(scenario).command(request))
+            .plan();
     return new Stored(
         failed,
         ScenarioTrial.store(
@@ -282,13 +296,19 @@ public final class TestSearch {
     }
     long begun = System.nanoTime();
     TrialSimulator quick = finding.quickest(simulator);
+    // With fewer faults, a run may loop.
+    RunOutcome limited =
+        new RunOutcome(
+            TestTarget.within(strategy.limitMillis(), whole.outcome().plan()),
+            whole.outcome().run(),
+            whole.outcome().failure());
     Optional<Shrinker.Shrunk> fewest =
-        Shrinker.shrink(
-                whole.outcome(), Shrinker.Limits.of(request.budget(), 1), quick, quick, each -> {})
+        Shrinker.shrink(limited, Shrinker.Limits.of(request.budget(), 1), quick, quick, each -> {})
             .filter(each -> !TestRecipe.of(each.scenario()).equals(all));
     Stored shortest = fewest.isPresent() ? store(fewest.get().outcome()) : whole;
     Stored best = shortest.result().verdict().status() == Verdict.Status.INVALID ? shortest : whole;
-    Scenario scenario = best.outcome().scenario();
+    Scenario lines = best.outcome().scenario();
+    Scenario scenario = lines.with(TestTarget.within(strategy.limitMillis(), lines.plan()));
     folder.save(scenario);
     String from =
         TestRecipe.of(scenario).faults().size() < all.faults().size()

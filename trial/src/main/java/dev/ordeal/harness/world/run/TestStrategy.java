@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Strategy;
+import dev.ordeal.harness.runner.Debugging;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.walk.TimeText;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +35,9 @@ final class TestStrategy implements Strategy {
 
   /** A worker that is new takes about as long as the first run did. */
   private static final int SLOWER_THAN_FIRST = 3;
+
+  /** A run that has ended must also end with new classes, which are not compiled yet. */
+  private static final int REPETITION_FACTOR = 10;
 
   private static final long LEAST_RUN_MILLIS = 30_000;
 
@@ -56,6 +60,7 @@ final class TestStrategy implements Strategy {
   /** The assumptions that did not hold, one for each run that they ended. */
   private final List<TestSkipped> skipped = new ArrayList<>();
 
+  private final Map<SeedPath, Integer> numbers = new HashMap<>();
   private final List<TestRecipe> abandoned = new ArrayList<>();
   private Optional<TestRecipe> saved;
   private long begunMillis;
@@ -108,6 +113,7 @@ final class TestStrategy implements Strategy {
 
   private SeedPath choose(SeedPath path, TestTarget target) {
     chosen.put(path, target);
+    numbers.put(path, runs);
     lastSeed = path.seed();
     return path;
   }
@@ -150,30 +156,36 @@ final class TestStrategy implements Strategy {
         Objects.requireNonNullElse(
             switching.remove(path), new Races(races.usualLooking(), List.of()));
     TrialPlan whole = plain.with(plain.environment().with(wanted.settings()));
-    if (runs <= 1) {
-      boolean keepsLogs = runs == 1;
-      return new Choice(
-          path,
-          whole,
-          simulator ->
-              plan ->
-                  judged(
-                      races.run(
-                          plan, (keepsLogs ? folder.keepingLogs(simulator) : simulator)::run)));
-    }
-    long least = Math.max(SLOWER_THAN_FIRST * firstRunMillis, LEAST_RUN_MILLIS);
-    long until = System.currentTimeMillis() + Math.max(least, request.budget().toMillis());
-    // The repetition of a failure must not be abandoned.
-    AtomicReference<TestTarget> next =
-        new AtomicReference<>(target.drawing(target.draw().until(until)));
+    boolean keepsLogs = runs == 1;
+    long least = leastMillis();
+    long ofRepetition = REPETITION_FACTOR * Math.max(least, request.budget().toMillis());
+    AtomicLong limit = new AtomicLong(limitMillis());
     return new Choice(
         path,
         whole,
-        simulator -> plan -> judged(races.run(plan.with(next.getAndSet(target)), simulator::run)));
+        simulator ->
+            plan -> {
+              SimulatedTrial run =
+                  races.run(
+                      TestTarget.within(limit.get(), plan),
+                      (keepsLogs ? folder.keepingLogs(simulator) : simulator)::run);
+              // If a shortcut caused the loop, the repetition is a run of the usual length.
+              limit.set(isAbandoned(run) ? least : Math.max(limit.get(), ofRepetition));
+              return judged(run);
+            });
+  }
+
+  /** Returns the real time after which a run is abandoned. */
+  synchronized long limitMillis() {
+    return Debugging.isOn() ? Long.MAX_VALUE : Math.max(leastMillis(), request.budget().toMillis());
+  }
+
+  private long leastMillis() {
+    return Math.max(SLOWER_THAN_FIRST * firstRunMillis, LEAST_RUN_MILLIS);
   }
 
   /** A run that the simulator has given up fails the test. */
-  private static SimulatedTrial judged(SimulatedTrial run) {
+  private SimulatedTrial judged(SimulatedTrial run) {
     if (run.verdict().status() != Verdict.Status.UNKNOWN
         || TestSkipped.of(run).isPresent()
         || isAbandoned(run)) {
@@ -185,13 +197,17 @@ final class TestStrategy implements Strategy {
             reason, Findings.NONE, null, new Anomaly(NO_VERDICT, reason, List.of())));
   }
 
-  private static boolean isAbandoned(SimulatedTrial run) {
+  @Override
+  public boolean isAbandoned(SimulatedTrial run) {
     return !TestOutcome.completed(run.history(), TestOutcome.ABANDON).isEmpty();
   }
 
   @Override
   public synchronized void learn(SeedPath path, SimulatedTrial run) {
     TestRecipe done = TestRecipe.of(path.seed(), run);
+    if (isAbandoned(run)) {
+      abandoned.add(done);
+    }
     if (saved.isPresent()) {
       if (run.verdict().status() == Verdict.Status.VALID
           && done.faults().containsAll(saved.get().faults())
@@ -208,9 +224,6 @@ final class TestStrategy implements Strategy {
       return;
     }
     TestSkipped.of(run).ifPresent(skipped::add);
-    if (isAbandoned(run)) {
-      abandoned.add(done);
-    }
     if (run.verdict().status() == Verdict.Status.VALID) {
       tally.add(path, run);
       races.learn(done, run);
@@ -225,7 +238,6 @@ final class TestStrategy implements Strategy {
     }
     if (runs == 1) { // The first run also downloads and loads the classes.
       firstRunMillis = System.currentTimeMillis() - begunMillis;
-      begunMillis += firstRunMillis;
     }
   }
 
@@ -239,6 +251,10 @@ final class TestStrategy implements Strategy {
     return false;
   }
 
+  synchronized void beginBudget() {
+    begunMillis = System.currentTimeMillis();
+  }
+
   synchronized long lastSeed() {
     return lastSeed;
   }
@@ -248,39 +264,49 @@ final class TestStrategy implements Strategy {
     return runs;
   }
 
-  /** Returns whether the first run was skipped, or the budget is used and a fault has landed. */
+  /** Returns the number of a run, counted from 1. */
+  synchronized int number(SeedPath path) {
+    return numbers.get(path);
+  }
+
+  /**
+   * Returns whether the first run was skipped, a run did not end, or the budget is used and a fault
+   * has landed.
+   */
   synchronized boolean isEnough() {
-    if (races.hung().isPresent()) {
+    if (races.hung().isPresent() || !abandoned.isEmpty()) {
       return true;
     }
     return tally.seeds() == 0
         ? !skipped.isEmpty()
-        : (!tally.lacksFaults() || !abandoned.isEmpty())
+        : !tally.lacksFaults()
             && System.currentTimeMillis() - begunMillis >= request.budget().toMillis();
   }
 
   /** Sums up a search without a failure. A pass needs a fault, if the test has allowed any. */
-  synchronized TestSearch.Outcome outcome(Optional<SeedPath> newClassesSince) throws IOException {
+  synchronized TestSearch.Outcome outcome(List<String> notes) throws IOException {
     if (races.hung().isPresent()) {
       return new TestSearch.Outcome(
           false,
           "A thread looped without end within the JDK, and its stack is on standard error. The run had these switches: "
               + races.hung().get());
     }
-    if (tally.seeds() == 0) {
-      throw skipped.get(0);
-    }
     String unfinished =
         abandoned.stream()
             .map(
                 each ->
-                    "\nSeed %s took far longer than the first run and has no verdict; a thread may spin. To run it to its end: %s"
+                    "\nSeed %s took longer than the budget and has no verdict; a thread may spin. To run it to its end: %s"
                         .formatted(each.seed(), each.command(request)))
             .collect(Collectors.joining());
     if (!abandoned.isEmpty()) {
       return new TestSearch.Outcome(
           false,
-          "Not every run came to its end: -Dordeal.budget gives each more time." + unfinished);
+          "Not every run came to its end: -Dordeal.budget gives each more time."
+              + unfinished
+              + (runs == 1 ? "\n" + folder.logsInWords() : ""));
+    }
+    if (tally.seeds() == 0) {
+      throw skipped.get(0);
     }
     if (tally.lacksFaults()) {
       return new TestSearch.Outcome(
@@ -291,12 +317,7 @@ final class TestStrategy implements Strategy {
               + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().");
     }
     races.sumUp(tally);
-    newClassesSince.ifPresent(
-        seed ->
-            tally.note(
-                "Seed "
-                    + seed
-                    + " ran differently with kept classes, so later ones had new classes."));
+    notes.forEach(tally::note);
     if (runs < request.seeds()) {
       tally.note(
           "The budget of %s ended the search before its %s seeds; -Dordeal.budget gives it more time."

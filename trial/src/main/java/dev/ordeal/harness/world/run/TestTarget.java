@@ -80,6 +80,12 @@ record TestTarget(
     return new TestTarget(test, classPath, nodes, varied, other);
   }
 
+  /** Returns the plan of a test, whose run is abandoned after this much real time. */
+  static TrialPlan within(long millis, TrialPlan plan) {
+    TestTarget test = (TestTarget) plan.target();
+    return plan.with(test.drawing(test.draw.within(millis)));
+  }
+
   TestTarget varying(List<String> others) {
     return new TestTarget(test, classPath, nodes, others, draw);
   }
@@ -135,7 +141,7 @@ record TestTarget(
         classPath,
         TestOutcome.texts(history, TestOutcome.START),
         TestOutcome.texts(history, TestOutcome.SET),
-        TestDraw.NONE);
+        TestDraw.NONE.within(draw.limitMillis()));
   }
 
   @Override

@@ -1,0 +1,156 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioVariants;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Runs a trial again without shortcuts, and turns off each that has changed its result.
+ *
+ * @param isFixed whether the user has fixed a setting of the world
+ * @param isAbandoned whether real time has ended a run, which then does not repeat
+ */
+record ShortcutCheck(
+    Shortcuts shortcuts,
+    TrialSimulator simulator,
+    Predicate<String> isFixed,
+    Predicate<SimulatedTrial> isAbandoned) {
+  /** So many more failures must fall on the runs with shortcuts, and none on those without. */
+  private static final int FAILURES = 4;
+
+  /** Polling takes more steps without shortcuts. */
+  private static final int MORE_STEPS = 10;
+
+  /** A way to run a plan, such as with or without waiting for a late recovery. */
+  interface Running {
+    RunOutcome run(TrialPlan plan, RunOutcome.Runner runner) throws TrialException;
+  }
+
+  /** Returns the simulator for trials, which keeps classes as long as the search does. */
+  TrialSimulator quick() {
+    return shortcuts.newClassesSince().isEmpty() ? simulator.keepingClasses() : simulator;
+  }
+
+  /** Returns the outcome that counts in place of a sample's, which was run in this way. */
+  RunOutcome outcome(Sample sample, Running running, SearchListener listener)
+      throws TrialException {
+    Strategy.Choice trial = sample.trial();
+    RunOutcome seen = sample.outcome();
+    if (sample.classes() != Sample.Classes.NEW) {
+      RunOutcome fresh = running.run(seen.plan(), trial.runner().apply(simulator));
+      if (!isSame(seen, fresh)) {
+        shortcuts.stopKeepingClasses(trial.path(), listener);
+        seen = fresh;
+      }
+    }
+    if (!Sample.hasWorldShortcuts(seen.plan())) {
+      return seen;
+    }
+    return seen.failure().isPresent()
+        ? ofFailure(trial, seen, running, listener)
+        : ofPass(trial, seen, listener);
+  }
+
+  private boolean isSame(RunOutcome one, RunOutcome other) {
+    if (one.run().isEmpty() || other.run().isEmpty()) {
+      return one.run().isEmpty() && other.run().isEmpty();
+    }
+    SimulatedTrial first = one.run().get();
+    SimulatedTrial second = other.run().get();
+    return (isAbandoned.test(first) && isAbandoned.test(second))
+        || (first.trace().equals(second.trace())
+            && status(one).equals(status(other))
+            && one.failure()
+                .map(Failure::expectation)
+                .equals(other.failure().map(Failure::expectation))
+            && first.footprint().equals(second.footprint()));
+  }
+
+  private static Optional<Verdict.Status> status(RunOutcome outcome) {
+    return outcome.run().map(run -> run.verdict().status());
+  }
+
+  /** The world's shortcuts change the timing, so only the verdicts can be compared. */
+  private RunOutcome ofPass(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
+      throws TrialException {
+    RunOutcome exact = RunOutcome.unconfirmed(exact(seen.plan()), trial.runner().apply(simulator));
+    if (status(exact).equals(status(seen))) {
+      return seen;
+    }
+    if (status(exact).equals(Optional.of(Verdict.Status.UNKNOWN))) {
+      shortcuts.note(
+          trial.path(),
+          "has no verdict with shortcuts=false, and showed no failure as far as it ran",
+          listener);
+      return seen;
+    }
+    if (!isFixed.test(WorldSettings.SHORTCUTS)) {
+      shortcuts.stopWorldShortcuts(trial.path(), listener);
+    }
+    return exact;
+  }
+
+  private RunOutcome ofFailure(
+      Strategy.Choice trial, RunOutcome seen, Running running, SearchListener listener)
+      throws TrialException {
+    if (isFixed.test(WorldSettings.SHORTCUTS)) {
+      return seen;
+    }
+    TrialPlan exact = exact(seen.plan());
+    if (RunOutcome.unconfirmed(exact, trial.runner().apply(quick())).shows(seen.failure().get())
+        || !needsShortcuts(seen.scenario(), seen.failure().get())) {
+      return seen;
+    }
+    shortcuts.stopWorldShortcuts(trial.path(), listener);
+    return running.run(exact, trial.runner().apply(simulator));
+  }
+
+  /**
+   * Any change of timing can make a real failure go away. So the shortcuts are its cause only if it
+   * comes back in the runs around it with them, and in none of these without them.
+   */
+  private boolean needsShortcuts(Scenario scenario, Failure failure) throws TrialException {
+    int runs = 0;
+    for (int failed = 0; failed < FAILURES; ) {
+      Scenario variant = ScenarioVariants.withSameTiming(scenario, ++runs, 1);
+      failed += shows(variant, failure) ? 1 : 0;
+      if (runs - failed == FAILURES) {
+        return false;
+      }
+    }
+    for (int number = 0; number <= runs; number++) {
+      Scenario variant = ScenarioVariants.withSameTiming(scenario, number, 1);
+      if (shows(variant.with(exact(variant.plan())), failure)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean shows(Scenario scenario, Failure failure) throws TrialException {
+    return RunOutcome.unconfirmed(scenario.plan(), RunOutcome.Runner.of(scenario, quick()))
+        .shows(failure);
+  }
+
+  private static TrialPlan exact(TrialPlan plan) {
+    TrialPlan without = Shortcuts.without(plan);
+    long most = ProgramWorld.DEFAULT.steps();
+    return plan.environment().settings().get(WorldSettings.STEPS) instanceof Long steps
+            && steps < most
+        ? without.with(
+            without
+                .environment()
+                .with(Map.of(WorldSettings.STEPS, Math.min(most, MORE_STEPS * steps))))
+        : without;
+  }
+}

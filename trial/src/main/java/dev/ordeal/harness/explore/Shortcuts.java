@@ -1,0 +1,163 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The shortcuts that a search still takes, and its run to compare next with one that takes none.
+ * There are two: kept classes, and the world's setting {@code shortcuts}. Thread-safe.
+ */
+public final class Shortcuts {
+  /** A comparison costs several runs, so it waits until there are this many to choose from. */
+  private static final int CHOICE = 8;
+
+  private static final int COMPARE_EVERY = 200;
+
+  /** A pass rests on valid runs. State can leak only into reused classes, and only where used. */
+  private final Comparator<Sample> mostTelling =
+      Comparator.comparing(Sample::isValid)
+          .thenComparing(Sample::classes)
+          .thenComparingInt(this::uncomparedMessages);
+
+  private final BitSet comparedMessages = new BitSet();
+  private final List<String> notes = new ArrayList<>();
+  private Optional<SeedPath> newClassesSince = Optional.empty();
+  private boolean hasWorldShortcuts = true;
+  private Optional<Sample> next = Optional.empty();
+  private boolean hasCompared;
+  private int uncompared;
+  private boolean hasSamples;
+  private boolean isOutdated;
+
+  /**
+   * Returns whether a shortcut was turned off after runs had taken it, so that they prove nothing.
+   */
+  synchronized boolean isOutdated() {
+    return isOutdated;
+  }
+
+  /** Returns whether a search without a finding must begin again; if so, it counts as begun. */
+  public synchronized boolean beginsAgain() {
+    if (!isOutdated) {
+      return false;
+    }
+    isOutdated = false;
+    hasSamples = false;
+    next = Optional.empty();
+    hasCompared = false;
+    uncompared = 0;
+    return true;
+  }
+
+  /** Returns a sentence for each shortcut that was turned off, or could not be checked in full. */
+  public synchronized List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /** Returns the space with the world's shortcuts off, if they were turned off. */
+  public synchronized ExplorationSpace applyTo(ExplorationSpace space) {
+    return hasWorldShortcuts ? space : space.withWorld(Map.of(WorldSettings.SHORTCUTS, false));
+  }
+
+  synchronized TrialPlan applyTo(TrialPlan plan) {
+    return hasWorldShortcuts ? plan : without(plan);
+  }
+
+  /** Returns a scenario without the world's shortcuts, if its run had none. */
+  public static Scenario asIn(RunOutcome run, Scenario scenario) {
+    return Sample.hasWorldShortcuts(scenario.plan()) && !Sample.hasWorldShortcuts(run.plan())
+        ? scenario.with(run.plan())
+        : scenario;
+  }
+
+  static TrialPlan without(TrialPlan plan) {
+    return plan.with(plan.environment().with(Map.of(WorldSettings.SHORTCUTS, false)));
+  }
+
+  /** Returns the trial whose two runs differed; all later ones load new classes. */
+  synchronized Optional<SeedPath> newClassesSince() {
+    return newClassesSince;
+  }
+
+  synchronized void stopKeepingClasses(SeedPath path, SearchListener listener) {
+    if (newClassesSince.isEmpty()) {
+      newClassesSince = Optional.of(path);
+      isOutdated |= hasSamples;
+      note(path, "ran differently with kept classes, so the search loads new ones", listener);
+    }
+  }
+
+  synchronized void stopWorldShortcuts(SeedPath path, SearchListener listener) {
+    if (hasWorldShortcuts) {
+      hasWorldShortcuts = false;
+      isOutdated = true; // What the probe has learned is in doubt too.
+      note(path, "had another verdict with shortcuts=true, so the search takes none", listener);
+    }
+  }
+
+  synchronized void note(SeedPath path, String words, SearchListener listener) {
+    notes.add("Seed %s %s.".formatted(path, words));
+    listener.note(path, words);
+  }
+
+  /** Takes in a run that counts without a comparison of its own. */
+  synchronized void add(Sample sample) {
+    // Another thread may have turned a shortcut off during this run.
+    isOutdated |=
+        (sample.classes() != Sample.Classes.NEW && newClassesSince.isPresent())
+            || (Sample.hasWorldShortcuts(sample.outcome().plan()) && !hasWorldShortcuts);
+    if (sample.tookShortcuts()) {
+      hasSamples = true;
+    }
+    // The probe has a far larger budget than a trial.
+    if (sample.tookShortcuts() && sample.trial().path().kind() != SeedPath.Kind.PROBE) {
+      uncompared++;
+      next =
+          next.filter(best -> mostTelling.compare(best, sample) > 0).or(() -> Optional.of(sample));
+    }
+  }
+
+  synchronized boolean hasCompared() {
+    return hasCompared;
+  }
+
+  /** Takes the run to compare, if it is time for that. */
+  synchronized Optional<Sample> due() {
+    return take(uncompared >= (hasCompared ? COMPARE_EVERY : CHOICE));
+  }
+
+  /** Takes the run to compare before the search passes. */
+  synchronized Optional<Sample> last() {
+    return take(true);
+  }
+
+  private Optional<Sample> take(boolean isWanted) {
+    Optional<Sample> taken = next.filter(any -> isWanted && !isOutdated);
+    taken.ifPresent(
+        sample -> {
+          next = Optional.empty();
+          uncompared = 0;
+          hasCompared = true;
+          comparedMessages.or(messages(sample));
+        });
+    return taken;
+  }
+
+  private int uncomparedMessages(Sample sample) {
+    BitSet kinds = (BitSet) messages(sample).clone();
+    kinds.andNot(comparedMessages);
+    return kinds.cardinality();
+  }
+
+  private static BitSet messages(Sample sample) {
+    return sample.outcome().run().map(SimulatedTrial::footprint).orElseGet(BitSet::new);
+  }
+}

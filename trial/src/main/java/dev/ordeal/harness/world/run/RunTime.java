@@ -1,0 +1,42 @@
+package dev.ordeal.harness.world.run;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+
+/**
+ * Measures the real time of a run against its limit. Downloading and loading classes does not
+ * count, since a first run or a new worker can take minutes for that without any loop.
+ */
+final class RunTime {
+  /** So many new classes between two looks show that a program is starting. */
+  private static final long MANY_CLASSES = 50;
+
+  /** A loop may generate classes too. */
+  private static final long MOST_LOADING_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  private final long limitMillis;
+  private final long begunMillis = System.currentTimeMillis();
+  private long lastMillis = begunMillis;
+  private long classes = loadedClasses();
+  private long loadingMillis;
+
+  RunTime(long limitMillis) {
+    this.limitMillis = limitMillis;
+  }
+
+  /** Looks at the clock, which the run does once in each simulated second. */
+  boolean isUsedUp() {
+    long nowMillis = System.currentTimeMillis();
+    long loaded = loadedClasses();
+    if (loaded - classes >= MANY_CLASSES) {
+      loadingMillis += nowMillis - lastMillis;
+    }
+    lastMillis = nowMillis;
+    classes = loaded;
+    return nowMillis - begunMillis - Math.min(loadingMillis, MOST_LOADING_MILLIS) > limitMillis;
+  }
+
+  private static long loadedClasses() {
+    return ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
+  }
+}

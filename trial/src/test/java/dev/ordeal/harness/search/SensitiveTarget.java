@@ -1,0 +1,108 @@
+package dev.ordeal.harness.search;
+
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.history.Operation;
+import dev.ordeal.workload.Client;
+import dev.ordeal.workload.Completion;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Sets that its clients hold, and that lose their elements depending on a shortcut.
+ *
+ * @param losesWith {@code kept} or {@code new} classes, {@code slow} or {@code exact} polling,
+ *     {@code any} or {@code nothing}
+ */
+public record SensitiveTarget(String losesWith) implements Target {
+  /** The state of the clients' process. */
+  private static final class State {
+    /** A kept class has its initialiser under another name. */
+    static final boolean IS_KEPT =
+        !new Throwable().getStackTrace()[0].getMethodName().equals("<clinit>");
+
+    static final Map<String, List<Object>> SETS = new HashMap<>();
+  }
+
+  /** Runs a node, which does nothing. */
+  public static void main(String[] arguments) throws InterruptedException {
+    Thread.sleep(Long.MAX_VALUE);
+  }
+
+  private static boolean pollsSlowly() {
+    long begun = System.nanoTime();
+    for (int i = 0; i < 50; i++) {
+      LockSupport.parkNanos(100_000);
+    }
+    return System.nanoTime() - begun > 20_000_000;
+  }
+
+  private boolean loses() {
+    return switch (losesWith) {
+      case "kept" -> State.IS_KEPT;
+      case "new" -> !State.IS_KEPT;
+      case "slow" -> pollsSlowly();
+      case "exact" -> !pollsSlowly();
+      default -> losesWith.equals("any");
+    };
+  }
+
+  @Override
+  public String name() {
+    return "sensitive";
+  }
+
+  @Override
+  public String description() {
+    return "notices shortcuts";
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of("add", "read");
+  }
+
+  @Override
+  public List<Port> ports() {
+    return List.of();
+  }
+
+  @Override
+  public Launch launch(NodeView view) {
+    String classes = System.getProperty("java.class.path");
+    return Launch.of(List.of("java", "-cp", classes, SensitiveTarget.class.getName()));
+  }
+
+  @Override
+  public CompletionStage<Boolean> ready(ClientView view) {
+    return CompletableFuture.completedFuture(true);
+  }
+
+  @Override
+  public Client client(int process, ClientView view) {
+    return new Client() {
+      @Override
+      public CompletionStage<Completion> invoke(Operation operation) {
+        List<Object> set = State.SETS.computeIfAbsent(operation.key(), any -> new ArrayList<>());
+        if (operation.f().equals("add")) {
+          set.add(operation.value());
+          return CompletableFuture.completedFuture(Completion.ok(operation.value()));
+        }
+        return CompletableFuture.completedFuture(
+            Completion.ok(loses() ? List.of() : List.copyOf(set)));
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+}

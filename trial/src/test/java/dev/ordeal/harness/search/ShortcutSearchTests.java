@@ -1,0 +1,125 @@
+package dev.ordeal.harness.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.nemesis.Faults;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.workload.SetWorkload;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A shortcut changes the verdict of no search of a cluster, and of no recheck. */
+@Tag("slow")
+class ShortcutSearchTests {
+  @AutoClose private static final TrialSimulator SIMULATOR = new TrialSimulator();
+
+  private final List<String> commands = new CopyOnWriteArrayList<>();
+  @TempDir private Path store;
+
+  @BeforeAll
+  static void requireJdk() {
+    Needs.tool(SimulatorJvm::find);
+  }
+
+  private SearchRecord search(String losesWith) throws Exception {
+    ExplorationSpace space =
+        ExplorationSpace.of(
+                new SensitiveTarget(losesWith),
+                Registry.load().workload(SetWorkload.NAME),
+                Faults.BUILT_IN,
+                "walk,kill")
+            .withNodes(1);
+    SearchPlan plan =
+        new SearchPlan(
+            "sensitive",
+            space,
+            Registry.load(),
+            new Explorer.Bounds(1, 2, Duration.ofHours(1), 1, 1),
+            SearchPlan.Ending.TRIALS,
+            1,
+            Optional.empty(),
+            Optional.empty(),
+            Set.of(),
+            store,
+            Commands.of(space, List.of()));
+    SearchProgress progress =
+        new SearchProgress() {
+          @Override
+          public void seen(Failure failure, List<String> drawn, Path directory, String command) {
+            commands.add(command);
+          }
+        };
+    return ClusterSearch.run(plan, SIMULATOR, progress, () -> false).page().search();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kept, with kept classes", "slow, with shortcuts=true"})
+  void a_failure_that_a_shortcut_causes_turns_it_off_and_is_not_told(String with, String note)
+      throws Exception {
+    SearchRecord search = search(with);
+
+    assertThat(commands).isEmpty();
+    assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.PASSED);
+    assertThat(search.tried().trials()).isEqualTo(2);
+    assertThat(search.notes()).singleElement().asString().contains(note);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"new, false, 1", "exact, true, 1", "any, false, 0"})
+  void no_shortcut_hides_a_failure(String with, boolean isSetOff, int notes) throws Exception {
+    SearchRecord search = search(with);
+
+    assertThat(search.failures()).hasSize(1);
+    assertThat(search.notes()).hasSize(notes);
+    assertThat(commands).hasSize(1);
+    assertThat(commands.get(0).contains("--set shortcuts=false")).isEqualTo(isSetOff);
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @CsvSource({"new, true", "exact, true", "kept, false", "nothing, false"})
+  void a_recheck_answers_as_without_shortcuts(String with, boolean fails) throws Exception {
+    TrialPlan plan =
+        Trial.named("sensitive")
+            .target(new SensitiveTarget(with))
+            .on(new SimEnvironment().with(Map.of("shortcuts", true)))
+            .workload(Registry.load().workload(SetWorkload.NAME))
+            .nodes(1)
+            .nemesis("none")
+            .timeLimit(Duration.ofSeconds(1))
+            .rate(10)
+            .seed(1)
+            .plan();
+    Scenario scenario = RunOutcome.of(plan, SIMULATOR::run).scenario();
+
+    Recheck runs =
+        new Recheck.Runner(1, 1, Deadline.after(Duration.ofHours(1), () -> false), SIMULATOR)
+            .all(scenario, 3, Optional.empty());
+
+    assertThat(runs.example().isPresent()).as(runs.words()).isEqualTo(fails);
+    assertThat(runs.doubts()).isEmpty();
+  }
+}
