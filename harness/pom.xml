@@ -165,5 +165,22 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <id>helpers-of-trial</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordeal</groupId>
+          <artifactId>trial</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>
