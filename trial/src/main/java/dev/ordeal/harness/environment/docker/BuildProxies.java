@@ -2,14 +2,10 @@ package dev.ordeal.harness.environment.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.history.text.Json;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -20,21 +16,13 @@ record BuildProxies(Path config) {
   private static final List<String> KINDS = List.of("http", "https", "ftp", "all", "no");
 
   static BuildProxies ofThisUser() {
-    String folder = System.getenv("DOCKER_CONFIG");
-    return new BuildProxies(
-        folder == null || folder.isEmpty()
-            ? Path.of(System.getProperty("user.home"), ".docker", "config.json")
-            : Path.of(folder, "config.json"));
+    return new BuildProxies(DockerConfig.ofThisUser().file());
   }
 
   /** Returns the arguments for a build by this engine, whose own entry replaces the default one. */
   Map<String, String> arguments(Engine engine) throws EnvironmentException {
-    String host =
-        engine.name().isEmpty()
-            ? Objects.requireNonNullElse(
-                System.getenv("DOCKER_HOST"), "unix:///var/run/docker.sock")
-            : engine.name();
-    JsonNode all = proxies();
+    String host = engine.endpoint().map(EngineEndpoint::address).orElse(engine.name());
+    JsonNode all = DockerConfig.read(config, "the proxies for building images").path("proxies");
     JsonNode proxies = all.path(all.has(host) ? host : "default");
     Map<String, String> arguments = new TreeMap<>();
     for (String kind : KINDS) {
@@ -45,16 +33,5 @@ record BuildProxies(Path config) {
       }
     }
     return arguments;
-  }
-
-  private JsonNode proxies() throws EnvironmentException {
-    try {
-      String text = Files.isReadable(config) ? Files.readString(config) : "{}";
-      return Json.JSON.readTree(text).path("proxies");
-    } catch (IOException e) {
-      // Without the cause, which quotes the file: it may hold passwords.
-      throw new EnvironmentException(
-          "cannot read the proxies for building images: " + config + " must be JSON in UTF-8");
-    }
   }
 }

@@ -87,7 +87,7 @@ public record ComposeFile(List<Path> files) {
   }
 
   private String config(List<String> compose, String input) throws EnvironmentException {
-    Ran ran = run(folder(), compose, List.of("config"), input, line -> {});
+    Ran ran = run(folder(), compose, List.of("config"), Map.of(), input, line -> {});
     if (ran.code != 0) {
       throw EnvironmentException.refusal("Compose rejects %s: %s".formatted(this, ran.complaint()));
     }
@@ -136,15 +136,17 @@ public record ComposeFile(List<Path> files) {
    * Builds or pulls what is missing, and starts a configuration as this project. It may hold
    * passwords, so it is not written to a file.
    *
+   * @param engine the engine to use; Compose's other commands here ask none
    * @param progress receives each line of Compose's progress output
    */
-  void up(String project, ComposeConfig config, Consumer<String> progress)
+  void up(EngineEndpoint engine, String project, ComposeConfig config, Consumer<String> progress)
       throws EnvironmentException {
     Ran ran =
         run(
             folder(),
             readingInput(project),
             List.of("up", "--detach", "--build"),
+            engine.variables(),
             config.root().toString(),
             progress);
     if (ran.code != 0) {
@@ -177,7 +179,7 @@ public record ComposeFile(List<Path> files) {
     List<String> errors = new ArrayList<>();
     for (List<String> program : PROGRAMS) {
       try {
-        if (run(Path.of("."), program, List.of("version"), "", line -> {}).code == 0) {
+        if (run(Path.of("."), program, List.of("version"), Map.of(), "", line -> {}).code == 0) {
           return program;
         }
       } catch (EnvironmentException notInstalled) {
@@ -213,6 +215,7 @@ public record ComposeFile(List<Path> files) {
       Path folder,
       List<String> program,
       List<String> arguments,
+      Map<String, String> variables,
       String input,
       Consumer<String> progress)
       throws EnvironmentException {
@@ -221,11 +224,10 @@ public record ComposeFile(List<Path> files) {
     try {
       Path output = Files.createTempFile("ordeal-compose", ".txt");
       try {
-        Process process =
-            new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectOutput(output.toFile())
-                .start();
+        ProcessBuilder builder =
+            new ProcessBuilder(command).directory(folder.toFile()).redirectOutput(output.toFile());
+        builder.environment().putAll(variables);
+        Process process = builder.start();
         List<String> errors = new ArrayList<>();
         try (OutputStream in = process.getOutputStream()) {
           in.write(input.getBytes(StandardCharsets.UTF_8));

@@ -51,7 +51,7 @@ public final class ComposeProject {
   public static List<ContainerState> containers(String project, List<String> services)
       throws EnvironmentException {
     DockerLibrary.require();
-    DockerClient client = DockerEngine.find();
+    DockerClient client = DockerEngine.find().client();
     return among(
         client,
         client.listContainersCmd().withLabelFilter(List.of(PROJECT)).exec(),

@@ -157,7 +157,8 @@ final class ComposeServices {
     try {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
-      List<String> notes = start(file.get(), own, helpers, progress);
+      List<String> notes =
+          start(file.get(), engine.endpoint().orElseThrow(), own, helpers, progress);
       return borrower.borrow(
           ComposeProject.created(engine.client(), own.name(), services), Optional.of(own), notes);
     } catch (EnvironmentException | RuntimeException e) {
@@ -187,7 +188,11 @@ final class ComposeServices {
 
   /** Starts the file apart from all that is the user's, and returns notes for the verdict. */
   private List<String> start(
-      ComposeFile compose, OwnProject own, HelperContainers helpers, LaunchProgress progress)
+      ComposeFile compose,
+      EngineEndpoint engine,
+      OwnProject own,
+      HelperContainers helpers,
+      LaunchProgress progress)
       throws EnvironmentException {
     ComposeConfig config = compose.resolved(own.name(), active);
     Sharing sharing = new Sharing(shared);
@@ -202,7 +207,7 @@ final class ComposeServices {
     sharing.checkNames();
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
     mounts.copy(copies, compose.folder());
-    compose.up(own.name(), config, line -> progress.at("starting " + compose, line));
+    compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
     return Stream.concat(compose.unreadOverride().stream(), copies.note().stream()).toList();
   }
 }

@@ -4,12 +4,15 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.DockerConfig.Context;
 import dev.ordeal.harness.log.Log;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -25,12 +28,15 @@ import org.testcontainers.dockerclient.EnvironmentAndSystemPropertyClientProvide
 import org.testcontainers.dockerclient.NpipeSocketClientProviderStrategy;
 import org.testcontainers.dockerclient.RootlessDockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TestcontainersHostPropertyClientProviderStrategy;
+import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.dockerclient.UnixSocketClientProviderStrategy;
+import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
- * Finds this machine's container engine the way Testcontainers does: {@code DOCKER_HOST}, its own
- * properties, the usual sockets, rootless Docker and Docker Desktop.
+ * Finds this machine's container engine. The first of these decides: {@code DOCKER_HOST}, {@code
+ * DOCKER_CONTEXT}, an engine of Testcontainers' properties that answers, and Docker's current
+ * context. Without them it tries the usual sockets, rootless Docker and Docker Desktop.
  *
  * <p>Testcontainers is used for the search only. Its reaper is not started: the environment labels
  * everything it creates, and finds and removes it by these labels.
@@ -50,26 +56,61 @@ final class DockerEngine {
   private DockerEngine() {}
 
   /**
-   * Returns a client for the engine.
+   * An engine that the user has chosen. No other engine may take its place.
    *
-   * @throws EnvironmentException if no engine is running, or it does not answer in time
+   * @param words how it was chosen
    */
-  static DockerClient find() throws EnvironmentException {
+  record Choice(String address, String words) {
+    static Choice ofHost(String address) {
+      return new Choice(address, DockerConfig.HOST + "=" + address);
+    }
+
+    static Choice of(Context context) {
+      return new Choice(
+          context.address(),
+          "Docker's context '%s', %s".formatted(context.name(), context.address()));
+    }
+  }
+
+  /**
+   * Returns the engine.
+   *
+   * @throws EnvironmentException if no engine is running, it does not answer in time, or Docker's
+   *     context is not of this machine
+   */
+  static Engine find() throws EnvironmentException {
     quieten();
-    return await(begin("search", DockerEngine::search), SEARCH_LIMIT, namedHost());
+    Optional<Context> context = DockerConfig.ofThisUser().context();
+    Optional<Choice> choice =
+        DockerConfig.variable(DockerConfig.HOST)
+            .map(Choice::ofHost)
+            .or(() -> context.map(Choice::of));
+    String ofDocker = choice.map(Choice::address).orElse(DockerConfig.DEFAULT_ADDRESS);
+    try {
+      return await(begin("search", () -> search(ways(context), ofDocker)), SEARCH_LIMIT, choice);
+    } catch (EnvironmentException e) {
+      if (context.isEmpty() || context.get().isLocal()) {
+        throw e;
+      }
+      throw new EnvironmentException(
+          ("%s, is not a socket of this machine, and gets no faults unasked: set DOCKER_CONTEXT=default"
+                  + " for this machine's engine, or name the other with DOCKER_HOST or --engines")
+              .formatted(Choice.of(context.get()).words()),
+          e);
+    }
   }
 
   /** Waits for a search, and explains to the user why it failed. */
-  static DockerClient await(Future<DockerClient> search, Duration limit, String host)
+  static Engine await(Future<Engine> search, Duration limit, Optional<Choice> choice)
       throws EnvironmentException {
     try {
       return search.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      throw new EnvironmentException(notRunning(host, DockerEngine::isForbidden), e.getCause());
+      throw new EnvironmentException(notRunning(choice, DockerEngine::isForbidden), e.getCause());
     } catch (TimeoutException e) {
       throw new EnvironmentException(
           "the container engine did not answer within %d s (%s): restart Docker (systemctl restart docker), or use --on local"
-              .formatted(limit.toSeconds(), tried(host)),
+              .formatted(limit.toSeconds(), tried(choice)),
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -117,13 +158,14 @@ final class DockerEngine {
   }
 
   /** Not Testcontainers' own search, which writes its result into the user's home directory. */
-  private static DockerClient search() {
+  private static Engine search(List<Supplier<TransportConfig>> ways, String ofDocker) {
     RuntimeException none = new IllegalStateException("no engine answers");
-    for (Supplier<DockerClientProviderStrategy> way : ways()) {
+    for (Supplier<TransportConfig> way : ways) {
       try {
-        DockerClient client = way.get().getDockerClient();
+        TransportConfig transport = way.get();
+        DockerClient client = DockerClientProviderStrategy.getClientForConfig(transport);
         client.pingCmd().exec();
-        return client;
+        return new Engine("", client, Engine.LOOPBACK, Optional.of(endpoint(transport, ofDocker)));
       } catch (RuntimeException e) {
         none.addSuppressed(e);
       }
@@ -131,22 +173,40 @@ final class DockerEngine {
     throw none;
   }
 
-  /** If the user names an engine, no other engine may take its place. */
+  private static EngineEndpoint endpoint(TransportConfig transport, String ofDocker) {
+    String address = transport.getDockerHost().toString().replaceFirst("^https?:", "tcp:");
+    Optional<String> certificates =
+        address.startsWith("tcp:")
+                && transport.getSslConfig() instanceof LocalDirectorySSLConfig tls
+            ? Optional.of(Path.of(tls.getDockerCertPath()).toAbsolutePath().toString())
+            : Optional.empty();
+    return new EngineEndpoint(address, certificates, address.equals(ofDocker));
+  }
+
   @SuppressWarnings("deprecation") // Testcontainers has no other way to try them one by one.
-  private static List<Supplier<DockerClientProviderStrategy>> ways() {
-    if (namedHost() != null) {
-      return List.of(EnvironmentAndSystemPropertyClientProviderStrategy::new);
+  private static List<Supplier<TransportConfig>> ways(Optional<Context> context) {
+    Supplier<TransportConfig> configured =
+        () -> new EnvironmentAndSystemPropertyClientProviderStrategy().getTransportConfig();
+    if (DockerConfig.variable(DockerConfig.HOST).isPresent()) {
+      return List.of(configured);
     }
-    List<Supplier<DockerClientProviderStrategy>> ways = new ArrayList<>();
-    ways.add(TestcontainersHostPropertyClientProviderStrategy::new);
-    if (TestcontainersConfiguration.getInstance().getEnvVarOrProperty("docker.host", null)
-        != null) {
-      ways.add(EnvironmentAndSystemPropertyClientProviderStrategy::new);
+    List<Supplier<TransportConfig>> ways = new ArrayList<>();
+    if (DockerConfig.variable(DockerConfig.CONTEXT).isEmpty()) {
+      ways.add(() -> new TestcontainersHostPropertyClientProviderStrategy().getTransportConfig());
+      if (TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty("docker.host", null)
+          != null) {
+        ways.add(configured);
+      }
     }
-    ways.add(RootlessDockerClientProviderStrategy::new);
-    ways.add(UnixSocketClientProviderStrategy::new);
-    ways.add(DockerDesktopClientProviderStrategy::new);
-    ways.add(NpipeSocketClientProviderStrategy::new);
+    if (context.isEmpty()) {
+      ways.add(() -> new RootlessDockerClientProviderStrategy().getTransportConfig());
+      ways.add(() -> new UnixSocketClientProviderStrategy().getTransportConfig());
+      ways.add(() -> new DockerDesktopClientProviderStrategy().getTransportConfig());
+      ways.add(() -> new NpipeSocketClientProviderStrategy().getTransportConfig());
+    } else if (context.get().isLocal()) {
+      ways.add(
+          () -> TransportConfig.builder().dockerHost(URI.create(context.get().address())).build());
+    }
     return ways;
   }
 
@@ -157,19 +217,13 @@ final class DockerEngine {
         != null;
   }
 
-  private static String namedHost() {
-    String host = System.getenv("DOCKER_HOST");
-    return host == null || host.isBlank() ? null : host;
-  }
-
   /**
    * Explains why no engine was found.
    *
-   * @param host the engine that the user named, or null
    * @param forbidden tells whether a socket exists that this user has no access to
    */
-  static String notRunning(String host, Predicate<Path> forbidden) {
-    for (Path socket : sockets(host)) {
+  static String notRunning(Optional<Choice> choice, Predicate<Path> forbidden) {
+    for (Path socket : sockets(choice)) {
       if (forbidden.test(socket)) {
         return "no access to the container engine (permission denied: "
             + socket
@@ -177,19 +231,19 @@ final class DockerEngine {
       }
     }
     return "no container engine is running (%s): start Docker (systemctl start docker), or use --on local"
-        .formatted(tried(host));
+        .formatted(tried(choice));
   }
 
-  private static String tried(String host) {
-    return host == null
-        ? "tried /var/run/docker.sock, the rootless socket and Docker Desktop; for Podman, Colima or Rancher Desktop, set DOCKER_HOST"
-        : "tried DOCKER_HOST=" + host;
+  private static String tried(Optional<Choice> choice) {
+    return "tried "
+        + choice
+            .map(Choice::words)
+            .orElse(
+                "/var/run/docker.sock, the rootless socket and Docker Desktop; for Podman, Colima or Rancher Desktop, set DOCKER_HOST");
   }
 
-  private static List<Path> sockets(String host) {
-    if (host == null) {
-      return List.of(Path.of("/var/run/docker.sock"));
-    }
+  private static List<Path> sockets(Optional<Choice> choice) {
+    String host = choice.map(Choice::address).orElse(DockerConfig.DEFAULT_ADDRESS);
     return host.startsWith(UNIX) ? List.of(Path.of(host.substring(UNIX.length()))) : List.of();
   }
 

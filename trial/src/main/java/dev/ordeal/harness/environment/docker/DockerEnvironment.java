@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Runs each node in a container, on the engine that Testcontainers finds or on several that the
- * user names; see {@code docs/running.md}. The containers can also come from Compose. Thread-safe.
+ * Runs each node in a container, on the engine of this machine or on several that the user names;
+ * see {@code docs/running.md}. The containers can also come from Compose. Thread-safe.
  *
  * <p>This type is API.
  */
@@ -278,7 +278,7 @@ public final class DockerEnvironment implements Environment {
       for (EngineAddress address : addresses) {
         found.add(address.connect());
       }
-      engines = found.isEmpty() ? List.of(Engine.find()) : List.copyOf(found);
+      engines = found.isEmpty() ? List.of(DockerEngine.find()) : List.copyOf(found);
     }
     return engines;
   }

@@ -3,19 +3,21 @@ package dev.ordeal.harness.environment.docker;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A container engine, and where its containers are reached.
  *
  * @param name its address, as the user gave it; empty for the one that was found on this machine
  * @param host the host on which it publishes ports
+ * @param endpoint how other programs reach it, if it was found on this machine
  */
-record Engine(String name, DockerClient client, String host) {
+record Engine(String name, DockerClient client, String host, Optional<EngineEndpoint> endpoint) {
   static final String LOOPBACK = "127.0.0.1";
 
-  /** Finds the engine of this machine. */
-  static Engine find() throws EnvironmentException {
-    return new Engine("", DockerEngine.find(), LOOPBACK);
+  /** An engine that the user has named, or whose client the user has given. */
+  Engine(String name, DockerClient client, String host) {
+    this(name, client, host, Optional.empty());
   }
 
   /**
@@ -38,6 +40,8 @@ record Engine(String name, DockerClient client, String host) {
 
   /** Returns the beginning of a command for it. */
   String command() {
-    return name.isEmpty() ? "docker" : "docker --host " + name;
+    String address =
+        endpoint.filter(each -> !each.isDockersChoice()).map(EngineEndpoint::address).orElse(name);
+    return address.isEmpty() ? "docker" : "docker --host " + address;
   }
 }

@@ -244,7 +244,7 @@ class ComposeTests {
       installed(cluster.cut(N3_ALONE));
       installed(cluster.pause(Set.of("n1")));
       installed(cluster.kill(Set.of("n2")));
-      OwnProject own = OwnProject.next(DockerEngine.find());
+      OwnProject own = OwnProject.next(DockerEngine.find().client());
       TestEngine.up(Path.of(arguments[1]), own);
       System.out.println("started " + own.name());
       Thread.currentThread().join();

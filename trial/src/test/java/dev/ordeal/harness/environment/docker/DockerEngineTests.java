@@ -3,13 +3,13 @@ package dev.ordeal.harness.environment.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.EnvironmentException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -29,16 +29,16 @@ class DockerEngineTests {
 
   @Test
   void tells_an_engine_that_hangs_from_one_that_is_not_running() {
-    Future<DockerClient> search =
+    Future<Engine> search =
         new CompletableFuture<>() {
           @Override
-          public DockerClient get(long timeout, TimeUnit unit) throws TimeoutException {
+          public Engine get(long timeout, TimeUnit unit) throws TimeoutException {
             throw new TimeoutException();
           }
         };
 
     assertThatThrownBy(
-            () -> DockerEngine.await(search, Duration.ofSeconds(30), "tcp://127.0.0.1:1"))
+            () -> DockerEngine.await(search, Duration.ofSeconds(30), named("tcp://127.0.0.1:1")))
         .isInstanceOf(EnvironmentException.class)
         .hasMessage(
             "the container engine did not answer within 30 s (tried DOCKER_HOST=tcp://127.0.0.1:1):"
@@ -49,20 +49,24 @@ class DockerEngineTests {
   void says_that_the_user_has_no_access_to_the_socket() {
     String forbidden = "unix:///run/some/docker.sock";
 
-    assertThat(DockerEngine.notRunning(forbidden, Path.of("/run/some/docker.sock")::equals))
+    assertThat(DockerEngine.notRunning(named(forbidden), Path.of("/run/some/docker.sock")::equals))
         .isEqualTo(
             "no access to the container engine (permission denied: /run/some/docker.sock):"
                 + " add your user to the socket's group (usually docker), or use --on local");
-    assertThat(DockerEngine.notRunning(null, Path.of("/var/run/docker.sock")::equals))
+    assertThat(DockerEngine.notRunning(Optional.empty(), Path.of("/var/run/docker.sock")::equals))
         .contains("permission denied: /var/run/docker.sock");
-    assertThat(DockerEngine.notRunning("tcp://127.0.0.1:1", socket -> true))
+    assertThat(DockerEngine.notRunning(named("tcp://127.0.0.1:1"), socket -> true))
         .startsWith("no container engine is running (tried DOCKER_HOST=tcp://127.0.0.1:1)");
   }
 
   @Test
   void says_how_to_name_an_engine_that_is_not_searched_for() {
-    assertThat(DockerEngine.notRunning(null, socket -> false))
+    assertThat(DockerEngine.notRunning(Optional.empty(), socket -> false))
         .contains("Podman", "set DOCKER_HOST");
+  }
+
+  private static Optional<DockerEngine.Choice> named(String host) {
+    return Optional.of(DockerEngine.Choice.ofHost(host));
   }
 
   private static String check(String host) throws Exception {

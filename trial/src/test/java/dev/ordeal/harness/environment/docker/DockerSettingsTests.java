@@ -31,7 +31,7 @@ class DockerSettingsTests {
             """);
     Images images =
         new Images(
-            new Machines(List.of(Engine.find()), List.of("n1")),
+            new Machines(List.of(DockerEngine.find()), List.of("n1")),
             new BuildProxies(config),
             Runnable::run,
             LaunchProgress.NONE);

@@ -15,14 +15,16 @@ public final class TestEngine {
 
   /** Returns the engine; skips the test if there is none. */
   public static DockerClient engine() {
-    return Needs.tool(EnvironmentException.class, DockerEngine::find);
+    return Needs.tool(EnvironmentException.class, DockerEngine::find).client();
   }
 
   /** Starts a Compose file as its user would. */
   static void up(Path file, OwnProject project) throws Exception {
     List<String> command = new ArrayList<>(new ComposeFile(List.of(file)).command(project.name()));
     command.addAll(List.of("up", "--detach", "--build"));
-    Process compose = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().putAll(DockerEngine.find().endpoint().orElseThrow().variables());
+    Process compose = builder.start();
     List<String> output = compose.inputReader().lines().toList();
     assertThat(compose.waitFor()).as("%s", output).isZero();
   }
