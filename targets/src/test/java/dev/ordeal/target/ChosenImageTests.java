@@ -7,6 +7,7 @@ import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Environment;
@@ -15,6 +16,7 @@ import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.etcd.EtcdTarget;
 import dev.ordeal.target.hazelcast.HazelcastTarget;
+import dev.ordeal.target.kafka.KafkaTarget;
 import dev.ordeal.target.ratis.RatisTarget;
 import dev.ordeal.target.zookeeper.ZooKeeperTarget;
 import dev.ordeal.testing.Needs;
@@ -110,6 +112,22 @@ class ChosenImageTests {
 
     assertThat(result).isLinearizable();
     assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("5.3.7");
+  }
+
+  @Tag("slow")
+  @Tag("nightly")
+  @Test
+  void kafka_is_formatted_by_the_tool_of_the_image() throws Exception {
+    build(
+        new KafkaTarget().image(),
+        "RUN mkdir /libs && mv /opt/ordeal/*.jar /libs && rm -rf /opt/ordeal /libs/systems-*\n");
+
+    TrialResult result = trial(new KafkaTarget()).on(docker()).run();
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(result.run().nodes().resolve("n1/node.log"))
+        .content()
+        .contains("transaction.version=2");
   }
 
   /** Makes an image as a user would have it. */

@@ -144,6 +144,19 @@ class DataOfTargetsTests {
         .contains("send", "poll", "commit", "committed", "transact", "abort");
   }
 
+  /** Kafka's tool fails on a formatted directory, and its server on an empty one. */
+  @ParameterizedTest
+  @CsvSource({"3.3.1", "3.9.1", "4.4.0"})
+  void kafka_is_formatted_at_its_first_start_and_after_a_wipe(String version) throws Exception {
+    String steps = "kill n1\nback n1\nwait 10s\nwipe n1\nfast\nwait 10s\n";
+
+    SimulatedTrial run =
+        run("target kafka version=\"%s\"\nworkload set\nnodes 1\n%s".formatted(version, steps));
+
+    assertThat(run.violations()).isEmpty();
+    assertThat(Failure.of(run).orElseThrow().isLoss()).as(run.verdict().reason()).isTrue();
+  }
+
   @Test
   void kafka_returns_aborted_messages_to_a_consumer_that_asks_for_them() throws Exception {
     assertThat(Failure.of(run(kafka("read-uncommitted"))).map(Failure::name))

@@ -77,6 +77,12 @@ class ApplicationsTests {
         .withMessageContaining("from 3.3.1 on");
   }
 
+  @Test
+  @Tag("nightly")
+  void kafka_has_the_default_features_of_its_version() {
+    assertThat(search(KafkaUses.class, "default_features", 1)).startsWith("Passed 1 seed");
+  }
+
   /** CURATOR-696. */
   @Test
   @Tag("nightly")

@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 final class GroupMember implements AutoCloseable, ConsumerRebalanceListener {
   private static final long JOIN_NANOS = 10_000_000_000L;
 
-  private final KafkaConsumer<String, Long> consumer;
+  private final KafkaConsumer<String, byte[]> consumer;
   private final String topic;
   private boolean hasJoined;
 

@@ -1,12 +1,15 @@
 package dev.ordeal.target.kafka;
 
 import dev.ordeal.harness.target.BlockingClient;
+import dev.ordeal.harness.target.DamagedValueException;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
-import org.apache.kafka.common.serialization.LongDeserializer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -85,7 +88,7 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
     }
   }
 
-  static KafkaConsumer<String, Long> consumer(HostPort node, Map<String, Object> more) {
+  static KafkaConsumer<String, byte[]> consumer(HostPort node, Map<String, Object> more) {
     Map<String, Object> config = new HashMap<>(Topic.connection(node));
     config.put("enable.auto.commit", false);
     // Closing waits for the last fetch, which finds no message.
@@ -93,11 +96,32 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
     config.put("metric.reporters", "");
     config.put("enable.metrics.push", false);
     config.putAll(new TreeMap<>(more));
-    return new KafkaConsumer<>(config, new StringDeserializer(), new LongDeserializer());
+    return new KafkaConsumer<>(config, new StringDeserializer(), new ByteArrayDeserializer());
+  }
+
+  /**
+   * Returns the number in a message.
+   *
+   * @throws DamagedValueException if no client can have sent the message
+   */
+  static long number(ConsumerRecord<String, byte[]> message) {
+    byte[] value = message.value();
+    if (message.key() == null || value == null || value.length != Long.BYTES) {
+      throw new DamagedValueException(
+          "offset %d of %s-%d has the key %s and the bytes %s"
+              .formatted(
+                  message.offset(),
+                  message.topic(),
+                  message.partition(),
+                  message.key(),
+                  Arrays.toString(value)),
+          null);
+    }
+    return ByteBuffer.wrap(value).getLong();
   }
 
   private List<Long> read(String key) throws IOException {
-    try (KafkaConsumer<String, Long> consumer = consumer(node, Map.of())) {
+    try (KafkaConsumer<String, byte[]> consumer = consumer(node, Map.of())) {
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
       long end = consumer.endOffsets(List.of(partition)).get(partition);
@@ -107,9 +131,10 @@ final class KafkaClient extends BlockingClient<KafkaProducer<String, Long>> {
         if (System.nanoTime() > deadline) {
           throw new IOException("the messages could not be read in time");
         }
-        for (ConsumerRecord<String, Long> message : consumer.poll(Duration.ofMillis(100))) {
+        for (ConsumerRecord<String, byte[]> message : consumer.poll(Duration.ofMillis(100))) {
+          long number = number(message);
           if (message.key().equals(key) && message.offset() < end) {
-            numbers.add(message.value());
+            numbers.add(number);
           }
         }
       }

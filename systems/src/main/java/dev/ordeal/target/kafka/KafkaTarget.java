@@ -27,12 +27,14 @@ import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * A cluster of Apache Kafka without ZooKeeper (KRaft), as published on Maven Central. Every node is
@@ -201,7 +203,18 @@ public record KafkaTarget(Settings settings)
     return Duration.ofMinutes(2);
   }
 
+  /** Our classes come last, because the runnable jar has other versions of Kafka's libraries. */
   private ClassPath classPath() {
+    return ClassPath.of(
+        Stream.concat(serverClassPath().entries().stream(), Stream.of(ownClasses()))
+            .toArray(Path[]::new));
+  }
+
+  private static Path ownClasses() {
+    return ClassPath.of().withClassesOf(FormattingStart.class).files().get(0);
+  }
+
+  private ClassPath serverClassPath() {
     if (ChosenImage.name(settings).isPresent()) {
       return ChosenImage.JARS;
     }
@@ -214,18 +227,18 @@ public record KafkaTarget(Settings settings)
 
   @Override
   public Image image() {
-    return ChosenImage.ofJava(settings, "kafka_2*.jar")
+    return ChosenImage.ofJava(settings, "kafka_2*.jar", ownClasses())
         .orElseGet(() -> JavaImage.of("ordeal/kafka:" + version(), classPath()));
   }
 
   @Override
   public Launch launch(NodeView view) {
     JavaProgram server =
-        JavaProgram.of(classPath(), "kafka.Kafka")
+        JavaProgram.of(classPath(), FormattingStart.class.getName())
             .heap(HEAP_MEGABYTES)
             .property("log4j2.configurationFile", view.configDirectory() + "/" + LOGGING)
             .property("log4j2.disableJmx", "true")
-            .arguments(view.configDirectory() + "/" + CONFIG);
+            .arguments(view.configDirectory() + "/" + CONFIG, view.dataDirectory());
     if (!view.isAddressShared()) {
       server = server.property("jdk.net.hosts.file", view.configDirectory() + "/" + HOSTS);
     }
@@ -236,8 +249,7 @@ public record KafkaTarget(Settings settings)
                 + ServerConfig.forGroups(view.nodes().size())
                 + ServerConfig.changes(settings))
         .file(HOSTS, view.hosts(BROKER))
-        .file(LOGGING, ServerConfig.LOGGING)
-        .dataFile("meta.properties", ServerConfig.identity(view));
+        .file(LOGGING, ServerConfig.LOGGING);
   }
 
   /** Documented by Kafka. */

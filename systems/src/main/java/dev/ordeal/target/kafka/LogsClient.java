@@ -154,7 +154,7 @@ final class LogsClient extends BlockingClient<LogsClient.Connections> {
     Map<TopicPartition, Long> from = new LinkedHashMap<>();
     offsets.forEach((log, offset) -> from.merge(partition(log), (Long) offset, Math::min));
     Map<String, List<List<Long>>> polled = new TreeMap<>();
-    try (KafkaConsumer<String, Long> consumer =
+    try (KafkaConsumer<String, byte[]> consumer =
         KafkaClient.consumer(
             node,
             Map.of(
@@ -169,11 +169,12 @@ final class LogsClient extends BlockingClient<LogsClient.Connections> {
       long begun = System.nanoTime();
       while (from.keySet().stream().anyMatch(each -> consumer.position(each) < ends.get(each))
           && System.nanoTime() - begun < POLL_NANOS) {
-        for (ConsumerRecord<String, Long> message : consumer.poll(Duration.ofMillis(100))) {
+        for (ConsumerRecord<String, byte[]> message : consumer.poll(Duration.ofMillis(100))) {
+          long number = KafkaClient.number(message);
           if (offsets.get(message.key()) instanceof Long first && message.offset() >= first) {
             polled
                 .computeIfAbsent(message.key(), any -> new ArrayList<>())
-                .add(List.of(message.offset(), message.value()));
+                .add(List.of(message.offset(), number));
           }
         }
       }

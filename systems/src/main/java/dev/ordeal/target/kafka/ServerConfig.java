@@ -65,10 +65,13 @@ final class ServerConfig {
   static String forApplications(int brokers) {
     return """
         auto.create.topics.enable=true
-        default.replication.factor=%d
+        default.replication.factor=%1$d
         log.index.size.max.bytes=65536
+        share.coordinator.state.topic.replication.factor=%1$d
+        share.coordinator.state.topic.min.isr=%2$d
+        share.coordinator.state.topic.num.partitions=1
         """
-        .formatted(Math.min(3, brokers));
+        .formatted(Math.min(3, brokers), Math.min(3, brokers) / 2 + 1);
   }
 
   /**
@@ -99,11 +102,6 @@ final class ServerConfig {
   private static String ifChanged(String name, Settings settings, Setting<?> setting) {
     Object value = settings.get(setting);
     return value.equals(setting.standard()) ? "" : name + "=" + value + "\n";
-  }
-
-  /** Returns what {@code kafka-storage format} writes into an empty data directory. */
-  static String identity(NodeView view) {
-    return "version=1\ncluster.id=ordealordealordealorde\nnode.id=" + id(view, view.node()) + "\n";
   }
 
   private static int id(NodeView view, String node) {

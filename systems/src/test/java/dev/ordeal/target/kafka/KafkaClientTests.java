@@ -1,7 +1,9 @@
 package dev.ordeal.target.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.history.Call;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.target.MockServer;
@@ -10,8 +12,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
@@ -54,6 +58,15 @@ class KafkaClientTests {
       assertThat(completed).isEqualTo(type);
       assertThat(messages).hasValue(1);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"k, 1234567", "k, 123456789", "k, ''", "k,", ", 12345678"})
+  void a_message_that_no_client_can_have_sent_is_a_damaged_value(String key, String text) {
+    byte[] value = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+
+    assertThatThrownBy(() -> KafkaClient.number(new ConsumerRecord<>("sets", 0, 7, key, value)))
+        .hasMessageStartingWith(Call.DAMAGED + "offset 7 of sets-0");
   }
 
   private void serve(Socket socket, Errors error) throws IOException {

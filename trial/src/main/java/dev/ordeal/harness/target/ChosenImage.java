@@ -89,7 +89,7 @@ public final class ChosenImage {
    * of classes. The class path is then {@code JARS.withFiles(classes)}.
    */
   public static Optional<Image> ofJava(Settings settings, String jar, Path classes) {
-    return ofJava(settings, jar).map(image -> JavaImage.adding(image, ClassPath.of(classes)));
+    return ofJava(settings, jar).map(image -> JavaImage.adding(image, JARS.withFiles(classes)));
   }
 
   private static Optional<Image> with(Settings settings, String more) {

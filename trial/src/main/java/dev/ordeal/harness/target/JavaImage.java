@@ -50,7 +50,7 @@ public final class JavaImage {
                 for (Path file : filesBelow(entry)) {
                   context.put(CONTEXT + name + "/" + entry.relativize(file), file);
                 }
-              } else {
+              } else if (!isWildcard(entry)) {
                 context.put(CONTEXT + name, entry);
               }
             });
@@ -64,14 +64,22 @@ public final class JavaImage {
         ":", names(classPath.entries()).keySet().stream().map(DIRECTORY::concat).toList());
   }
 
-  /** Gives each entry its own name, since jars of different folders may have the same. */
+  /**
+   * Gives each entry its own name, since jars of different folders may have the same. Beside {@link
+   * ChosenImage#JARS} no name ends in .jar, or the wildcard would take the entry out of its order.
+   */
   private static Map<String, Path> names(List<Path> entries) {
     Map<String, Path> names = new LinkedHashMap<>();
+    String ending = entries.stream().anyMatch(JavaImage::isWildcard) ? ".added" : "";
     for (Path entry : entries) {
-      String name = entry.getFileName().toString();
+      String name = entry.getFileName() + (isWildcard(entry) ? "" : ending);
       names.put(names.containsKey(name) ? names.size() + "-" + name : name, entry);
     }
     return names;
+  }
+
+  private static boolean isWildcard(Path entry) {
+    return entry.endsWith("*");
   }
 
   private static List<Path> filesBelow(Path directory) {
