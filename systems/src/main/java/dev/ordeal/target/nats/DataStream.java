@@ -16,10 +16,14 @@ import io.nats.client.Options;
 import io.nats.client.PublishOptions;
 import io.nats.client.PurgeOptions;
 import io.nats.client.PushSubscribeOptions;
+import io.nats.client.Subscription;
 import io.nats.client.api.ClusterInfo;
 import io.nats.client.api.DiscardPolicy;
 import io.nats.client.api.MessageInfo;
 import io.nats.client.api.StreamConfiguration;
+import io.nats.client.api.StreamInfo;
+import io.nats.client.api.StreamInfoOptions;
+import io.nats.client.api.StreamState;
 import io.nats.client.impl.Headers;
 import io.nats.client.impl.NatsMessage;
 import java.io.IOException;
@@ -30,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -115,25 +120,18 @@ final class DataStream implements AutoCloseable {
 
   /**
    * Returns the latest message of a key as a quorum knows it. A deposed leader may answer {@link
-   * #latest} beside the new one, but cannot store a message. So a message of no key is stored on
-   * the condition that the answer still holds. Servers before 2.11 lack that condition, and may
-   * still give an old answer.
+   * #latest} beside the new one, and the answer does not say who gave it.
    */
   Optional<MessageInfo> confirmedLatest(String key)
       throws IOException, JetStreamApiException, InterruptedException, RefusedException {
-    if (connection.getServerInfo().isOlderThanVersion("2.11.0")) {
-      commitNothing();
-      return latest(key);
-    }
+    OptionalLong begun =
+        hasConditionOnOtherKey() ? OptionalLong.empty() : OptionalLong.of(commitNothing());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Optional<MessageInfo> latest = latest(key);
-      Message nothing =
-          NatsMessage.builder()
-              .subject(name + "." + NO_KEY)
-              .headers(
-                  new Headers().put("Nats-Expected-Last-Subject-Sequence-Subject", subject(key)))
-              .build();
-      if (storeAfter(latest.map(MessageInfo::getSeq).orElse(0L), nothing)) {
+      long number = latest.map(MessageInfo::getSeq).orElse(0L);
+      if (begun.isEmpty()
+          ? storesIfLatest(key, number)
+          : isStillStored(key, number, begun.getAsLong())) {
         return latest;
       }
       // The server also refuses while another message about the key is under way.
@@ -142,9 +140,65 @@ final class DataStream implements AutoCloseable {
     throw new RefusedException("a quorum confirmed none of " + ATTEMPTS + " reads of " + key);
   }
 
-  /** Stores a message of no key. The leader that confirms it knows every earlier write. */
-  private void commitNothing() throws IOException, JetStreamApiException {
-    connection.jetStream().publish(name + "." + NO_KEY, new byte[0]);
+  private boolean hasConditionOnOtherKey() {
+    return !connection.getServerInfo().isOlderThanVersion("2.11.0");
+  }
+
+  /** Stores a message of no key if a key's latest has this number. A deposed leader cannot. */
+  private boolean storesIfLatest(String key, long number)
+      throws IOException, JetStreamApiException {
+    Message nothing =
+        NatsMessage.builder()
+            .subject(name + "." + NO_KEY)
+            .headers(new Headers().put("Nats-Expected-Last-Subject-Sequence-Subject", subject(key)))
+            .build();
+    return storeAfter(number, nothing);
+  }
+
+  /**
+   * Returns whether a register's message is not yet replaced, or for 0 whether it has none.
+   *
+   * @param begun the number of a message that was stored after the operation began
+   */
+  private boolean isStillStored(String key, long number, long begun)
+      throws InterruptedException, RefusedException {
+    StreamInfoOptions.Builder details = StreamInfoOptions.builder();
+    if (number == 0) {
+      return stateFrom(begun, details.filterSubjects(subject(key)).build()).getSubjects().isEmpty();
+    }
+    StreamState state = stateFrom(begun, details.deletedDetails().build());
+    return number >= state.getFirstSequence() && !state.getDeleted().contains(number);
+  }
+
+  /**
+   * Returns the state of a server that has got this number. Servers that are behind may answer
+   * first.
+   */
+  private StreamState stateFrom(long number, StreamInfoOptions details)
+      throws InterruptedException, RefusedException {
+    Subscription answers = connection.subscribe(connection.createInbox());
+    try {
+      connection.publish("$JS.API.STREAM.INFO." + name, answers.getSubject(), details.serialize());
+      for (Message each = answers.nextMessage(LIMIT);
+          each != null && !each.isStatusMessage();
+          each = answers.nextMessage(LIMIT)) {
+        StreamInfo info = new StreamInfo(each);
+        if (!info.hasError() && info.getStreamState().getLastSequence() >= number) {
+          return info.getStreamState();
+        }
+      }
+      throw new RefusedException("no server that is up to date confirmed the read");
+    } finally {
+      answers.unsubscribe();
+    }
+  }
+
+  /**
+   * Stores a message of no key, and returns its number. A server that has it knows every earlier
+   * write.
+   */
+  private long commitNothing() throws IOException, JetStreamApiException {
+    return connection.jetStream().publish(name + "." + NO_KEY, new byte[0]).getSeqno();
   }
 
   /** Stores a message in a quorum of the servers. */
@@ -204,22 +258,30 @@ final class DataStream implements AutoCloseable {
    */
   List<String> all(String key)
       throws IOException, JetStreamApiException, InterruptedException, RefusedException {
-    Optional<MessageInfo> latest = confirmedLatest(key);
-    List<String> texts = new ArrayList<>();
-    if (latest.isEmpty()) {
-      return texts;
+    if (!hasConditionOnOtherKey()) {
+      return texts(key, name + ".*", commitNothing());
     }
+    Optional<MessageInfo> latest = confirmedLatest(key);
+    return latest.isEmpty() ? List.of() : texts(key, subject(key), latest.get().getSeq());
+  }
+
+  /** Receives the messages of some subjects up to a number, and returns the texts of one key. */
+  private List<String> texts(String key, String subjects, long last)
+      throws IOException, JetStreamApiException, InterruptedException {
+    List<String> texts = new ArrayList<>();
     PushSubscribeOptions inOrder = PushSubscribeOptions.builder().ordered(true).build();
-    JetStreamSubscription messages = connection.jetStream().subscribe(subject(key), inOrder);
+    JetStreamSubscription messages = connection.jetStream().subscribe(subjects, inOrder);
     try {
       long number = 0;
-      while (number < latest.get().getSeq()) {
+      while (number < last) {
         Message message = messages.nextMessage(LIMIT);
         if (message == null) {
           throw new IOException("the messages of " + key + " did not arrive in time");
         }
         number = message.metaData().streamSequence();
-        texts.add(new String(message.getData(), UTF_8));
+        if (message.getSubject().equals(subject(key))) {
+          texts.add(new String(message.getData(), UTF_8));
+        }
       }
       return texts;
     } finally {

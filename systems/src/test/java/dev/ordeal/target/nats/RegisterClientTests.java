@@ -14,12 +14,15 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client reports a value, or a mismatch, only if the register surely held it. */
@@ -28,6 +31,9 @@ class RegisterClientTests {
   private static final String INFO =
       "INFO {\"version\":\"%s\",\"proto\":1,\"headers\":true,\"jetstream\":true,"
           + "\"max_payload\":65536}\r\n";
+
+  /** The fields of the stream's state. */
+  private String state = "\"first_seq\":1,\"last_seq\":9";
 
   private static String error(int code) {
     return "{\"error\":{\"code\":400,\"err_code\":" + code + ",\"description\":\"no\"}}";
@@ -75,12 +81,44 @@ class RegisterClientTests {
     assertThat(deletion.error()).contains("confirmed none");
   }
 
+  /** The server returns message 3, and the stream has just stored number 9. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1 | "first_seq":1,"last_seq":9,"deleted":[2,4] | OK
+          1 | "first_seq":1,"last_seq":8                 | FAIL
+          1 | "first_seq":1,"last_seq":9,"deleted":[3]   | FAIL
+          1 | "first_seq":4,"last_seq":9                 | FAIL
+          '' | "last_seq":9                              | OK
+          '' | "last_seq":8                              | FAIL
+          '' | "last_seq":9,"subjects":{"data.aw":1}     | FAIL
+          """)
+  void an_old_server_answers_only_what_an_up_to_date_one_still_stores(
+      String held, String state, EventType type) throws Exception {
+    this.state = state;
+
+    Completion read = invoke(new Operation("read", "k", null), "2.9.10", () -> held, () -> STORED);
+
+    assertThat(read.type()).as(read.error()).isEqualTo(type);
+  }
+
+  @Test
+  void a_deposed_old_leader_causes_no_mismatch_and_no_empty_deletion() throws Exception {
+    state = "\"last_seq\":8";
+
+    assertThat(cas("5", () -> STORED).error()).contains("no server that is up to date");
+    assertThat(invoke(new Operation("delete", "k", null), "2.9.10", () -> "", () -> STORED).error())
+        .contains("no server that is up to date");
+  }
+
   /** Replaces 1 by 2 on a server that holds a text, and gives these answers to messages. */
-  private static Completion cas(String held, Supplier<String> answers) throws IOException {
+  private Completion cas(String held, Supplier<String> answers) throws IOException {
     return invoke(new Operation("cas", "k", List.of(1L, 2L)), "2.9.10", () -> held, answers);
   }
 
-  private static Completion invoke(
+  private Completion invoke(
       Operation operation, String version, Supplier<String> held, Supplier<String> answers)
       throws IOException {
     try (MockServer server = new MockServer(socket -> serve(socket, version, held, answers));
@@ -91,29 +129,44 @@ class RegisterClientTests {
     }
   }
 
-  private static void serve(
-      Socket socket, String version, Supplier<String> held, Supplier<String> answers)
+  private void serve(Socket socket, String version, Supplier<String> held, Supplier<String> answers)
       throws IOException {
     BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
     OutputStream out = socket.getOutputStream();
     out.write(INFO.formatted(version).getBytes(UTF_8));
+    Map<String, String> subscriptions = new HashMap<>();
     for (String line = in.readLine(); line != null; line = in.readLine()) {
       String[] words = line.split(" ", -1);
       if (words[0].equals("PING")) {
         out.write("PONG\r\n".getBytes(UTF_8));
+      } else if (words[0].equals("SUB")) {
+        subscriptions.put(words[1], words[2]);
       } else if (words[0].endsWith("PUB")) {
         String answer = words[1].startsWith("$JS.") ? api(words[1], held) : answers.get();
         out.write(
-            ("MSG " + words[2] + " 1 " + answer.length() + "\r\n" + answer + "\r\n")
+            ("MSG "
+                    + words[2]
+                    + " "
+                    + subscriptions.getOrDefault(words[2], "1")
+                    + " "
+                    + answer.length()
+                    + "\r\n"
+                    + answer
+                    + "\r\n")
                 .getBytes(UTF_8));
       }
     }
   }
 
-  private static String api(String subject, Supplier<String> held) {
-    return subject.contains("MSG.GET")
-        ? "{\"message\":{\"seq\":3,\"data\":\"%s\"}}"
-            .formatted(Base64.getEncoder().encodeToString(held.get().getBytes(UTF_8)))
-        : "{\"config\":{\"name\":\"data\"},\"state\":{}}";
+  private String api(String subject, Supplier<String> held) {
+    if (!subject.contains("MSG.GET")) {
+      return "{\"config\":{\"name\":\"data\"},\"created\":\"2026-01-01T00:00:00Z\",\"state\":{%s}}"
+          .formatted(state);
+    }
+    String text = held.get();
+    return text.isEmpty()
+        ? error(10037)
+        : "{\"message\":{\"seq\":3,\"data\":\"%s\"}}"
+            .formatted(Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
   }
 }
