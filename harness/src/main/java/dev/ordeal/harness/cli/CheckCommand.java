@@ -17,6 +17,8 @@ import dev.ordeal.history.ReadOptions;
 import dev.ordeal.model.Model;
 import dev.ordeal.model.ModelDetection;
 import dev.ordeal.model.Models;
+import dev.ordeal.report.page.HistoryReport;
+import dev.ordeal.report.page.StoredFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintWriter;
@@ -26,7 +28,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -157,9 +161,19 @@ class CheckCommand implements Callable<Integer> {
         } else if (verdict instanceof Verdict.Unknown) {
           asked.advice(history).ifPresent(notes::add);
         }
-        out.print(json ? jsonLine(file, verdict, worth, notes) : text(file, verdict, worth, notes));
+        Optional<StoredFailure> stored =
+            asksAnotherQuestion() ? Optional.empty() : StoredFailure.missedBy(verdict, recorded);
+        Verdict named = stored.map(failure -> failure.naming(verdict)).orElse(verdict);
+        if (stored.isPresent() && verdict.status() != Verdict.Status.INVALID) {
+          notes.add("the trial of this run has failed all the same. " + stored.get().headline());
+        }
+        out.print(json ? jsonLine(file, named, worth, notes) : text(file, named, worth, notes));
         if (drawing != null) {
-          drawing.draw(recorded, history, verdict, json ? err : out);
+          HistoryReport drawn =
+              stored
+                  .map(StoredFailure::report)
+                  .orElseGet(() -> HistoryReport.of(recorded, history, verdict));
+          drawing.draw(recorded, drawn, json ? err : out);
         }
         tally.add(verdict.status());
       } catch (InterruptedIOException e) {
@@ -193,6 +207,20 @@ class CheckCommand implements Callable<Integer> {
       out.flush();
     }
     return tally.exitCode();
+  }
+
+  /** Returns whether an option gives the history another meaning than it had in its trial. */
+  private boolean asksAnotherQuestion() {
+    return Stream.of(
+            "--checker",
+            "--level",
+            "--model",
+            "--initial",
+            "--failed-cas",
+            "--map",
+            "--unknown",
+            "--keyed")
+        .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
   }
 
   private Verdict verdict(History history, CheckerOption asked, Model<?> of, Budget budget) {

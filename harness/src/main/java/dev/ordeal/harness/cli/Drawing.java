@@ -1,8 +1,6 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.history.History;
 import dev.ordeal.report.page.HistoryReport;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,9 +27,8 @@ record Drawing(Kind kind, Path output) {
     TEXT
   }
 
-  /** Draws a history, and says where the drawing is. */
-  void draw(Path file, History history, Verdict verdict, PrintWriter out) {
-    HistoryReport report = HistoryReport.of(file, history, verdict);
+  /** Draws the report on the history in a file, and says where the drawing is. */
+  void draw(Path file, HistoryReport report, PrintWriter out) {
     Optional<String> drawn;
     try {
       drawn =

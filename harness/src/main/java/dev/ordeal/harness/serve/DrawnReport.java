@@ -10,6 +10,7 @@ import dev.ordeal.history.ReadOptions;
 import dev.ordeal.model.ModelDetection;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.HistoryReport;
+import dev.ordeal.report.page.StoredFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -41,7 +42,12 @@ final class DrawnReport {
       return Optional.empty();
     }
     History history = Histories.read(file.get(), ReadOptions.DETECT);
-    String page = HistoryReport.of(file.get(), history, verdict(history)).html();
+    Verdict verdict = verdict(history);
+    String page =
+        StoredFailure.missedBy(verdict, file.get())
+            .map(StoredFailure::report)
+            .orElseGet(() -> HistoryReport.of(file.get(), history, verdict))
+            .html();
     return Optional.of(
         Response.bytes(200, "text/html; charset=utf-8", page)
             .with("Content-Security-Policy", StoredFile.PAGE_POLICY));

@@ -27,6 +27,32 @@ class ReplayLossTests {
     assertThat(result.out()).contains("invalid: Stale read").doesNotContain("Lost write");
   }
 
+  @Test
+  void a_lost_write_keeps_its_name_when_its_run_is_read_again() throws IOException {
+    // The write is read before it is lost, so to a checker the last reads are only stale.
+    replay("plant=\"M09\"", "write n1\nread n1\nkill n1 n2 n3");
+    String run = store.resolve("latest").toString();
+    Path page = store.resolve("again.html");
+
+    Result report = Result.of("report", "--output=" + page, run);
+
+    assertThat(report.exitCode()).isEqualTo(ExitCode.INVALID);
+    assertThat(report.out()).contains("invalid: Lost write: ", "after all faults had ended");
+    assertThat(page).content().contains("after all faults had ended");
+    assertThat(Result.of("check", "--json", run).out()).contains("\"kind\":\"lost write\"");
+    assertThat(Result.of("check", "--model=cas-register", run).out())
+        .contains("invalid: Stale read");
+  }
+
+  @Test
+  void a_stale_read_keeps_its_name_too() throws IOException {
+    replay("reads=\"local\"", "kill n3\nwrite n2\nwrite n2");
+
+    assertThat(Result.of("check", store.resolve("latest").toString()).out())
+        .contains("invalid: Stale read")
+        .doesNotContain("Lost write", "The history alone");
+  }
+
   private Result replay(String setting, String steps) throws IOException {
     Path scenario = store.resolve("steps.scenario");
     Files.writeString(

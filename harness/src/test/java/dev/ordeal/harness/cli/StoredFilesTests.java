@@ -131,6 +131,18 @@ class StoredFilesTests {
         .isEqualTo(release != Release.FIRST);
   }
 
+  @Test
+  void a_failure_that_the_history_does_not_show_is_not_reported_as_a_pass() throws IOException {
+    Path page = directory.resolve("again.html");
+
+    Result result =
+        Result.of("report", "--output=" + page, Release.THIRD.run("scenario").toString());
+
+    assertThat(result.out())
+        .contains("valid: Linearizable", "failed all the same. Invariant violated (cannot-start)");
+    assertThat(page).content().contains("n3 exited again at each of 3 starts");
+  }
+
   @ParameterizedTest
   @EnumSource
   void the_traces_of_nodes_are_checked(Release release) throws IOException {

@@ -22,7 +22,7 @@ public final class HistoryReport {
 
   private final ReportData report;
 
-  private HistoryReport(ReportData report) {
+  HistoryReport(ReportData report) {
     this.report = report;
   }
 
@@ -43,7 +43,8 @@ public final class HistoryReport {
             .orElseGet(() -> ReportData.of(name(absolute), history, json)));
   }
 
-  private static Optional<RunDirectory> run(Path file) {
+  /** Returns the run whose history is this file. */
+  static Optional<RunDirectory> run(Path file) {
     try {
       RunDirectory run = RunDirectory.open(file.getParent());
       return run.history().equals(file.toRealPath()) ? Optional.of(run) : Optional.empty();
