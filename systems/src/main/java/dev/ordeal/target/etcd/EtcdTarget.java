@@ -211,10 +211,24 @@ public record EtcdTarget(Settings settings)
   @Override
   public Optional<String> upgradeRefusal() {
     try {
-      return versionStep().flatMap(step -> step.refusal(name(), 1));
+      return versionStep().flatMap(EtcdTarget::refusalOf);
     } catch (IllegalArgumentException noEtcd) {
       return Optional.of(noEtcd.getMessage());
     }
+  }
+
+  /** The upgrade guide of etcd 3.6 asks for 3.5.26, which mends the stored list of members. */
+  static Optional<String> refusalOf(VersionStep step) {
+    boolean skipsRepair =
+        step.to().startsWith("3.6.") && new VersionStep(step.from(), "3.5.26").isForward();
+    return step.refusal("etcd", 1)
+        .or(
+            () ->
+                skipsRepair
+                    ? Optional.of(
+                        "etcd has no rolling upgrade from %s to %s: upgrade to 3.5.26 or a later 3.5 first"
+                            .formatted(step.from(), step.to()))
+                    : Optional.empty());
   }
 
   @Override
