@@ -22,7 +22,8 @@ runs:
       uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
       with:
         distribution: temurin
-        java-version: 17
+        # Simulations need 25, and it loads classes that are compiled for 17 to 25.
+        java-version: 25
         # The job keeps its own JDK and its settings.xml.
         set-default: false
         overwrite-settings: false

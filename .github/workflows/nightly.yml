@@ -133,7 +133,7 @@ jobs:
           mvn -B -ntp verify -Dtest=RepeatedTrialTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dordeal.nightly -Dordeal.seeds=100
 
-  # A build runs its tests on JDK 17, and only simulations on the newest one.
+  # A build runs its tests on JDK 17, and only simulations on 25.
   newest-jdk:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
@@ -146,12 +146,24 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: |
-            25
-            17
+          java-version: 17
           cache: maven
-      - name: Run the quick tests on the newest JDK
-        run: JAVA_HOME_NEWEST="$JAVA_HOME_25_X64" .ci/newest-jdk
+      - name: Ask which JDK is the newest
+        id: newest
+        run: |
+          set -o pipefail
+          version=$(curl -fsS https://api.adoptium.net/v3/info/available_releases | jq -e '.most_recent_feature_release | numbers')
+          echo "version=$version" >>"$GITHUB_OUTPUT"
+      - id: jdk
+        uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: ${{ steps.newest.outputs.version }}
+          set-default: false
+      - name: Run the quick tests and the first build on it
+        env:
+          JAVA_HOME_NEWEST: ${{ steps.jdk.outputs.path }}
+        run: .ci/newest-jdk
 
   # Damaged files must be read or refused; a build tries a thousand of each kind.
   fuzz:

@@ -125,10 +125,11 @@ public final class Ordeal implements Runnable {
   }
 
   private static int failed(PrintWriter err, int code, String line) {
-    Optional<String> ofLocale = LocaleCheck.explanation(firstLine(line));
-    err.println(Terminal.err().red("ordeal: " + firstLine(ofLocale.orElse(line))));
+    Optional<String> refusal =
+        LocaleCheck.explanation(firstLine(line)).or(() -> LaterJava.explanation(line));
+    err.println(Terminal.err().red("ordeal: " + firstLine(refusal.orElse(line))));
     err.flush();
-    return ofLocale.isPresent() ? ExitCode.BAD_ARGUMENTS : code;
+    return refusal.isPresent() ? ExitCode.BAD_ARGUMENTS : code;
   }
 
   /** Returns the command line with all its commands. */

@@ -133,6 +133,11 @@ class ActionTests {
   }
 
   @Test
+  void it_runs_on_the_jdk_that_simulations_need() throws Exception {
+    assertThat(((Map<?, ?>) steps().get(0).get("with")).get("java-version")).isEqualTo(25);
+  }
+
+  @Test
   void other_actions_are_pinned_by_commit() throws Exception {
     assertThat(steps().stream().filter(step -> step.containsKey("uses")))
         .allSatisfy(
