@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.target.PlantedBug;
+import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.harness.walk.WalkText;
@@ -29,6 +30,7 @@ import dev.ordeal.workload.settings.Settings;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -246,9 +248,16 @@ final class ListCommand implements Callable<Integer> {
 
   private static String supporters(Set<Capability> needs, Registry registry) {
     return registry.environments().stream()
-        .filter(environment -> environment.capabilities().containsAll(needs))
+        .filter(environment -> capabilities(environment).containsAll(needs))
         .map(Environment::name)
         .collect(Collectors.joining(", "));
+  }
+
+  /** Returns what it can do to some target. A simulation can do other things to programs. */
+  private static Set<Capability> capabilities(Environment environment) {
+    Set<Capability> all = new HashSet<>(environment.capabilities());
+    all.addAll(environment.capabilities(Server.command("any")));
+    return all;
   }
 
   /**
@@ -279,9 +288,7 @@ final class ListCommand implements Callable<Integer> {
         fault.description(),
         List.of(
             where(fault, registry)
-                + (fault.isTolerable()
-                    ? ""
-                    : "; not tolerated by design, so only if requested explicitly")));
+                + (fault.isTolerable() ? "" : "; `test` injects it only if it is named")));
   }
 
   private static List<Row> bugs(Target target) {
@@ -300,7 +307,7 @@ final class ListCommand implements Callable<Integer> {
 
   private static String state(Environment environment, Registry registry) {
     String faults =
-        environment.capabilities().stream()
+        capabilities(environment).stream()
             .sorted()
             .map(Capability::word)
             .collect(Collectors.joining(", "));

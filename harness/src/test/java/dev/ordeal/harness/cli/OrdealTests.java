@@ -327,7 +327,9 @@ class OrdealTests {
         .containsPattern("M09 +a new leader ignores the entries that the promises report");
     assertThat(run("list", "targets").out()).contains("--set partitions=N");
     assertThat(run("list", "faults").out())
-        .containsPattern("wipe .*\n.*only if requested")
+        .containsPattern("wipe .*\n.*`test` injects it only if it is named")
+        .containsPattern("reset .*\n +on sim;")
+        .containsPattern("action .*\n +on sim, local;")
         .contains("\nwalk ", "slow, full, eio on sim, local, docker", "wall on sim, local, docker");
   }
 }
