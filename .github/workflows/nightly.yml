@@ -83,6 +83,7 @@ jobs:
           cache: maven
       - name: Install Prometheus and the servers that are simulated
         run: sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus etcd-server nats-server redis-server redis-sentinel postgresql mariadb-server-core
+          python3-psutil libpython3-testsuite
           && sudo systemctl stop etcd nats-server redis-server redis-sentinel postgresql
       - name: Run the tests of a build with all rounds
         env:

@@ -2,6 +2,8 @@
 #include "check.h"
 #include <arpa/inet.h>
 #include <assert.h>
+#include <netdb.h>
+#include <resolv.h>
 #include <sys/auxv.h>
 #include <sys/random.h>
 
@@ -58,6 +60,29 @@ static void dial(const char *host, int port) {
   }
 }
 
+static void ask_dns(const char *name) {
+  unsigned char answer[512];
+  int length = res_query(name, C_IN, T_A, answer, sizeof answer);
+  puts(length < 0 ? hstrerror(h_errno) : inet_ntoa(*(struct in_addr *) (answer + length - 4)));
+}
+
+static void count_forever(void) {
+  for (unsigned long i = 0;; i++) {}
+}
+
+static volatile int done;
+
+static void *finish(void *unused) {
+  usleep(5000);
+  done = 1;
+  return NULL;
+}
+
+static void poll_and_count(void) {
+  start(finish);
+  for (unsigned long tries = 0; !done; tries++) {}
+}
+
 int main(int count, char **words) {
   const char *what = words[1];
   if (!strcmp(what, "chance")) chance();
@@ -71,6 +96,8 @@ int main(int count, char **words) {
   if (!strcmp(what, "killpg")) killpg(getpgrp(), SIGTERM);
   if (!strcmp(what, "pid")) printf("%d\n", getpid());
   if (!strcmp(what, "spin")) for (;;) {}
-  if (!strcmp(what, "count")) for (unsigned long i = 0;; i++) {}
+  if (!strcmp(what, "count")) count_forever();
+  if (!strcmp(what, "polls")) poll_and_count();
+  if (!strcmp(what, "dns")) ask_dns(words[2]);
   if (!strcmp(what, "family")) CHILD(setsid(); CHILD(pause())), pause();
 }

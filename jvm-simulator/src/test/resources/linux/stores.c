@@ -1,6 +1,8 @@
 // Uses its disk as the first argument says.
 #include "check.h"
 #include <sys/mman.h>
+#include <sys/sendfile.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 
@@ -17,7 +19,23 @@ static char *mapped(const char *name, int protection) {
   return mmap(NULL, 4, protection, MAP_SHARED, forced(name, 0), 0);
 }
 
+// Returns a descriptor that has travelled through a socket.
+static int passed(int fd) {
+  int pair[2];
+  struct { struct cmsghdr header; int fd; } control = {{CMSG_LEN(sizeof fd), SOL_SOCKET, SCM_RIGHTS}, fd};
+  struct msghdr message = {NULL, 0, &(struct iovec) {&fd, 1}, 1, &control, sizeof control};
+  socketpair(AF_UNIX, SOCK_STREAM, 0, pair);
+  sendmsg(pair[0], &message, 0);
+  recvmsg(pair[1], &message, 0);
+  return control.fd;
+}
+
 static void writes(void) {
+  int source = memfd_create("source", 0), sent = forced("sent", 0);
+  pwrite(source, "new", 3, 0);
+  lseek(sent, 0, SEEK_SET);
+  sendfile(sent, source, NULL, 3);
+  pwrite(passed(forced("passed", 0)), "new", 3, 0);
   pwrite(forced("written", 0), "new", 3, 0);
   pwrite(forced("dsync", O_DSYNC), "new", 3, 0);
   pwritev2(forced("flag", 0), &(struct iovec) {"new", 3}, 1, 0, RWF_DSYNC);
@@ -78,6 +96,9 @@ static void strays(const char *folder) {
   TRY(link("link/mine", "hard"));
   TRY(rename("link/mine", "taken"));
   TRY(rename("own", "link/mine"));
+  TRY(write(passed(mine), "x", 1));
+  TRY(sendfile(mine, mine, NULL, 1));
+  TRY(mkfifo("link/new", 0600));
   fchdir(outside);
   TRY(rename("mine", "new"));
 }

@@ -20,6 +20,9 @@ class LinuxConformanceTests {
           "transfers",
           "polls",
           "sockets",
+          "passing",
+          "specials",
+          "ipv6",
           "times",
           "signals",
           "processes",
@@ -52,6 +55,18 @@ class LinuxConformanceTests {
         .isNotEmpty()
         .containsExactlyElementsOf(LinuxSources.runOnLinux(programs.resolve(family), folder));
     assertThat(simulated).contains(family + " ended with 0");
+  }
+
+  @Test
+  void tools_that_read_proc_say_what_they_say_on_linux(@TempDir Path folder) throws Exception {
+    LinuxSources.needPythonModule("psutil", folder);
+    List<String> command = List.of(LinuxSources.PYTHON, LinuxSources.path("inspects.py"));
+
+    assertThat(Script.run("exec n1 " + String.join(" ", command), "wait 60000"))
+        .filteredOn(line -> line.startsWith("n1: "))
+        .map(line -> line.substring("n1: ".length()))
+        .isEqualTo(LinuxSources.outputOf(LinuxSources.start(command, folder)))
+        .noneMatch(line -> line.contains("False") && !line.equals("False False"));
   }
 
   @Test

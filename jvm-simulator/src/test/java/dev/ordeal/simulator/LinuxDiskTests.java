@@ -120,6 +120,8 @@ class LinuxDiskTests {
             "mapped:old",
             "mprotect:old",
             "msync:new",
+            "passed:old",
+            "sent:old",
             "truncated:old",
             "written:old");
     assertThat(printedBy("kill"))
@@ -129,6 +131,8 @@ class LinuxDiskTests {
             "mapped:new",
             "mprotect:new",
             "msync:new",
+            "passed:new",
+            "sent:new",
             "unforced:new",
             "written:new");
   }
@@ -189,10 +193,11 @@ class LinuxDiskTests {
   @Test
   void files_outside_its_folder_can_only_be_read() {
     assertThat(printedBy("strays"))
-        .hasSize(15)
+        .hasSize(18)
         .startsWith("done")
         .containsOnlyOnce("done")
-        .containsOnly("done", "Read-only file system", "Invalid cross-device link");
+        .containsOnly(
+            "done", "Read-only file system", "Invalid cross-device link", "Bad file descriptor");
     assertThat(outside.toFile().list()).containsExactly("mine");
     assertThat(outside.resolve("mine")).hasContent("mine");
     assertThat(printedBy("note")).anyMatch(note -> note.contains(outside + "/mine"));

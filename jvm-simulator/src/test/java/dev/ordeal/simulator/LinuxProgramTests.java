@@ -138,6 +138,12 @@ class LinuxProgramTests {
   }
 
   @Test
+  void a_resolver_that_asks_dns_finds_the_hosts() throws Exception {
+    assertThat(Script.run(exec("n1", "dns n2"), exec("n2", "dns example.invalid"), "wait 100"))
+        .contains("n1: 10.0.0.2", "n2: Unknown host");
+  }
+
+  @Test
   void other_goroutines_run_while_one_waits_or_spins() throws Exception {
     assertThat(
             Script.run(
@@ -189,15 +195,25 @@ class LinuxProgramTests {
             "wait 100000",
             "again",
             exec("n2", "count"),
-            "wait 1",
+            "wait 100000",
+            "again",
+            exec("n4", "polls"),
+            "wait 1000",
             "again",
             "exec n3 /missing",
             "wait 1");
 
     assertThat(lines)
+        .anyMatch(
+            line ->
+                line.startsWith(
+                    "problem: n1: thread behaves 100 spins without a system call. It has looped for a virtual minute, in main < "))
+        .anyMatch(
+            line ->
+                line.startsWith(
+                    "problem: n2: thread behaves 100 spins without a system call. It has looped for a virtual minute, in count_forever < main < "))
         .contains(
-            "problem: n1: thread behaves 100 spins without a system call",
-            "problem: n2: thread behaves 100 spins without a system call",
+            "n4 ended with 0",
             "problem: n3: missing cannot be simulated: /missing or its interpreter does not exist");
   }
 

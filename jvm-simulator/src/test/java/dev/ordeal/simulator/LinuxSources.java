@@ -12,14 +12,29 @@ import org.junit.jupiter.api.Assumptions;
 
 /** Compiles and runs the programs in the folder {@code linux} of the test resources. */
 final class LinuxSources {
+  /** Debian's packages install their modules for this one. */
+  static final String PYTHON = "/usr/bin/python3";
+
   private LinuxSources() {}
+
+  static String path(String file) throws Exception {
+    return Path.of(LinuxSources.class.getResource("/linux/" + file).toURI()).toString();
+  }
+
+  /** Aborts the test unless Python has a module. */
+  static void needPythonModule(String name, Path folder) throws Exception {
+    Process python =
+        Needs.tool(IOException.class, () -> start(List.of(PYTHON, "-c", "import " + name), folder));
+    Assumptions.assumeTrue(
+        python.waitFor() == 0, PYTHON + " needs the module " + name + ", which is not installed");
+  }
 
   /**
    * Compiles a file in C or Go into a folder; aborts the test if the compiler or Linux is missing.
    */
   static Path compile(String file, Path folder) throws Exception {
     LinuxProgram.unsupported().ifPresent(Assumptions::abort);
-    String source = Path.of(LinuxSources.class.getResource("/linux/" + file).toURI()).toString();
+    String source = path(file);
     Path program = folder.resolve(file.substring(0, file.indexOf('.')));
     List<String> command =
         file.endsWith(".go")
@@ -34,7 +49,7 @@ final class LinuxSources {
     return outputOf(start(List.of(program.toString()), folder));
   }
 
-  private static Process start(List<String> command, Path folder) throws IOException {
+  static Process start(List<String> command, Path folder) throws IOException {
     return new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
   }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /** Calls that read or set what stat(2) shows. None shows the real file system. */
@@ -19,14 +20,17 @@ final class AttributeCalls {
   private static final int STAT_BYTES = 144;
   private static final int STATFS_BYTES = 120;
   private static final int TIME_BYTES = 16;
-  private static final int TIME_STAMPS = 3;
+
   private static final int SECTOR_BYTES = 512;
-  private static final long DEVICE = 1;
+  static final int DEVICE = 1;
 
   /** InnoDB does not force a log that is on the device of {@code /dev/shm}. */
-  private static final long MEMORY_DEVICE = 2;
+  static final int MEMORY_DEVICE = 2;
 
   private static final long EXT4_MAGIC = 0xef53;
+  private static final long PROC_MAGIC = 0x9fa0;
+  private static final long SYSFS_MAGIC = 0x6265_6572;
+  private static final long CGROUP2_MAGIC = 0x6367_7270;
   private static final long BLOCKS = 1 << 28;
   private static final long INODES = 1 << 20;
   private static final long NAME_MAX = 255;
@@ -88,30 +92,14 @@ final class AttributeCalls {
     if (found.inode().isPresent()) {
       return found.existing();
     }
-    if (paths.link(call, found).isPresent()) {
-      return withoutFile(Inode.S_IFLNK);
+    if (found.generated().isPresent() && (flags & AT_SYMLINK_NOFOLLOW) != 0) {
+      return Inode.withoutFile(Inode.S_IFLNK, 1);
     }
-    return GeneratedFiles.descriptor(found.seen())
-        .flatMap(call.descriptors()::find)
-        .map(AttributeCalls::inode)
-        .orElseThrow(Errno.ENOENT::error);
+    return found.unnamed().orElseThrow(Errno.ENOENT::error).description().attributes();
   }
 
   private static Inode opened(Call call) {
-    return inode(call.description(0));
-  }
-
-  private static Inode inode(Description description) {
-    return description instanceof OpenFile file
-        ? file.inode
-        : withoutFile(((Pollable) description).fileType());
-  }
-
-  /** Describes a pipe, a socket or a link in {@code /proc}. */
-  private static Inode withoutFile(int type) {
-    Inode inode = new Inode(type, 1, new RealPath(RealPath.Area.MEMORY, ""));
-    inode.mode = type | Inode.OWNER_READS | Inode.OWNER_WRITES;
-    return inode;
+    return call.description(0).attributes();
   }
 
   private static long stat(Call call, Inode file, long address) {
@@ -122,9 +110,11 @@ final class AttributeCalls {
     stat.putLong(file.size)
         .putLong(Inode.BLOCK_BYTES)
         .putLong((file.size + SECTOR_BYTES - 1) / SECTOR_BYTES);
-    for (int i = 0; i < TIME_STAMPS; i++) {
-      stat.putLong(Math.floorDiv(file.changedNanos, NANOS))
-          .putLong(Math.floorMod(file.changedNanos, NANOS));
+    for (long nanos :
+        new long[] {
+          file.readNanos.orElse(file.changedNanos), file.changedNanos, file.changedNanos
+        }) {
+      stat.putLong(Math.floorDiv(nanos, NANOS)).putLong(Math.floorMod(nanos, NANOS));
     }
     call.memory().write(address, bytes);
     return 0;
@@ -134,7 +124,7 @@ final class AttributeCalls {
     long free = changes.isFull(file.name) ? 0 : BLOCKS / 2;
     byte[] fields =
         Struct.longs(
-            EXT4_MAGIC,
+            kindOfFileSystem(file),
             Inode.BLOCK_BYTES,
             BLOCKS,
             free,
@@ -146,6 +136,15 @@ final class AttributeCalls {
             Inode.BLOCK_BYTES);
     call.memory().write(call.arg(1), Arrays.copyOf(fields, STATFS_BYTES));
     return 0;
+  }
+
+  private long kindOfFileSystem(Inode file) {
+    String path =
+        file.name.area() == RealPath.Area.GENERATED && files.isNamed(file) ? paths.seen(file) : "";
+    if (RealPath.isWithin(path, "/sys")) {
+      return RealPath.isWithin(path, "/sys/fs/cgroup") ? CGROUP2_MAGIC : SYSFS_MAGIC;
+    }
+    return RealPath.isWithin(path, "/proc") ? PROC_MAGIC : EXT4_MAGIC;
   }
 
   private static long access(Inode file, int mode) {
@@ -162,6 +161,7 @@ final class AttributeCalls {
       throw Errno.EOPNOTSUPP.error();
     }
     file.mode = file.type() | (permissions & Inode.PERMISSIONS);
+    changes.watches().ofFile(file, Inotify.IN_ATTRIB);
     return files.isNamed(file)
         ? call.run(Sys.CHMOD, call.scratch(file.name.text()), Inode.realPermissions(file.mode))
         : 0;
@@ -179,16 +179,28 @@ final class AttributeCalls {
   private long setTime(Call call) throws IOException {
     Inode file = call.arg(1) == 0 ? opened(call) : namedAt(call, call.intArg(3));
     changes.requireWritable(file.name);
-    ByteBuffer time =
+    long now = call.kernel().clocks().wall();
+    ByteBuffer times =
         call.arg(2) == 0
-            ? Struct.wrap(Struct.longs(0, UTIME_NOW))
-            : call.memory().struct(call.arg(2) + TIME_BYTES, TIME_BYTES);
-    long seconds = time.getLong();
-    long nanos = time.getLong();
-    if (nanos != UTIME_OMIT) {
-      file.changedNanos =
-          nanos == UTIME_NOW ? call.kernel().clocks().wall() : seconds * NANOS + nanos;
-    }
+            ? Struct.wrap(Struct.longs(0, UTIME_NOW, 0, UTIME_NOW))
+            : call.memory().struct(call.arg(2), 2 * TIME_BYTES);
+    OptionalLong read = nextTime(times, now);
+    OptionalLong changed = nextTime(times, now);
+    file.readNanos = OptionalLong.of(read.orElse(file.readNanos.orElse(file.changedNanos)));
+    file.changedNanos = changed.orElse(file.changedNanos);
+    changes.watches().ofFile(file, Inotify.IN_ATTRIB);
     return 0;
+  }
+
+  private static OptionalLong nextTime(ByteBuffer times, long now) {
+    long seconds = times.getLong();
+    long nanos = times.getLong();
+    if (nanos == UTIME_OMIT || nanos == UTIME_NOW) {
+      return nanos == UTIME_OMIT ? OptionalLong.empty() : OptionalLong.of(now);
+    }
+    if (nanos < 0 || nanos >= NANOS) {
+      throw Errno.EINVAL.error();
+    }
+    return OptionalLong.of(seconds * NANOS + nanos);
   }
 }

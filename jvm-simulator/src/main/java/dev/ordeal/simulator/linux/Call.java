@@ -101,6 +101,11 @@ final class Call {
     return kernel().spawner().pages().put(offset, data);
   }
 
+  /** Forgets that data, to make room for more. */
+  void clearScratch() {
+    scratch = new byte[0];
+  }
+
   /** The same for a text. */
   long scratch(String text) {
     return scratch(Struct.text(text));
@@ -145,7 +150,7 @@ final class Call {
 
   /** Says what the simulation lacks, in case the call fails. */
   void setGap(String words) {
-    gap = Optional.of(words);
+    gap = Optional.of(Struct.printable(words));
   }
 
   Optional<String> gap() {
@@ -159,7 +164,7 @@ final class Call {
 
   private String quotedSubjects() {
     return subjects.stream()
-        .map(each -> " \"" + each.replaceAll("\\p{Cntrl}", "?") + "\"")
+        .map(each -> " \"" + Struct.printable(each).replaceAll("\\p{Cntrl}", "?") + "\"")
         .collect(Collectors.joining());
   }
 

@@ -4,6 +4,9 @@ import dev.ordeal.simulator.process.HostClock;
 
 /** The host's clock, as its Linux programs see it. */
 final class Clocks {
+  /** The ticks of a second, in which {@code /proc} and times(2) count. */
+  static final long TICKS = 100;
+
   /** Some programs take a monotonic time near 0 for "never". */
   private static final long UPTIME_AT_BEGINNING = 1_000_000_000_000L;
 
@@ -30,6 +33,10 @@ final class Clocks {
 
   long monotonic() {
     return Math.max(seen, UPTIME_AT_BEGINNING + clock.nanoTime(kernel.now()));
+  }
+
+  long ticks() {
+    return monotonic() / (TimeStruct.SECOND / TICKS);
   }
 
   /** Returns the time of day, in nanoseconds since 1970. */

@@ -31,6 +31,9 @@ abstract class Description {
 
   private int references;
 
+  /** Returns what fstat(2) shows. */
+  abstract Inode attributes();
+
   /** Answers {@code read} or {@code readv}. */
   abstract long read(Call call, IoVector into) throws IOException;
 

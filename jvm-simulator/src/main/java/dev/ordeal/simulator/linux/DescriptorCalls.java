@@ -89,8 +89,9 @@ final class DescriptorCalls {
 
   private long pipe(Call call, int flags) {
     Pipe pipe = new Pipe(call.kernel());
-    call.memory().writeInt(call.arg(0), pipe.reader().open(call, flags));
-    call.memory().writeInt(call.arg(0) + Integer.BYTES, pipe.writer().open(call, flags));
+    call.memory().writeInt(call.arg(0), pipe.end(Description.O_RDONLY).open(call, flags));
+    call.memory()
+        .writeInt(call.arg(0) + Integer.BYTES, pipe.end(Description.O_WRONLY).open(call, flags));
     return 0;
   }
 

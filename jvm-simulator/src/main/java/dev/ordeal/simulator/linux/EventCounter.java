@@ -4,6 +4,9 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 
 /** An eventfd(2), and the base of a timerfd. */
 class EventCounter extends Pollable {
+  /** The largest count, without a sign. */
+  private static final long FULL = -2;
+
   private final boolean semaphore;
   private long count;
 
@@ -24,7 +27,7 @@ class EventCounter extends Pollable {
 
   @Override
   int readiness(Task asking) {
-    return POLLOUT | (count == 0 ? 0 : POLLIN);
+    return (count == FULL ? 0 : POLLOUT) | (count == 0 ? 0 : POLLIN);
   }
 
   @Override
@@ -32,14 +35,23 @@ class EventCounter extends Pollable {
     checkSize(into);
     await(call.task(), POLLIN);
     long taken = semaphore ? 1 : count;
+    boolean wasNearlyFull = count < 0;
     count -= taken;
+    if (wasNearlyFull) {
+      changed();
+    }
     return into.scatter(Struct.longs(taken));
   }
 
   @Override
   long write(Call call, IoVector from) {
     checkSize(from);
-    add(Struct.wrap(from.gather(0, Long.BYTES)).getLong());
+    long more = Struct.wrap(from.gather(0, Long.BYTES)).getLong();
+    if (Long.compareUnsigned(more, FULL) > 0) {
+      throw Errno.EINVAL.error();
+    }
+    await(call.task(), () -> Long.compareUnsigned(more, FULL - count) <= 0);
+    add(more);
     return Long.BYTES;
   }
 

@@ -14,10 +14,12 @@ import static dev.ordeal.simulator.linux.PathArgument.at;
 import static dev.ordeal.simulator.linux.PathArgument.plain;
 
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /** Calls that open files, and those on their contents. */
@@ -28,6 +30,8 @@ final class FileCalls {
   private static final int REAL_FLAGS =
       O_ACCMODE | O_CREAT | O_TRUNC | O_APPEND | O_PATH | O_CLOEXEC;
 
+  private static final int MFD_CLOEXEC = 1;
+  private static final int MFD_ALLOW_SEALING = 2;
   private static final int RWF_HIPRI = 1;
   private static final int RWF_DSYNC = 2;
   private static final int RWF_SYNC = 4;
@@ -38,6 +42,9 @@ final class FileCalls {
   private final HostFiles files;
   private final PathResolver paths;
   private final FileChanges changes;
+
+  /** By the numbers of their inodes. */
+  private final Map<Long, Pipe> fifos = new TreeMap<>();
 
   FileCalls(HostFiles files, PathResolver paths, FileChanges changes) {
     this.files = files;
@@ -77,11 +84,65 @@ final class FileCalls {
     table.simulate(Sys.FLOCK, LockCalls::flock);
     table.ignore(Sys.FADVISE64, Sys.READAHEAD, Sys.SYNC_FILE_RANGE);
     table.fail(Errno.ENOSYS, Sys.OPENAT2, Sys.SPLICE, Sys.COPY_FILE_RANGE);
-    table.simulate(
-        Sys.SENDFILE,
-        call -> {
-          throw call.kernel().refuse("the system call sendfile", Errno.EINVAL);
-        });
+    table.simulate(Sys.SENDFILE, FileCalls::sendFile);
+    table.simulate(Sys.MEMFD_CREATE, this::createInMemory);
+  }
+
+  private long createInMemory(Call call) {
+    if (call.has(1, ~(MFD_CLOEXEC | MFD_ALLOW_SEALING) & 0xffff_ffffL)) {
+      throw Errno.EINVAL.error();
+    }
+    int number = (int) Errno.check(call.run());
+    long inodeNumber = files.nextNumber();
+    Inode file =
+        new Inode(
+            inodeNumber,
+            inodeNumber,
+            paths.unlisted("memfd:" + call.memory().readText(call.arg(0))));
+    file.mode = Inode.S_IFREG | 0777;
+    file.links = 0;
+    call.descriptors()
+        .put(
+            number,
+            new RegularFile(call.kernel(), changes, file, Description.O_RDWR),
+            call.has(1, MFD_CLOEXEC));
+    return number;
+  }
+
+  /** Copies through the simulation, so that the disk and the network see ordinary writes. */
+  private static long sendFile(Call call) throws IOException {
+    Description to = call.description(0);
+    RegularFile from = call.description(1, RegularFile.class, Errno.EINVAL);
+    long start =
+        call.arg(2) == 0
+            ? from.position(call, call.intArg(1))
+            : call.memory().readLong(call.arg(2));
+    if (start < 0 || call.arg(3) < 0 || (to instanceof OpenFile file && file.has(O_APPEND))) {
+      throw Errno.EINVAL.error();
+    }
+    long done = 0;
+    try {
+      while (done < call.arg(3)
+          && call.descriptors().get(call.intArg(0)) == to
+          && call.descriptors().get(call.intArg(1)) == from) {
+        byte[] part = RegularFile.copy(call, call.intArg(1), start + done, call.arg(3) - done);
+        long count = part.length == 0 ? 0 : Errno.check(to.write(call, IoVector.of(part)));
+        done += count;
+        if (count == 0 || count < part.length) {
+          break;
+        }
+      }
+    } catch (ErrnoException e) {
+      if (done == 0) {
+        throw e;
+      }
+    }
+    if (call.arg(2) == 0) {
+      from.seek(call, call.intArg(1), start + done, OpenFile.SEEK_SET);
+    } else {
+      call.reply(2, Struct.longs(start + done));
+    }
+    return done;
   }
 
   private static long readWithFlags(Call call) throws IOException {
@@ -138,9 +199,18 @@ final class FileCalls {
     }
     boolean follows = !has(flags, O_NOFOLLOW) && !has(flags, O_CREAT | O_EXCL);
     Location found = paths.resolve(call, path, follows);
-    Optional<Integer> descriptor = GeneratedFiles.descriptor(found.seen());
-    if (descriptor.isPresent()) {
-      return openAgain(call, descriptor.get(), has(flags, O_CLOEXEC));
+    if (found.unnamed().isPresent()) {
+      return openAgain(call, found.unnamed().get(), has(flags, O_CLOEXEC));
+    }
+    if (isFifo(found)
+        && !has(flags, O_PATH)
+        && !has(flags, O_CREAT | O_EXCL)
+        && !has(flags, O_DIRECTORY)) {
+      requirePermission(found.existing(), flags);
+      return fifos
+          .computeIfAbsent(
+              found.existing().number, number -> new Pipe(call.kernel(), found.existing()))
+          .open(call, flags);
     }
     FileEvent event =
         found.inode().isEmpty()
@@ -158,6 +228,12 @@ final class FileCalls {
             has(flags, O_CLOEXEC));
     event.after();
     return number;
+  }
+
+  /** A FIFO of the real machine stays out of reach. */
+  private static boolean isFifo(Location name) {
+    return name.real().isWritable()
+        && name.inode().filter(file -> file.type() == Description.S_IFIFO).isPresent();
   }
 
   private long openReally(Call call, Location name, int flags, int permissions) throws IOException {
@@ -194,6 +270,10 @@ final class FileCalls {
     if (file.isFolder() && (flags & (O_ACCMODE | O_TRUNC | O_CREAT)) != 0) {
       throw Errno.EISDIR.error();
     }
+    requirePermission(file, flags);
+  }
+
+  private void requirePermission(Inode file, int flags) {
     if ((flags & (O_ACCMODE | O_TRUNC)) != 0) {
       changes.requireWritable(file.name);
       file.require(Inode.OWNER_WRITES);
@@ -207,16 +287,25 @@ final class FileCalls {
     return switch (file.type()) {
       case Inode.S_IFDIR -> new OpenFolder(kernel, file, flags);
       case Inode.S_IFCHR -> new Device(kernel, file, flags);
-      default -> new RegularFile(kernel, changes, file, flags);
+      default -> {
+        changes.watches().ofFile(file, Inotify.IN_OPEN);
+        yield new RegularFile(kernel, changes, file, flags);
+      }
     };
   }
 
   /** Opens a pipe or the console by a path such as {@code /dev/stderr}. */
-  private static long openAgain(Call call, int old, boolean closesOnExec) {
-    Description description = call.descriptors().find(old).orElseThrow(Errno.ENOENT::error);
+  private static long openAgain(Call call, GeneratedFile.Unnamed link, boolean closesOnExec) {
+    if (link.process() != call.process()) {
+      throw call.kernel()
+          .refuse("opening what another process has open without a name", Errno.EACCES);
+    }
     int number =
-        (int) Errno.check(call.run(Sys.FCNTL, old, closesOnExec ? F_DUPFD_CLOEXEC : F_DUPFD, 0));
-    call.descriptors().put(number, description, closesOnExec);
+        (int)
+            Errno.check(
+                call.run(
+                    Sys.FCNTL, link.descriptor(), closesOnExec ? F_DUPFD_CLOEXEC : F_DUPFD, 0));
+    call.descriptors().put(number, link.description(), closesOnExec);
     return number;
   }
 

@@ -20,6 +20,7 @@ final class FileChanges {
   private final HostKernel kernel;
   private final HostFiles files;
   private final HostDisk disk;
+  private final WatchCalls watches;
   private boolean hasRefused;
   private boolean hasFailed;
 
@@ -27,6 +28,11 @@ final class FileChanges {
     this.kernel = kernel;
     this.files = files;
     this.disk = kernel.disk();
+    watches = new WatchCalls(files);
+  }
+
+  WatchCalls watches() {
+    return watches;
   }
 
   /** Returns whether the program has got an error of a full or failing disk. */
@@ -72,6 +78,7 @@ final class FileChanges {
     file.mode = mode;
     touch(file);
     touch(name.folder());
+    watches.created(name, file);
     return result;
   }
 
@@ -84,6 +91,7 @@ final class FileChanges {
         changes -> changes.creating(files.path(to.real())),
         () -> run(call, Sys.LINK, from, to));
     files.linked(file, to.real());
+    watches.created(to, file);
     touch(to.folder());
   }
 
@@ -96,6 +104,7 @@ final class FileChanges {
         changes -> changes.deleting(files.path(name.real())),
         () -> call.run(how, call.scratch(name.real().text())));
     files.deleted(name.real());
+    watches.deleted(name);
     touch(name.folder());
   }
 
@@ -112,6 +121,7 @@ final class FileChanges {
           changes -> changes.renaming(files.path(from.real()), files.path(to.real())),
           () -> run(call, Sys.RENAME, from, to));
       files.renamed(from.real(), to.real());
+      watches.renamed(from, to);
       touch(from.folder());
       touch(to.folder());
     }
@@ -166,6 +176,7 @@ final class FileChanges {
     file.reserved = size < file.size ? Math.min(file.reserved, size) : file.reserved;
     file.size = size;
     touch(file);
+    watches.ofFile(file, Inotify.IN_MODIFY);
     return result;
   }
 
@@ -175,6 +186,7 @@ final class FileChanges {
     long end = position + checked(realCall.getAsLong());
     file.size = Math.max(file.size, end);
     touch(file);
+    watches.ofFile(file, Inotify.IN_MODIFY);
     if (isFollowed) {
       Unsimulated.run(() -> disk.changes().wrote(file.key, position, end));
     }

@@ -12,7 +12,7 @@ final class FileSystem {
 
   FileSystem(HostKernel kernel, HostFiles files, Command command) throws IOException {
     this.files = files;
-    paths = new PathResolver(files, command, kernel.network());
+    paths = new PathResolver(kernel, files, command);
     changes = new FileChanges(kernel, files);
     names = new NameCalls(paths, changes);
     files.programStarted();
@@ -21,6 +21,7 @@ final class FileSystem {
   void register(CallTable table) {
     new FileCalls(files, paths, changes).register(table);
     names.register(table);
+    changes.watches().register(table, paths);
     new AttributeCalls(files, paths, changes).register(table);
     new MappingCalls(changes).register(table);
   }

@@ -137,9 +137,22 @@ public final class HostFiles {
     return Unsimulated.get(() -> name.toPath(disk.directory()));
   }
 
+  /** Returns the number for an inode that has no real file on the disk. */
+  long nextNumber() {
+    return nextNumber++;
+  }
+
   /** Returns whether a file still has its {@link Inode#name}. */
   boolean isNamed(Inode file) {
     return byName.get(file.name) == file;
+  }
+
+  /** Returns the folder of a file that has a name; empty for a root. */
+  Optional<Inode> folderOf(Inode file) {
+    String path = file.name.text();
+    return Optional.ofNullable(
+        byName.get(
+            new RealPath(file.name.area(), path.substring(0, Math.max(0, path.lastIndexOf('/'))))));
   }
 
   Optional<Inode> find(RealPath name) throws IOException {
@@ -174,9 +187,7 @@ public final class HostFiles {
     }
     int mode = (int) real.get("mode");
     int type = mode & Inode.S_IFMT;
-    before =
-        before.filter(
-            old -> type == (old.type() == Description.S_IFSOCK ? Inode.S_IFREG : old.type()));
+    before = before.filter(old -> type == old.realType());
     long number =
         before
             .map(old -> old.number)

@@ -2,9 +2,12 @@ package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
+import dev.ordeal.simulator.linux.ptrace.BusyLoop;
+import dev.ordeal.simulator.linux.ptrace.NativeStack;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinProbe;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
@@ -14,6 +17,7 @@ import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,6 +56,7 @@ public final class HostKernel extends Kernel {
   private final int processors;
   private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
   private final FileSystem files;
+  private final List<PassedDescriptor> passedDescriptors = new ArrayList<>();
   private boolean confined;
   private boolean closed;
   private String failure;
@@ -190,11 +195,46 @@ public final class HostKernel extends Kernel {
 
   @Override
   boolean mustRest(Task task, long usedNanos, int rests) {
-    if (usedNanos > TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS) || rests == MOST_SPINS) {
-      loop.budget().exhaust(name() + ": thread " + task + " spins without a system call");
-      throw new TaskEndedException();
+    if (rests == MOST_SPINS) {
+      throw giveUp(task, "has looped for a virtual minute");
     }
-    return usedNanos > 0 && SpinProbe.spins(task.tracee());
+    if (usedNanos == 0) {
+      return false;
+    }
+    if (isInBusyLoop(task)) {
+      return true;
+    }
+    if (usedNanos <= TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS)) {
+      return SpinProbe.spins(task.tracee());
+    }
+    task.setBusyLoop(BusyLoop.find(task.tracee()));
+    if (!isInBusyLoop(task)) {
+      throw giveUp(task, "has computed for " + LONGEST_RUN_SECONDS + " s");
+    }
+    loop.note(
+        "on %s, a thread of %s was made to rest in a busy loop; how often it went round may differ when the seed runs again"
+            .formatted(name(), task.process().name()));
+    return true;
+  }
+
+  private static boolean isInBusyLoop(Task task) {
+    return task.busyLoop().filter(known -> known.reach(task.tracee())).isPresent();
+  }
+
+  private TaskEndedException giveUp(Task task, String how) {
+    loop.budget()
+        .exhaust(
+            "%s: thread %s spins without a system call. It %s, in %s"
+                .formatted(name(), task, how, stackOf(task)));
+    return new TaskEndedException();
+  }
+
+  private static String stackOf(Task task) {
+    try {
+      return String.join(" < ", Unsimulated.get(() -> NativeStack.of(task.tracee())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override
@@ -236,6 +276,11 @@ public final class HostKernel extends Kernel {
     return owner.network();
   }
 
+  /** Returns those that were sent, and not received yet. */
+  List<PassedDescriptor> passedDescriptors() {
+    return passedDescriptors;
+  }
+
   FileSystem files() {
     return files;
   }
@@ -247,7 +292,7 @@ public final class HostKernel extends Kernel {
 
   @Override
   ErrnoException refuse(String what, Errno error) {
-    loop.note("the simulation refuses " + what + " with " + error);
+    loop.note("the simulation refuses " + Struct.printable(what) + " with " + error);
     return new ErrnoException(error.result(), Optional.of(what));
   }
 
@@ -362,6 +407,7 @@ public final class HostKernel extends Kernel {
     }
     closed = true;
     destroyProcesses();
+    List.copyOf(passedDescriptors).forEach(PassedDescriptor::release);
     sharedMemory.removeAll();
     files.programEnded();
     if (confined) {

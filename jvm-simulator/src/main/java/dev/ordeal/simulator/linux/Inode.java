@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.linux;
 
+import java.util.OptionalLong;
+
 /** A file, folder or link as programs see it. Only its type and size come from the real one. */
 final class Inode {
   static final int S_IFMT = 0xf000;
@@ -31,10 +33,25 @@ final class Inode {
 
   long changedNanos;
 
+  /** The time of access, if a program has set one. */
+  OptionalLong readNanos = OptionalLong.empty();
+
   Inode(Object key, long number, RealPath name) {
     this.key = key;
     this.number = number;
     this.name = name;
+  }
+
+  /** Describes a pipe, a socket or a link in {@code /proc}. */
+  static Inode withoutFile(int type, long number) {
+    Inode inode = new Inode(type, number, new RealPath(RealPath.Area.MEMORY, ""));
+    inode.mode = type | OWNER_READS | OWNER_WRITES;
+    return inode;
+  }
+
+  /** Returns the type of the real file. An empty one stands for a socket or a FIFO. */
+  int realType() {
+    return type() == Description.S_IFSOCK || type() == Description.S_IFIFO ? S_IFREG : type();
   }
 
   int type() {

@@ -15,11 +15,32 @@ final class IoVector {
 
   record Part(long address, long length) {}
 
-  private final TaskMemory memory;
+  /** Where the buffers are. */
+  interface Memory {
+    byte[] read(long address, int length);
+
+    void write(long address, byte[] data);
+  }
+
+  private record Own(ByteBuffer bytes) implements Memory {
+    @Override
+    public byte[] read(long address, int length) {
+      byte[] part = new byte[length];
+      bytes.get((int) address, part);
+      return part;
+    }
+
+    @Override
+    public void write(long address, byte[] data) {
+      bytes.put((int) address, data);
+    }
+  }
+
+  private final Memory memory;
   private final List<Part> parts;
   private final int length;
 
-  private IoVector(TaskMemory memory, List<Part> parts) {
+  private IoVector(Memory memory, List<Part> parts) {
     this.memory = memory;
     this.parts = parts;
     long total = 0;
@@ -53,6 +74,16 @@ final class IoVector {
       parts.add(new Part(array.getLong(), array.getLong()));
     }
     return new IoVector(memory, parts);
+  }
+
+  /** Returns a buffer of the simulator's own. */
+  static IoVector of(byte[] data) {
+    return new IoVector(new Own(ByteBuffer.wrap(data)), List.of(new Part(0, data.length)));
+  }
+
+  /** Returns whether the real kernel finds the buffers, by the arguments of the call. */
+  boolean isOfCall() {
+    return memory instanceof TaskMemory;
   }
 
   int length() {

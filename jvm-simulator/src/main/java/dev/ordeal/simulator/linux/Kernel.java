@@ -35,6 +35,7 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
 
   private final List<Task> tasks = new ArrayList<>();
   private final ProcessIds ids;
+  private long inodeNumbers;
 
   Kernel(SplittableRandom random, HostClock clock, ProcessIds ids) {
     this.random = random;
@@ -168,6 +169,11 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
 
   Optional<Task> task(int id) {
     return tasks.stream().filter(task -> task.id() == id).findFirst();
+  }
+
+  /** Returns a number for a socket, a pipe or the like. */
+  long nextInodeNumber() {
+    return ++inodeNumbers;
   }
 
   int nextId() {

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.GoClock;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class LinuxProcess {
   private final Kernel kernel;
   private final int id;
   private final int realId;
+  private final long startTicks;
   private final Descriptors descriptors = new Descriptors(this);
   private final ProcessFiles files = new ProcessFiles();
   private final ProcessSignals signals = new ProcessSignals(this);
@@ -26,6 +28,7 @@ final class LinuxProcess {
   private final List<Runnable> atExit = new ArrayList<>();
   private LinuxProcess parent;
   private String name = "";
+  private String shortName = "";
   private int group = FIRST_GROUP;
   private int session = FIRST_GROUP;
   private boolean hasExecuted;
@@ -39,6 +42,7 @@ final class LinuxProcess {
     this.kernel = kernel;
     this.id = id;
     this.realId = realId;
+    startTicks = kernel.clocks().ticks();
     kernel.processes().add(this);
   }
 
@@ -82,6 +86,19 @@ final class LinuxProcess {
 
   String name() {
     return name;
+  }
+
+  /** Returns the {@link Task#name} of its first thread. */
+  String shortName() {
+    return shortName;
+  }
+
+  void setShortName(String bytes) {
+    shortName = bytes;
+  }
+
+  long startTicks() {
+    return startTicks;
   }
 
   Descriptors descriptors() {
@@ -182,7 +199,8 @@ final class LinuxProcess {
     kernel.exec(call, path, arguments, environment);
     List.copyOf(tasks).stream().filter(task -> task != call.task()).forEach(this::removeTask);
     call.task().becomeFirst();
-    name = Command.nameOf(path);
+    name = Struct.printable(Command.nameOf(path));
+    call.task().setName(Command.nameOf(path));
     hasExecuted = true;
     isGo = Unsimulated.get(() -> GoClock.isGo(realId));
     monitor = Optional.empty();

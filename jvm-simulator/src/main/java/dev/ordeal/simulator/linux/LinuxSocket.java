@@ -2,7 +2,9 @@ package dev.ordeal.simulator.linux;
 
 import java.io.ByteArrayOutputStream;
 import java.net.SocketOption;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -10,12 +12,14 @@ import java.util.function.BooleanSupplier;
  * {@code sockaddr}.
  */
 abstract class LinuxSocket extends Pollable {
+  static final int AF_UNSPEC = 0;
   static final int AF_UNIX = 1;
   static final int AF_INET = 2;
   static final int AF_INET6 = 10;
   static final int AF_NETLINK = 16;
   static final int SOCK_STREAM = 1;
   static final int SOCK_DGRAM = 2;
+  static final int SOCK_SEQPACKET = 5;
 
   static final int MSG_TRUNC = 0x20;
   static final byte[] NO_ADDRESS = {};
@@ -27,9 +31,26 @@ abstract class LinuxSocket extends Pollable {
   private static final int MSG_NOSIGNAL = 0x4000;
   private static final int MOST_AT_ONCE = 1 << 16;
 
-  /** Bytes of a stream, or a whole datagram. */
+  /**
+   * Bytes of a stream, or a whole datagram.
+   *
+   * @param address of the sender, or of the receiver
+   * @param descriptors whoever gets the message must release them
+   * @param process the sender, if the socket knows it
+   */
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-  record Message(byte[] data, byte[] sender) {}
+  record Message(
+      byte[] data, byte[] address, List<PassedDescriptor> descriptors, OptionalInt process) {
+    Message(byte[] data, byte[] address) {
+      this(data, address, List.of(), OptionalInt.empty());
+    }
+
+    /** Returns the data, for a receiver who takes no descriptors. */
+    byte[] onlyData() {
+      descriptors.forEach(PassedDescriptor::release);
+      return data;
+    }
+  }
 
   final int family;
   final HostKernel host;
@@ -55,7 +76,17 @@ abstract class LinuxSocket extends Pollable {
   abstract Message take(int most, boolean keep);
 
   /** Sends from a writable socket; returns how much has fitted. */
-  abstract int put(byte[] data, byte[] address);
+  abstract int put(Call call, Message message);
+
+  /** Waits until it can send to an address, which may be empty. */
+  void awaitRoom(Call call, byte[] address, int flags) {
+    awaitEvent(call, POLLOUT, flags);
+  }
+
+  /** Returns the process at the other end; 0 if that is unknown, as Linux has it. */
+  int peerProcess() {
+    return 0;
+  }
 
   abstract boolean isConnected();
 
@@ -91,12 +122,21 @@ abstract class LinuxSocket extends Pollable {
 
   @Override
   final long read(Call call, IoVector into) {
-    return into.length() == 0 ? 0 : into.scatter(receive(call, into.length(), 0).data);
+    return into.length() == 0 ? 0 : into.scatter(receive(call, into.length(), 0).onlyData());
   }
 
   @Override
   final long write(Call call, IoVector from) {
-    return send(call, from, NO_ADDRESS, 0);
+    return send(call, from, NO_ADDRESS, List.of(), 0);
+  }
+
+  @Override
+  final long ioctl(Call call) {
+    return switch (call.intArg(1)) {
+      case RouteSocket.SIOCGIFINDEX -> RouteSocket.tellIndex(call);
+      case RouteSocket.SIOCGIFNAME -> RouteSocket.tellName(call);
+      default -> super.ioctl(call);
+    };
   }
 
   final LinuxSocket accept(Call call) {
@@ -124,10 +164,11 @@ abstract class LinuxSocket extends Pollable {
       return first;
     }
     ByteArrayOutputStream all = new ByteArrayOutputStream();
+    Message last = first;
     try {
-      for (byte[] part = first.data; part.length > 0; part = take(most - all.size(), false).data) {
-        all.writeBytes(part);
-        if (all.size() == most) {
+      for (; last.data.length > 0; last = take(most - all.size(), false)) {
+        all.writeBytes(last.data);
+        if (all.size() == most || !last.descriptors.isEmpty()) {
           break;
         }
         awaitEvent(call, POLLIN, flags);
@@ -135,7 +176,7 @@ abstract class LinuxSocket extends Pollable {
     } catch (ErrnoException e) {
       // What has arrived counts.
     }
-    return new Message(all.toByteArray(), NO_ADDRESS);
+    return new Message(all.toByteArray(), first.address, last.descriptors, first.process);
   }
 
   private void awaitAll(Call call, int bytes, int flags) {
@@ -148,17 +189,29 @@ abstract class LinuxSocket extends Pollable {
     }
   }
 
-  final long send(Call call, IoVector from, byte[] address, int flags) {
-    checkTransfer(flags);
+  final long send(
+      Call call, IoVector from, byte[] address, List<PassedDescriptor> descriptors, int flags) {
     int done = 0;
     try {
+      checkTransfer(flags);
       do {
-        awaitEvent(call, POLLOUT, flags);
-        done += put(from.gather(done, type == SOCK_STREAM ? MOST_AT_ONCE : from.length()), address);
+        awaitRoom(call, address, flags);
+        byte[] data = from.gather(done, type == SOCK_STREAM ? MOST_AT_ONCE : from.length());
+        done +=
+            put(
+                call,
+                new Message(
+                    data,
+                    address,
+                    done == 0 ? descriptors : List.of(),
+                    OptionalInt.of(call.process().id())));
       } while (done < from.length());
     } catch (ErrnoException e) {
       if (done == 0) {
-        throw e.result() == Errno.EPIPE.result() && (flags & MSG_NOSIGNAL) == 0
+        descriptors.forEach(PassedDescriptor::release);
+        throw e.result() == Errno.EPIPE.result()
+                && type == SOCK_STREAM
+                && (flags & MSG_NOSIGNAL) == 0
             ? Pipe.broken(call)
             : e;
       }
@@ -182,7 +235,7 @@ abstract class LinuxSocket extends Pollable {
     await(call, () -> (readiness(call.task()) & (event | POLLERR | POLLHUP)) != 0, event, flags);
   }
 
-  private void await(Call call, BooleanSupplier ready, int event, int flags) {
+  final void await(Call call, BooleanSupplier ready, int event, int flags) {
     if (ready.getAsBoolean()) {
       return;
     }

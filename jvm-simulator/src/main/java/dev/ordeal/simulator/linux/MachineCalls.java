@@ -5,6 +5,7 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
  * machine.
  */
 final class MachineCalls {
+  static final String RELEASE = "6.1.0";
   static final int RUSAGE_BYTES = 144;
   static final long MEMORY_BYTES = 8L << 30;
 
@@ -23,7 +25,7 @@ final class MachineCalls {
   private static final int SYSINFO_BYTES = 112;
   private static final int SYSINFO_TOTAL_RAM = 32;
   private static final int SYSINFO_MEMORY_UNIT = 104;
-  private static final long TICK_NANOS = 10_000_000;
+
   private static final long UNLIMITED = -1;
   private static final int UNCHANGED = -1;
 
@@ -97,7 +99,7 @@ final class MachineCalls {
 
   private long names(Call call) {
     ByteArrayOutputStream struct = new ByteArrayOutputStream();
-    for (String field : List.of("Linux", kernel.name(), "6.1.0", "#1", "x86_64", "(none)")) {
+    for (String field : List.of("Linux", kernel.name(), RELEASE, "#1", "x86_64", "(none)")) {
       struct.writeBytes(Arrays.copyOf(Struct.text(field), UTSNAME_FIELD_BYTES));
     }
     return call.reply(0, struct.toByteArray());
@@ -123,7 +125,7 @@ final class MachineCalls {
 
   private long times(Call call) {
     call.reply(0, Struct.longs(0, 0, 0, 0));
-    return kernel.clocks().monotonic() / TICK_NANOS;
+    return kernel.clocks().ticks();
   }
 
   private static long replyToEach(Call call, int arguments, int value) {
@@ -175,7 +177,15 @@ final class MachineCalls {
 
   private long control(Call call) {
     return switch (call.intArg(0)) {
-      case PR_SET_NAME, PR_GET_NAME -> call.pass();
+      case PR_SET_NAME -> {
+        call.task().setName(call.memory().readText(call.arg(1), Task.NAME_BYTES));
+        yield 0;
+      }
+      case PR_GET_NAME ->
+          call.reply(
+              1,
+              Arrays.copyOf(
+                  call.task().name().getBytes(StandardCharsets.ISO_8859_1), Task.NAME_BYTES + 1));
       case PR_SET_PDEATHSIG -> signalAtParentsEnd(call.process(), call.intArg(1));
       case PR_GET_DUMPABLE, PR_GET_NO_NEW_PRIVS -> 1;
       case PR_SET_DUMPABLE,

@@ -64,9 +64,19 @@ final class Mounts {
     if (isWithin(seen, IN_MEMORY)) {
       return new RealPath(RealPath.Area.MEMORY, machine + seen);
     }
-    return isWithin(seen, GENERATED) || GeneratedFiles.has(seen)
+    return isWithin(seen, GENERATED) || GeneratedFiles.replaces(seen)
         ? new RealPath(RealPath.Area.GENERATED, machine + seen)
         : new RealPath(RealPath.Area.OUTSIDE, seen);
+  }
+
+  /** Returns whether a path is that of a folder which is empty at each start. */
+  static boolean isTopInMemory(String seen) {
+    return IN_MEMORY.contains(seen);
+  }
+
+  /** Returns a name for a file in memory that no folder has. */
+  RealPath unlisted(String name) {
+    return new RealPath(RealPath.Area.MEMORY, machine + "/" + name);
   }
 
   String seen(RealPath real) {

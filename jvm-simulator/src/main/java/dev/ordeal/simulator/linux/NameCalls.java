@@ -7,7 +7,6 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -29,6 +28,10 @@ final class NameCalls {
   void register(CallTable table) {
     table.simulate(Sys.MKDIR, call -> makeFolder(call, plain(call, 0), call.intArg(1)));
     table.simulate(Sys.MKDIRAT, call -> makeFolder(call, at(call, 0), call.intArg(2)));
+    table.simulate(
+        Sys.MKNOD, call -> makeNode(call, paths.name(call, plain(call, 0)), call.intArg(1)));
+    table.simulate(
+        Sys.MKNODAT, call -> makeNode(call, paths.name(call, at(call, 0)), call.intArg(2)));
     table.simulate(Sys.SYMLINK, call -> makeLink(call, plain(call, 1)));
     table.simulate(Sys.SYMLINKAT, call -> makeLink(call, at(call, 1)));
     table.simulate(
@@ -74,9 +77,18 @@ final class NameCalls {
     if (name.inode().isPresent()) {
       throw Errno.EADDRINUSE.error();
     }
-    changes.create(
+    makeNode(call, name, Description.S_IFSOCK | ALL_PERMISSIONS);
+  }
+
+  /** Whatever its type, the real file is a regular one. */
+  private long makeNode(Call call, Location name, int mode) throws IOException {
+    int type = (mode & Inode.S_IFMT) == 0 ? Inode.S_IFREG : mode & Inode.S_IFMT;
+    if (type != Inode.S_IFREG && type != Description.S_IFIFO && type != Description.S_IFSOCK) {
+      throw Errno.EPERM.error();
+    }
+    return changes.create(
         name,
-        Description.S_IFSOCK | call.process().files().masked(ALL_PERMISSIONS),
+        type | call.process().files().masked(mode),
         () ->
             call.run(
                 Sys.MKNOD,
@@ -86,12 +98,13 @@ final class NameCalls {
 
   private long readLink(Call call, PathArgument path, long buffer, int size) throws IOException {
     Location name = paths.name(call, path);
-    Optional<String> link = paths.link(call, name);
+    Optional<String> link =
+        paths.link(name).or(() -> name.unnamed().map(GeneratedFile.Unnamed::text));
     if (link.isEmpty() || size <= 0) {
       name.existing();
       throw Errno.EINVAL.error();
     }
-    byte[] text = link.get().getBytes(StandardCharsets.UTF_8);
+    byte[] text = Struct.encode(link.get());
     int length = Math.min(text.length, size);
     call.memory().write(buffer, Arrays.copyOf(text, length));
     return length;

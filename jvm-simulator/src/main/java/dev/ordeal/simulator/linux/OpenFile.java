@@ -18,6 +18,8 @@ abstract class OpenFile extends Description {
   static final int SEEK_SET = 0;
   static final int SEEK_CUR = 1;
   static final int SEEK_END = 2;
+  private static final int F_ADD_SEALS = 1033;
+  private static final int F_GET_SEALS = 1034;
   private static final int O_LARGEFILE = 0x8000;
   private static final int CHANGEABLE = O_APPEND | O_NONBLOCK | O_DIRECT;
 
@@ -34,6 +36,19 @@ abstract class OpenFile extends Description {
   final boolean has(int flag) {
     return (flags & flag) == flag;
   }
+
+  @Override
+  final Inode attributes() {
+    return inode;
+  }
+
+  /** Returns the flags with which another process opens the same real file. */
+  final int realFlags() {
+    return flags & (O_ACCMODE | O_APPEND | O_PATH);
+  }
+
+  /** Precedes the passing of a descriptor to a process, which will open the real file anew. */
+  void share(Call call, int descriptor) {}
 
   final boolean writes() {
     return (flags & O_ACCMODE) != O_RDONLY;
@@ -65,8 +80,21 @@ abstract class OpenFile extends Description {
         call.setArg(2, flags & O_APPEND);
         yield call.run();
       }
+      case F_ADD_SEALS, F_GET_SEALS ->
+          inode.name.area() == RealPath.Area.MEMORY && inode.links == 0
+              ? call.run()
+              : Errno.EINVAL.result();
       default -> LockCalls.control(call, this);
     };
+  }
+
+  @Override
+  final long ioctl(Call call) {
+    if (call.intArg(1) != FIONBIO) {
+      throw unknownIoctl(call);
+    }
+    flags = (flags & ~O_NONBLOCK) | (call.memory().readInt(call.arg(2)) == 0 ? 0 : O_NONBLOCK);
+    return 0;
   }
 
   /** Ends the locks of a process or of this description. */
@@ -75,7 +103,7 @@ abstract class OpenFile extends Description {
   }
 
   @Override
-  final void closed() {
+  void closed() {
     unlock(this);
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** An open folder, which lists its entries in the order of their names. */
@@ -74,10 +75,19 @@ final class OpenFolder extends OpenFile {
   }
 
   private List<Entry> entries(Call call, HostFiles files, PathResolver paths) throws IOException {
-    if (paths.seen(inode).equals(GeneratedFiles.DESCRIPTORS)) {
-      return call.descriptors().numbers().stream()
-          .map(number -> new Entry(number.toString(), 1, Inode.S_IFLNK))
-          .toList();
+    Optional<GeneratedFile> generated =
+        inode.name.area() == RealPath.Area.GENERATED
+            ? paths.name(call, PathArgument.of(paths.seen(inode))).generated()
+            : Optional.empty();
+    if (generated.isPresent() && generated.get() instanceof GeneratedFile.Folder folder) {
+      List<Entry> all = new ArrayList<>();
+      DOTS.forEach(name -> all.add(new Entry(name, inode.number, Inode.S_IFDIR)));
+      folder.entries().get().forEach((name, file) -> all.add(new Entry(name, 1, file.type())));
+      all.subList(DOTS.size(), all.size()).sort(Comparator.comparing(OpenFolder::digits));
+      return all;
+    }
+    if (inode.name.area() == RealPath.Area.GENERATED) {
+      throw Errno.ENOENT.error(); // Its process is gone.
     }
     List<Entry> found = new ArrayList<>();
     for (String name : Unsimulated.get(() -> names(files.path(inode.name)))) {
@@ -97,6 +107,11 @@ final class OpenFolder extends OpenFile {
             });
     found.subList(DOTS.size(), found.size()).sort(Comparator.comparing(Entry::name));
     return found;
+  }
+
+  /** Sorts numbers by their size, behind all other names. */
+  private static int digits(Entry entry) {
+    return Character.isDigit(entry.name.charAt(0)) ? entry.name.length() : 0;
   }
 
   private static List<String> names(Path folder) throws IOException {

@@ -11,7 +11,6 @@ record PathArgument(int folder, String text) {
   static final int AT_FDCWD = -100;
   static final int AT_SYMLINK_NOFOLLOW = 0x100;
   static final int AT_EMPTY_PATH = 0x1000;
-  private static final char UNDECODABLE = '\ufffd';
 
   /** Returns a path that begins in the working folder. */
   static PathArgument of(String text) {
@@ -31,9 +30,7 @@ record PathArgument(int folder, String text) {
   private static String text(Call call, int index) {
     String text = call.memory().readText(call.arg(index));
     call.mention(text);
-    if (text.indexOf(UNDECODABLE) >= 0) {
-      throw call.kernel().refuse("a file name that is not UTF-8", Errno.EINVAL);
-    }
+
     return text;
   }
 

@@ -1,6 +1,5 @@
 package dev.ordeal.simulator.linux;
 
-import dev.ordeal.simulator.net.HostNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayDeque;
@@ -19,10 +18,10 @@ final class PathResolver {
   private final Mounts mounts;
   private final GeneratedFiles generated;
 
-  PathResolver(HostFiles files, Command command, HostNetwork network) {
+  PathResolver(HostKernel kernel, HostFiles files, Command command) {
     this.files = files;
     mounts = new Mounts(files, command);
-    generated = new GeneratedFiles(files, mounts, network);
+    generated = new GeneratedFiles(kernel, files, mounts);
   }
 
   /** Follows all links. */
@@ -48,7 +47,7 @@ final class PathResolver {
     while (!rest.isEmpty()) {
       Location next = step(call, at, rest.pop());
       Optional<String> link =
-          followsLast || wantsFolder || !rest.isEmpty() ? link(call, next) : Optional.empty();
+          followsLast || wantsFolder || !rest.isEmpty() ? link(next) : Optional.empty();
       if (link.isEmpty()) {
         at = next;
       } else if (++links > MOST_LINKS) {
@@ -96,22 +95,34 @@ final class PathResolver {
 
   private Location locate(Call call, String seen, Inode folder) throws IOException {
     RealPath real = mounts.real(seen);
-    if (real.area() == RealPath.Area.GENERATED || real.area() == RealPath.Area.MEMORY) {
-      generated.prepare(call.process(), seen);
+    if (real.area() != RealPath.Area.GENERATED) {
+      Optional<Inode> file =
+          Mounts.isTopInMemory(seen) ? generated.makeFolder(real) : files.find(real);
+      return new Location(seen, real, folder, file, Optional.empty());
     }
-    Optional<Inode> file = files.find(real);
-    if (file.isEmpty()
-        && real.area() == RealPath.Area.GENERATED
-        && generated.lacks(call.process(), seen)) {
+    Optional<GeneratedFile> file = generated.find(call.task(), seen);
+    if (file.isEmpty() && GeneratedFiles.mayBeGap(seen)) {
       call.setGap("has no " + seen);
     }
-    return new Location(seen, real, folder, file);
+    return new Location(
+        seen,
+        real,
+        folder,
+        file.isEmpty() ? Optional.empty() : generated.write(seen, file.get()),
+        file);
   }
 
-  /** Returns the text of a symbolic link; empty if there is none. */
-  Optional<String> link(Call call, Location at) throws IOException {
-    if (at.real().area() == RealPath.Area.GENERATED) {
-      return generated.link(call.process(), at.seen());
+  /** Returns a name for a file in memory that no folder has. */
+  RealPath unlisted(String name) {
+    return mounts.unlisted(name);
+  }
+
+  /** Returns the text of a symbolic link that can be followed; empty if there is none. */
+  Optional<String> link(Location at) throws IOException {
+    if (at.generated().isPresent()) {
+      return at.generated().get() instanceof GeneratedFile.Link link
+          ? Optional.of(link.target())
+          : Optional.empty();
     }
     return at.inode().filter(Inode::isLink).isEmpty()
         ? Optional.empty()

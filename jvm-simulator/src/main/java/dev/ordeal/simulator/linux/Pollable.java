@@ -15,11 +15,13 @@ abstract class Pollable extends Description {
   private static final int F_OFD_GETLK = 36;
 
   final Kernel kernel;
+  private final long number;
   private boolean nonBlocking;
   private long changes;
 
   Pollable(Kernel kernel) {
     this.kernel = kernel;
+    number = kernel.nextInodeNumber();
   }
 
   /**
@@ -28,6 +30,11 @@ abstract class Pollable extends Description {
    */
   int fileType() {
     return 0;
+  }
+
+  @Override
+  Inode attributes() {
+    return Inode.withoutFile(fileType(), number);
   }
 
   int accessMode() {
@@ -86,9 +93,15 @@ abstract class Pollable extends Description {
    */
   final int open(Call call, int flags) {
     nonBlocking = (flags & O_NONBLOCK) != 0;
-    int number = (int) Errno.check(call.run(Sys.EVENTFD2, 0, (flags & O_CLOEXEC) | O_NONBLOCK));
-    call.descriptors().put(number, this, (flags & O_CLOEXEC) != 0);
-    return number;
+    return addTo(call, (flags & O_CLOEXEC) != 0);
+  }
+
+  /** The same, and its flags stay as they are. */
+  final int addTo(Call call, boolean closesOnExec) {
+    int descriptor =
+        (int) Errno.check(call.run(Sys.EVENTFD2, 0, (closesOnExec ? O_CLOEXEC : 0) | O_NONBLOCK));
+    call.descriptors().put(descriptor, this, closesOnExec);
+    return descriptor;
   }
 
   /** Wakes those who wait for it, also with an edge-triggered epoll. */

@@ -1,6 +1,8 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -32,7 +34,7 @@ record RealPath(Area area, String text) {
   }
 
   String fileName() {
-    return Command.nameOf(text);
+    return Struct.printable(Command.nameOf(text));
   }
 
   /** Returns whether a path is a folder or lies below it. */
@@ -43,11 +45,11 @@ record RealPath(Area area, String text) {
 
   /** Returns it for the JDK, whose own conversion from text depends on the caller's locale. */
   Path toPath(Path hostFolder) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length == text.length()) {
+    if (text.chars().allMatch(each -> each <= Byte.MAX_VALUE)) {
       return hostFolder.resolve(text).normalize();
     }
-    String escaped = HexFormat.of().withPrefix("%").formatHex(bytes).replace("%2f", "/");
+    String escaped =
+        HexFormat.of().withPrefix("%").formatHex(Struct.encode(text)).replace("%2f", "/");
     return Path.of(URI.create((text.startsWith("/") ? "file://" : hostFolder.toUri()) + escaped))
         .normalize();
   }
@@ -57,7 +59,9 @@ record RealPath(Area area, String text) {
     if (path.toString().chars().allMatch(each -> each <= Byte.MAX_VALUE && each != '?')) {
       return path.toString();
     }
-    String absolute = Path.of("/").resolve(path).toUri().getPath().replaceFirst("/$", "");
+    String escaped = Path.of("/").resolve(path).toUri().getRawPath().replaceFirst("/$", "");
+    String bytes = URLDecoder.decode(escaped.replace("+", "%2b"), StandardCharsets.ISO_8859_1);
+    String absolute = Struct.decode(bytes.getBytes(StandardCharsets.ISO_8859_1));
     return path.isAbsolute() ? absolute : absolute.substring(1);
   }
 }

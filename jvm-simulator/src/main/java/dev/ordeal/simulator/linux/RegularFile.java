@@ -19,8 +19,11 @@ final class RegularFile extends OpenFile {
 
   private final FileChanges changes;
 
-  /** A copy of the real position, if it is open for writing. */
+  /** A copy of the real position, if it is open for writing or shared. */
   private long position;
+
+  /** Whether several real descriptions stand for it, each with a position of its own. */
+  private boolean isShared;
 
   RegularFile(Kernel kernel, FileChanges changes, Inode inode, int flags) {
     super(kernel, inode, flags);
@@ -28,11 +31,47 @@ final class RegularFile extends OpenFile {
   }
 
   @Override
+  void share(Call call, int descriptor) {
+    if (!has(O_PATH)) {
+      position(call, descriptor);
+      isShared = true;
+    }
+  }
+
+  long position(Call call, int descriptor) {
+    return seek(call, descriptor, 0, SEEK_CUR);
+  }
+
+  /** Gives the caller's real description the position and flags that all share. */
+  private void align(Call call, int descriptor) {
+    if (isShared) {
+      call.run(Sys.FCNTL, descriptor, F_SETFL, realFlags() & O_APPEND);
+      call.run(Sys.LSEEK, descriptor, position, SEEK_SET);
+    }
+  }
+
+  /** Returns some of the bytes from an offset on; none at the end of the file. */
+  static byte[] copy(Call call, int descriptor, long offset, long most) {
+    call.clearScratch();
+    int length = (int) Math.min(most, LONGEST_SHORT_WRITE);
+    long buffer = call.scratch(new byte[length]);
+    return call.memory()
+        .read(buffer, (int) Errno.check(call.run(Sys.PREAD64, descriptor, buffer, length, offset)));
+  }
+
+  @Override
+  void closed() {
+    super.closed();
+    changes.watches().ofFile(inode, writes() ? Inotify.IN_CLOSE_WRITE : Inotify.IN_CLOSE_NOWRITE);
+  }
+
+  @Override
   long read(Call call, IoVector into) {
     if (isDirect()) {
       checkRead(into, seek(call, 0, SEEK_CUR));
     }
-    if (!writes()) {
+    align(call, call.intArg(0));
+    if (!writes() && !isShared) {
       return call.pass();
     }
     long count = Errno.check(call.run());
@@ -87,6 +126,7 @@ final class RegularFile extends OpenFile {
     }
     long start = has(O_APPEND) ? inode.size : offset;
     checkAlignment(from, start);
+    align(call, call.intArg(0));
     int fitting = changes.fitting(inode, start, from.length());
     int part = Math.min(fitting, LONGEST_SHORT_WRITE);
     long count =
@@ -94,7 +134,7 @@ final class RegularFile extends OpenFile {
             inode,
             start,
             () ->
-                fitting == from.length()
+                fitting == from.length() && from.isOfCall()
                     ? call.run()
                     : call.run(how, call.arg(0), call.scratch(from.gather(0, part)), part, start));
     if (how == Sys.WRITE) {
@@ -112,13 +152,18 @@ final class RegularFile extends OpenFile {
 
   @Override
   long seek(Call call, long offset, int whence) {
+    return seek(call, call.intArg(0), offset, whence);
+  }
+
+  long seek(Call call, int descriptor, long offset, int whence) {
     // Real holes depend on the real file system, so none shows.
     if (whence == SEEK_DATA || whence == SEEK_HOLE) {
       return offset < 0 || offset >= inode.size
           ? Errno.ENXIO.result()
-          : seek(call, whence == SEEK_DATA ? offset : inode.size, SEEK_SET);
+          : seek(call, descriptor, whence == SEEK_DATA ? offset : inode.size, SEEK_SET);
     }
-    position = Errno.check(call.run(Sys.LSEEK, call.arg(0), offset, whence));
+    align(call, descriptor);
+    position = Errno.check(call.run(Sys.LSEEK, descriptor, offset, whence));
     return position;
   }
 

@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.net.HostNetwork;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -12,12 +13,20 @@ import java.util.stream.Stream;
  * Other lists are empty.
  */
 final class RouteSocket extends LinuxSocket {
+  static final int SIOCGIFNAME = 0x8910;
+  static final int SIOCGIFINDEX = 0x8933;
+
+  /** The interfaces, from the index 1 on. */
+  private static final List<String> NAMES = List.of("lo", "eth0");
+
+  private static final int NAME_BYTES = 16;
   private static final int HEADER_BYTES = 16;
   private static final int TYPE = 4;
   private static final int FLAGS = 6;
   private static final int SEQUENCE = 8;
   private static final short NLM_F_MULTI = 2;
   private static final int NLM_F_ROOT = 0x100;
+  private static final short NLMSG_ERROR = 2;
   private static final short NLMSG_DONE = 3;
   private static final short RTM_NEWLINK = 16;
   private static final short RTM_GETLINK = 18;
@@ -36,9 +45,32 @@ final class RouteSocket extends LinuxSocket {
   private final ByteQueue answers = new ByteQueue();
   private final int id;
 
-  RouteSocket(HostKernel kernel, int id) {
+  private final boolean isForRoutes;
+
+  /** Creates one for rtnetlink(7), or else for sock_diag(7). */
+  RouteSocket(HostKernel kernel, int id, boolean isForRoutes) {
     super(kernel, AF_NETLINK, SOCK_DGRAM);
     this.id = id;
+    this.isForRoutes = isForRoutes;
+  }
+
+  /** Answers the ioctl(2) behind if_nametoindex(3). */
+  static long tellIndex(Call call) {
+    int index = NAMES.indexOf(call.memory().readText(call.arg(2), NAME_BYTES)) + 1;
+    if (index == 0) {
+      throw Errno.ENODEV.error();
+    }
+    call.memory().writeInt(call.arg(2) + NAME_BYTES, index);
+    return 0;
+  }
+
+  /** Answers the ioctl(2) behind if_indextoname(3). */
+  static long tellName(Call call) {
+    int index = call.memory().readInt(call.arg(2) + NAME_BYTES);
+    if (index < 1 || index > NAMES.size()) {
+      throw Errno.ENODEV.error();
+    }
+    return call.reply(2, Struct.text(NAMES.get(index - 1)));
   }
 
   @Override
@@ -73,15 +105,26 @@ final class RouteSocket extends LinuxSocket {
   }
 
   @Override
-  int put(byte[] data, byte[] address) {
+  int put(Call call, Message message) {
+    byte[] data = message.data();
     ByteBuffer request = Struct.wrap(data);
     if (data.length < HEADER_BYTES || (request.getShort(FLAGS) & NLM_F_ROOT) == 0) {
       throw kernel.refuse("netlink requests other than lists", Errno.EOPNOTSUPP);
     }
+    if (!isForRoutes) {
+      // A kernel without the modules of sock_diag says so, and programs then read /proc/net.
+      answer(
+          request,
+          NLMSG_ERROR,
+          Struct.ints((int) Errno.ENOENT.result()),
+          Arrays.copyOf(data, HEADER_BYTES));
+      changed();
+      return data.length;
+    }
     for (Device device :
         List.of(
-            new Device(1, "lo", IFF_LOOPBACK, HostNetwork.LOOPBACK, 8),
-            new Device(2, "eth0", IFF_BROADCAST, host.network().address(), 24))) {
+            new Device(1, NAMES.get(0), IFF_LOOPBACK, HostNetwork.LOOPBACK, 8),
+            new Device(2, NAMES.get(1), IFF_BROADCAST, host.network().address(), 24))) {
       byte[] name = Struct.text(device.name);
       byte[] host = device.address.getAddress();
       if (request.getShort(TYPE) == RTM_GETLINK) {

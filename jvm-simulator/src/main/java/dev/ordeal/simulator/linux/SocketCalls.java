@@ -5,6 +5,7 @@ import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.net.TcpPort;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,6 +18,8 @@ final class SocketCalls {
   private static final int IPPROTO_UDP = 17;
   private static final int IPPROTO_MPTCP = 262;
   private static final int NETLINK_ROUTE = 0;
+  private static final int NETLINK_SOCK_DIAG = 4;
+  private static final int MSG_CMSG_CLOEXEC = 0x4000_0000;
   private static final int SHUT_RD = 0;
   private static final int SHUT_WR = 1;
 
@@ -25,6 +28,7 @@ final class SocketCalls {
   private static final int MSG_NAMELEN = 8;
   private static final int MSG_IOV = 16;
   private static final int MSG_IOVLEN = 24;
+  private static final int MSG_CONTROL = 32;
   private static final int MSG_CONTROLLEN = 40;
   private static final int MSG_FLAGS = 48;
 
@@ -79,6 +83,7 @@ final class SocketCalls {
                     call,
                     IoVector.single(call),
                     address(call, call.arg(4), call.intArg(5)),
+                    List.of(),
                     call.intArg(3)));
     table.simulate(Sys.SENDMSG, call -> sendMessage(call, call.arg(1), call.intArg(2)));
     table.simulate(Sys.SENDMMSG, this::sendMessages);
@@ -121,25 +126,30 @@ final class SocketCalls {
     int family = call.intArg(0);
     int type = call.intArg(1) & TYPE_BITS;
     int protocol = call.intArg(2);
-    if (family == LinuxSocket.AF_UNIX) {
-      return new UnixSocket(kernel, type, unixNames);
+    boolean isInternet = family == LinuxSocket.AF_INET || family == LinuxSocket.AF_INET6;
+    if (family == LinuxSocket.AF_UNIX
+        && (type == LinuxSocket.SOCK_STREAM
+            || type == LinuxSocket.SOCK_DGRAM
+            || type == LinuxSocket.SOCK_SEQPACKET)) {
+      return new UnixSocket(kernel, type, call.process().id(), unixNames);
     }
-    if (family == LinuxSocket.AF_INET
+    if (isInternet
         && type == LinuxSocket.SOCK_STREAM
         && (protocol == 0 || protocol == IPPROTO_TCP)) {
-      return new TcpSocket(kernel, new TcpPort());
+      return new TcpSocket(kernel, family, new TcpPort());
     }
-    if (family == LinuxSocket.AF_INET
+    if (isInternet
         && type == LinuxSocket.SOCK_DGRAM
         && (protocol == 0 || protocol == IPPROTO_UDP)) {
-      return new UdpSocket(kernel);
+      return new UdpSocket(kernel, family);
     }
-    if (family == LinuxSocket.AF_NETLINK && protocol == NETLINK_ROUTE) {
-      return new RouteSocket(kernel, call.process().id());
+    if (family == LinuxSocket.AF_NETLINK
+        && (protocol == NETLINK_ROUTE || protocol == NETLINK_SOCK_DIAG)) {
+      return new RouteSocket(kernel, call.process().id(), protocol == NETLINK_ROUTE);
     }
-    // Many real machines lack these two, so programs try them and go on.
-    if (family == LinuxSocket.AF_INET6 || protocol == IPPROTO_MPTCP) {
-      throw (family == LinuxSocket.AF_INET6 ? Errno.EAFNOSUPPORT : Errno.EPROTONOSUPPORT).error();
+    // Many real machines lack it, so programs try it and go on.
+    if (protocol == IPPROTO_MPTCP) {
+      throw Errno.EPROTONOSUPPORT.error();
     }
     throw kernel.refuse(
         "sockets of family " + family + ", type " + type + " and protocol " + protocol,
@@ -176,15 +186,18 @@ final class SocketCalls {
 
   private long sendMessage(Call call, long address, int flags) {
     ByteBuffer header = call.memory().struct(address, MSGHDR_BYTES);
-    if (header.getLong(MSG_CONTROLLEN) != 0) {
-      throw kernel.refuse("sending descriptors and other control messages", Errno.EOPNOTSUPP);
+    LinuxSocket socket = socket(call);
+    long controlBytes = header.getLong(MSG_CONTROLLEN);
+    if (controlBytes != 0 && socket.family != LinuxSocket.AF_UNIX) {
+      throw kernel.refuse("control messages outside of Unix domain sockets", Errno.EOPNOTSUPP);
     }
-    return socket(call)
-        .send(
-            call,
-            buffers(call, header),
-            address(call, header.getLong(0), header.getInt(MSG_NAMELEN)),
-            flags);
+    IoVector from = buffers(call, header);
+    byte[] to = address(call, header.getLong(0), header.getInt(MSG_NAMELEN));
+    List<PassedDescriptor> descriptors =
+        ControlMessages.descriptors(call, header.getLong(MSG_CONTROL), controlBytes).stream()
+            .map(number -> new PassedDescriptor(kernel, call, number))
+            .toList();
+    return socket.send(call, from, to, descriptors, flags);
   }
 
   private long sendMessages(Call call) {
@@ -204,8 +217,8 @@ final class SocketCalls {
   private long receiveFrom(Call call) {
     IoVector into = IoVector.single(call);
     LinuxSocket.Message message = socket(call).receive(call, into.length(), call.intArg(3));
-    reply(call, call.arg(4), call.arg(5), message.sender());
-    int copied = into.scatter(message.data());
+    int copied = into.scatter(message.onlyData());
+    reply(call, call.arg(4), call.arg(5), message.address());
     return call.has(3, LinuxSocket.MSG_TRUNC) ? message.data().length : copied;
   }
 
@@ -213,12 +226,23 @@ final class SocketCalls {
     long address = call.arg(1);
     ByteBuffer header = call.memory().struct(address, MSGHDR_BYTES);
     IoVector into = buffers(call, header);
-    LinuxSocket.Message message = socket(call).receive(call, into.length(), call.intArg(2));
-    reply(call, header.getLong(0), address + MSG_NAMELEN, message.sender());
-    int copied = into.scatter(message.data());
-    call.memory().write(address + MSG_CONTROLLEN, Struct.longs(0));
+    LinuxSocket socket = socket(call);
+    LinuxSocket.Message message = socket.receive(call, into.length(), call.intArg(2));
+    ControlMessages control =
+        new ControlMessages(
+            call, header.getLong(MSG_CONTROL) == 0 ? 0 : header.getLong(MSG_CONTROLLEN));
+    if (socket.settings.passesCredentials()) {
+      message.process().ifPresent(control::addCredentials);
+    }
+    control.addDescriptors(message.descriptors(), call.has(2, MSG_CMSG_CLOEXEC));
+    int copied = into.scatter(message.onlyData());
+    reply(call, header.getLong(0), address + MSG_NAMELEN, message.address());
+    call.memory().write(header.getLong(MSG_CONTROL), control.bytes());
+    call.memory().write(address + MSG_CONTROLLEN, Struct.longs(control.bytes().length));
     call.memory()
-        .writeInt(address + MSG_FLAGS, copied < message.data().length ? LinuxSocket.MSG_TRUNC : 0);
+        .writeInt(
+            address + MSG_FLAGS,
+            control.flags() | (copied < message.data().length ? LinuxSocket.MSG_TRUNC : 0));
     return call.has(2, LinuxSocket.MSG_TRUNC) ? message.data().length : copied;
   }
 }

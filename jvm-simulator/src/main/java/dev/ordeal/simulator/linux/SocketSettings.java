@@ -16,6 +16,7 @@ final class SocketSettings {
   private static final int IP = 0;
   private static final int SOCKET = 1;
   private static final int TCP = 6;
+  private static final int IPV6 = 41;
   private static final int USUAL_BUFFER = 1 << 17;
 
   private enum Option {
@@ -29,6 +30,7 @@ final class SocketSettings {
     SO_PRIORITY(SOCKET, 12),
     SO_LINGER(SOCKET, 13),
     SO_REUSEPORT(SOCKET, 15),
+    SO_PASSCRED(SOCKET, 16),
     SO_PEERCRED(SOCKET, 17),
     SO_RCVTIMEO(SOCKET, 20),
     SO_SNDTIMEO(SOCKET, 21),
@@ -43,6 +45,12 @@ final class SocketSettings {
     IP_FREEBIND(IP, 15),
     IP_BIND_ADDRESS_NO_PORT(IP, 24),
     IP_MULTICAST_ALL(IP, 49),
+    IPV6_UNICAST_HOPS(IPV6, 16),
+    IPV6_V6ONLY(IPV6, 26),
+    IPV6_RECVERR(IPV6, 25),
+    IPV6_RECVPKTINFO(IPV6, 49),
+    IPV6_TCLASS(IPV6, 67),
+    IPV6_MULTICAST_ALL(IPV6, 29),
     TCP_NODELAY(TCP, 1),
     TCP_CORK(TCP, 3),
     TCP_KEEPIDLE(TCP, 4),
@@ -73,7 +81,22 @@ final class SocketSettings {
     values.putAll(listener.values);
   }
 
+  boolean passesCredentials() {
+    return isOn(Option.SO_PASSCRED);
+  }
+
+  boolean isOnlyIpv6() {
+    return isOn(Option.IPV6_V6ONLY);
+  }
+
+  private boolean isOn(Option option) {
+    return values.containsKey(option) && Struct.wrap(values.get(option)).getInt() != 0;
+  }
+
   private Option option(int level, int number) {
+    if (level == IPV6 && socket.family != LinuxSocket.AF_INET6) {
+      throw Errno.ENOPROTOOPT.error();
+    }
     for (Option option : Option.values()) {
       if (option.level == level && option.number == number) {
         return option;
@@ -115,7 +138,7 @@ final class SocketSettings {
       case SO_TYPE -> Struct.ints(socket.type);
       case SO_DOMAIN -> Struct.ints(socket.family);
       case SO_ACCEPTCONN -> Struct.ints(socket.listens() ? 1 : 0);
-      case SO_PEERCRED -> Struct.ints(0, Kernel.USER, Kernel.USER);
+      case SO_PEERCRED -> Struct.ints(socket.peerProcess(), Kernel.USER, Kernel.USER);
       default -> values.getOrDefault(option, usual(option));
     };
   }

@@ -1,20 +1,27 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.BusyLoop;
 import dev.ordeal.simulator.linux.ptrace.Registers;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** A thread of a Linux program. A simulated thread runs it, and waits in its place. */
 final class Task {
+  static final int NAME_BYTES = 15;
+
   private final LinuxProcess process;
   private final Tracee tracee;
   private final TaskMemory memory = new TaskMemory(this);
   private final TaskSignals signals = new TaskSignals(this);
   private int id;
+  private String name = "";
   private long idAddress;
   private long robustList;
   private boolean ended;
+  private Optional<BusyLoop> busyLoop = Optional.empty();
 
   /** The simulated thread and what it waits for; null unless it waits. */
   private Thread waiting;
@@ -29,6 +36,31 @@ final class Task {
 
   int id() {
     return id;
+  }
+
+  /** Returns the name that {@code /proc} shows, with one character for each byte. */
+  String name() {
+    return name;
+  }
+
+  void setName(String text) {
+    String bytes = Struct.asBytes(text);
+    setShortName(bytes.substring(0, Math.min(bytes.length(), NAME_BYTES)));
+  }
+
+  void inheritName(Task parent) {
+    setShortName(parent.name);
+  }
+
+  private void setShortName(String bytes) {
+    name = bytes;
+    if (id == process.id()) {
+      process.setShortName(bytes);
+    }
+  }
+
+  boolean waits() {
+    return waiting != null;
   }
 
   LinuxProcess process() {
@@ -81,10 +113,20 @@ final class Task {
     robustList = address;
   }
 
+  /** Returns the loop in which it has once computed for too long. */
+  Optional<BusyLoop> busyLoop() {
+    return busyLoop;
+  }
+
+  void setBusyLoop(Optional<BusyLoop> loop) {
+    busyLoop = loop;
+  }
+
   /** Takes the id of its process, after an exec. */
   void becomeFirst() {
     id = process.id();
     idAddress = 0;
+    busyLoop = Optional.empty();
     robustList = 0;
   }
 

@@ -4,10 +4,9 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 
 /** The memory of a task. A bad address fails the system call with EFAULT. */
-final class TaskMemory {
+final class TaskMemory implements IoVector.Memory {
   private static final int PATH_MAX = 4096;
 
   /** Divides the size of a page, so that no read reaches into a page behind a text. */
@@ -19,7 +18,8 @@ final class TaskMemory {
     this.task = task;
   }
 
-  byte[] read(long address, int length) {
+  @Override
+  public byte[] read(long address, int length) {
     if (length < 0) {
       throw Errno.EINVAL.error();
     }
@@ -44,25 +44,40 @@ final class TaskMemory {
     return struct(address, Long.BYTES).getLong();
   }
 
-  /** Reads a path or another text in UTF-8 that ends with a zero. */
+  /** Reads a path or another text that ends with a zero. */
   String readText(long address) {
+    byte[] text = readUntilZero(address, PATH_MAX);
+    if (text.length == PATH_MAX) {
+      throw Errno.ENAMETOOLONG.error();
+    }
+    return Struct.decode(text);
+  }
+
+  /** The same, but at most so many bytes. */
+  String readText(long address, int most) {
+    return Struct.decode(readUntilZero(address, most));
+  }
+
+  private byte[] readUntilZero(long address, int most) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    while (text.size() < PATH_MAX) {
+    while (text.size() < most) {
       long at = address + text.size();
-      byte[] part = read(at, TEXT_STEP - Math.floorMod(at, TEXT_STEP));
+      byte[] part =
+          read(at, Math.min(most - text.size(), TEXT_STEP - Math.floorMod(at, TEXT_STEP)));
       int length = 0;
       while (length < part.length && part[length] != 0) {
         length++;
       }
       text.write(part, 0, length);
       if (length < part.length) {
-        return text.toString(StandardCharsets.UTF_8);
+        break;
       }
     }
-    throw Errno.ENAMETOOLONG.error();
+    return text.toByteArray();
   }
 
-  void write(long address, byte[] data) {
+  @Override
+  public void write(long address, byte[] data) {
     Tracee tracee = task.tracee();
     if (!tracee.ptrace().writeMemory(tracee.id(), address, data)) {
       throw Errno.EFAULT.error();

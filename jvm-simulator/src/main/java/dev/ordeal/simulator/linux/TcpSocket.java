@@ -10,13 +10,17 @@ import java.util.Optional;
 /** A socket on the same simulated TCP that Java programs use. */
 final class TcpSocket extends LinuxSocket {
   private final TcpPort port;
+  private final InetAddresses addresses = new InetAddresses(this);
   private boolean errorReported;
 
   /** Whether a {@code connect} is still to tell how the attempt has ended. */
   private boolean connectPending;
 
-  TcpSocket(HostKernel kernel, TcpPort port) {
-    super(kernel, AF_INET, SOCK_STREAM);
+  TcpSocket(HostKernel kernel, int family, TcpPort port) {
+    super(kernel, family, SOCK_STREAM);
+    if (family == AF_INET) {
+      port.leaveOutIpv6();
+    }
     this.port = port;
     port.observe(this::changed);
   }
@@ -27,7 +31,7 @@ final class TcpSocket extends LinuxSocket {
       throw Errno.EINVAL.error();
     }
     try {
-      port.bind(InetAddresses.parseOwn(host, address));
+      port.bind(addresses.own(address));
     } catch (BindException e) {
       throw Errno.EADDRINUSE.error();
     }
@@ -40,7 +44,7 @@ final class TcpSocket extends LinuxSocket {
     }
     try {
       if (port.local().isEmpty()) {
-        port.bind(InetAddresses.ANY);
+        port.bind(addresses.any(0));
       }
       port.listen(backlog < 0 ? Integer.MAX_VALUE : Math.max(1, backlog));
     } catch (BindException e) {
@@ -55,14 +59,14 @@ final class TcpSocket extends LinuxSocket {
 
   @Override
   LinuxSocket nextConnection() {
-    return new TcpSocket(host, port.accept());
+    return new TcpSocket(host, family, port.accept());
   }
 
   @Override
   void connect(Call call, byte[] address) {
     boolean begins = !connectPending;
     if (begins) {
-      begin(InetAddresses.parse(address));
+      begin(addresses.remote(address));
     }
     try {
       awaitEvent(call, POLLOUT, 0);
@@ -93,6 +97,14 @@ final class TcpSocket extends LinuxSocket {
     connectPending = true;
   }
 
+  boolean isConnecting() {
+    return port.remote().isPresent() && !port.isConnected() && port.failure().isEmpty();
+  }
+
+  boolean isInputOver() {
+    return port.isInputOver();
+  }
+
   @Override
   boolean isConnected() {
     return port.isConnected();
@@ -100,12 +112,12 @@ final class TcpSocket extends LinuxSocket {
 
   @Override
   byte[] localAddress() {
-    return InetAddresses.bytes(port.local().orElse(InetAddresses.ANY));
+    return addresses.ownBytes(port.local());
   }
 
   @Override
   byte[] peerAddress() {
-    return InetAddresses.bytes(port.remote().orElseThrow());
+    return addresses.bytes(port.remote().orElseThrow());
   }
 
   @Override
@@ -163,10 +175,10 @@ final class TcpSocket extends LinuxSocket {
   }
 
   @Override
-  int put(byte[] data, byte[] address) {
+  int put(Call call, Message message) {
     try {
       if (port.isConnected() && !port.isOutputOver()) {
-        return port.write(data);
+        return port.write(message.data());
       }
     } catch (IOException e) {
       // A fault at the event of this write has broken the connection.

@@ -10,13 +10,18 @@ import java.net.SocketOption;
 
 /** A socket on the same simulated UDP that Java programs use. */
 final class UdpSocket extends LinuxSocket {
-  private static final int AF_UNSPEC = 0;
+
   private static final int MOST_BYTES = 65_507;
 
   private final UdpPort port = new UdpPort(this::changed);
 
-  UdpSocket(HostKernel kernel) {
-    super(kernel, AF_INET, SOCK_DGRAM);
+  private final InetAddresses addresses = new InetAddresses(this);
+
+  UdpSocket(HostKernel kernel, int family) {
+    super(kernel, family, SOCK_DGRAM);
+    if (family == AF_INET) {
+      port.leaveOutIpv6();
+    }
   }
 
   @Override
@@ -25,7 +30,7 @@ final class UdpSocket extends LinuxSocket {
       throw Errno.EINVAL.error();
     }
     try {
-      port.bind(InetAddresses.parseOwn(host, address));
+      port.bind(addresses.own(address));
     } catch (BindException e) {
       throw Errno.EADDRINUSE.error();
     }
@@ -36,7 +41,7 @@ final class UdpSocket extends LinuxSocket {
     port.disconnect();
     try {
       if (address.length == 0 || address[0] != AF_UNSPEC) {
-        port.connect(InetAddresses.parse(address));
+        port.connect(addresses.remote(address));
       }
     } catch (BindException e) {
       throw Errno.EADDRINUSE.error();
@@ -50,12 +55,12 @@ final class UdpSocket extends LinuxSocket {
 
   @Override
   byte[] localAddress() {
-    return InetAddresses.bytes(port.local().orElse(InetAddresses.ANY));
+    return addresses.ownBytes(port.local());
   }
 
   @Override
   byte[] peerAddress() {
-    return InetAddresses.bytes(port.remote().orElseThrow());
+    return addresses.bytes(port.remote().orElseThrow());
   }
 
   @Override
@@ -73,20 +78,25 @@ final class UdpSocket extends LinuxSocket {
     try {
       DatagramPacket packet = port.receive(keep);
       return new Message(
-          packet.getData(), InetAddresses.bytes((InetSocketAddress) packet.getSocketAddress()));
+          packet.getData(), addresses.bytes((InetSocketAddress) packet.getSocketAddress()));
     } catch (PortUnreachableException e) {
       throw Errno.ECONNREFUSED.error();
     }
   }
 
   @Override
-  int put(byte[] data, byte[] address) {
+  int put(Call call, Message message) {
+    byte[] data = message.data();
+    InetSocketAddress to =
+        message.address().length > 0
+            ? addresses.remote(message.address())
+            : port.remote().orElseThrow(Errno.EDESTADDRREQ::error);
     try {
-      port.send(
-          data,
-          address.length > 0
-              ? InetAddresses.parse(address)
-              : port.remote().orElseThrow(Errno.EDESTADDRREQ::error));
+      if (to.equals(NameServer.ADDRESS)) {
+        NameServer.answer(host.network(), data).ifPresent(answer -> port.deliver(to, answer));
+      } else {
+        port.send(data, to);
+      }
       return data.length;
     } catch (PortUnreachableException e) {
       throw Errno.ECONNREFUSED.error();

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.net;
 import static java.net.StandardSocketOptions.SO_REUSEADDR;
 import static java.net.StandardSocketOptions.SO_REUSEPORT;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketOption;
 
@@ -27,8 +28,8 @@ final class Binding {
     return options;
   }
 
-  boolean isAtAllAddresses() {
-    return address.getAddress().isAnyLocalAddress();
+  boolean isAt(InetAddress other) {
+    return options.covers(address.getAddress(), other);
   }
 
   void markListening() {
@@ -39,7 +40,7 @@ final class Binding {
   boolean conflictsWith(Binding other) {
     return other != this
         && address.getPort() == other.address.getPort()
-        && (isAtAllAddresses() || other.isAtAllAddresses() || address.equals(other.address))
+        && (isAt(other.address.getAddress()) || other.isAt(address.getAddress()))
         && !bothHave(SO_REUSEPORT, other)
         && (other.listens || !bothHave(SO_REUSEADDR, other));
   }

@@ -67,7 +67,8 @@ final class DatagramPort extends Waiters {
     int port = wanted.getPort() == 0 ? host.freePort() : wanted.getPort();
     for (DatagramPort other : host.datagramPorts()) {
       boolean overlaps =
-          at.isAnyLocalAddress() ? other.local.getPort() == port : other.isAt(at, port);
+          other.isAt(at, port)
+              || (other.local.getPort() == port && options.covers(at, other.local.getAddress()));
       if (overlaps && !(isShared() && other.isShared())) {
         throw new BindException("Address already in use");
       }
@@ -82,8 +83,7 @@ final class DatagramPort extends Waiters {
   }
 
   private boolean isAt(InetAddress address, int port) {
-    return local.getPort() == port
-        && (local.getAddress().isAnyLocalAddress() || local.getAddress().equals(address));
+    return local.getPort() == port && options.covers(local.getAddress(), address);
   }
 
   void bindIfUnbound() throws BindException {
@@ -203,7 +203,7 @@ final class DatagramPort extends Waiters {
    * Queues a datagram, or drops it if the receive buffer is full. Linux allows twice the requested
    * buffer size.
    */
-  private void put(InetSocketAddress sender, byte[] data) {
+  void put(InetSocketAddress sender, byte[] data) {
     if (receivedBytes / 2 < options.get(StandardSocketOptions.SO_RCVBUF)) {
       received.add(new Datagram(sender, ByteBuffer.wrap(data)));
       receivedBytes += Math.max(1, data.length);

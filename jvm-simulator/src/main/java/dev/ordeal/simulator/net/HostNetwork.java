@@ -4,6 +4,7 @@ import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -245,7 +246,7 @@ public final class HostNetwork {
     if (found.isEmpty()) {
       found =
           listeners.stream()
-              .filter(each -> each.port() == at.getPort() && each.isAtAllAddresses())
+              .filter(each -> each.port() == at.getPort() && each.isAt(at.getAddress()))
               .toList();
     }
     return found.isEmpty() ? null : found.get(clientPort % found.size());
@@ -271,7 +272,10 @@ public final class HostNetwork {
 
   /** Returns the source address that this host uses for a destination. */
   InetAddress addressTowards(InetAddress to) {
-    return to.isLoopbackAddress() ? LOOPBACK : address;
+    if (!to.isLoopbackAddress()) {
+      return address;
+    }
+    return to instanceof Inet6Address ? to : LOOPBACK;
   }
 
   boolean isBroadcast(InetAddress at) {

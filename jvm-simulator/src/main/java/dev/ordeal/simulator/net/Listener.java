@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.net;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,8 +37,8 @@ final class Listener extends Waiters {
     return binding.address();
   }
 
-  boolean isAtAllAddresses() {
-    return binding.isAtAllAddresses();
+  boolean isAt(InetAddress other) {
+    return binding.isAt(other);
   }
 
   /** Linux queues one connection more than it was asked to. */

@@ -1,5 +1,7 @@
 package dev.ordeal.simulator.net;
 
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketOption;
 import java.net.StandardSocketOptions;
@@ -47,11 +49,23 @@ final class SocketOptionValues {
   private final Map<String, Object> values = new HashMap<>();
   private Set<SocketOption<?>> supported = SUPPORTED;
   private Runnable changed = () -> {};
+  private boolean hasIpv6 = true;
 
   static SocketOptionValues ofJavaServer() {
     SocketOptionValues options = new SocketOptionValues();
     options.set(StandardSocketOptions.SO_REUSEADDR, true);
     return options;
+  }
+
+  void leaveOutIpv6() {
+    hasIpv6 = false;
+  }
+
+  /** Returns whether a socket that is bound to one address is also at another. */
+  boolean covers(InetAddress bound, InetAddress other) {
+    return bound.equals(other)
+        || (bound.isAnyLocalAddress()
+            && (hasIpv6 || other.isAnyLocalAddress() || !(other instanceof Inet6Address)));
   }
 
   static SocketOptionValues ofDatagrams() {
@@ -81,6 +95,7 @@ final class SocketOptionValues {
   SocketOptionValues copy() {
     SocketOptionValues copy = new SocketOptionValues();
     copy.values.putAll(values);
+    copy.hasIpv6 = hasIpv6;
     return copy;
   }
 

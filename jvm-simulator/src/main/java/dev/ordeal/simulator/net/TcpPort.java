@@ -52,6 +52,11 @@ public final class TcpPort {
     }
   }
 
+  /** Keeps the wildcard address from standing for {@code ::1} too. */
+  public void leaveOutIpv6() {
+    endpoint.options().leaveOutIpv6();
+  }
+
   /** Returns its address; empty unless it is bound or connected. */
   public Optional<InetSocketAddress> local() {
     return Optional.ofNullable(endpoint.local());

@@ -28,6 +28,16 @@ public final class UdpPort {
     }
   }
 
+  /** Keeps the wildcard address from standing for {@code ::1} too. */
+  public void leaveOutIpv6() {
+    port.options().leaveOutIpv6();
+  }
+
+  /** Receives the answer of a service that its own host provides without a socket. */
+  public void deliver(InetSocketAddress sender, byte[] data) {
+    port.put(sender, data);
+  }
+
   /** Returns its address; empty unless it is bound. */
   public Optional<InetSocketAddress> local() {
     return Optional.ofNullable(port.local());

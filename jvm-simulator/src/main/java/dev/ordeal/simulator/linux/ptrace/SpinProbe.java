@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 
 /**
  * Steps through a thread to see whether it waits for another one in a loop. If its registers and
@@ -15,7 +17,7 @@ import java.util.TreeSet;
 public final class SpinProbe {
   private static final int MOST_STEPS = 1_500;
   private static final int ROUNDS = 3;
-  private static final int SIGTRAP = 5;
+  static final int SIGTRAP = 5;
   private static final short SYSCALL = 0x050f;
   private static final int RED_ZONE_BYTES = 128;
   private static final int STACK_BYTES = 640;
@@ -28,9 +30,13 @@ public final class SpinProbe {
    * each run.
    */
   public static boolean spins(Tracee tracee) {
+    return keepingMask(tracee, () -> findCycle(tracee));
+  }
+
+  static boolean keepingMask(Tracee tracee, BooleanSupplier stepping) {
     long mask = tracee.signalMask();
     try {
-      return findCycle(tracee);
+      return stepping.getAsBoolean();
     } finally {
       // The kernel unblocks SIGTRAP to report a step.
       tracee.ptrace().setSignalMask(tracee.id(), mask);
@@ -49,14 +55,20 @@ public final class SpinProbe {
       if (count > ROUNDS && cycle.first().equals(state)) {
         return true;
       }
-      long code = tracee.ptrace().peek(tracee.id(), tracee.registers().get(Registers.INSTRUCTION));
       // After a fault, the instruction runs and faults again.
-      if ((short) code == SYSCALL
-          || tracee.proceed(Ptrace.Until.NEXT_INSTRUCTION).signal() != SIGTRAP) {
+      if (step(tracee).filter(stop -> stop.signal() == SIGTRAP).isEmpty()) {
         return false;
       }
     }
     return false;
+  }
+
+  /** Runs one instruction; empty if that is a system call, which does not run. */
+  static Optional<Stop> step(Tracee tracee) {
+    long code = tracee.ptrace().peek(tracee.id(), tracee.registers().get(Registers.INSTRUCTION));
+    return (short) code == SYSCALL
+        ? Optional.empty()
+        : Optional.of(tracee.proceed(Ptrace.Until.NEXT_INSTRUCTION));
   }
 
   private static ByteBuffer state(Tracee tracee) {

@@ -1,0 +1,206 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.GeneratedFile.Tree;
+import dev.ordeal.simulator.linux.ptrace.Spawner;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+
+/** The folders that {@code /proc} has for each process and thread. */
+final class ProcessViews {
+  /** Real use of memory differs between runs, so each process shows so many pages. */
+  private static final int PAGES = 4096;
+
+  private static final int PAGE_KIB = 4;
+
+  /** The fields of {@code stat} that follow {@code rsslim}. */
+  private static final int OTHER_STAT_FIELDS = 27;
+
+  private final HostKernel kernel;
+  private final HostFiles files;
+  private final Mounts mounts;
+
+  /** A thread, or a whole process under the name and state of its first thread. */
+  private record Subject(LinuxProcess process, int id, String name, String state) {
+    static Subject of(Task task) {
+      return new Subject(
+          task.process(), task.id(), task.name(), task.waits() ? "S (sleeping)" : "R (running)");
+    }
+
+    static Subject of(LinuxProcess process) {
+      String state = process.isEnded() ? "Z (zombie)" : of(process.tasks().get(0)).state;
+      return new Subject(process, process.id(), process.shortName(), state);
+    }
+  }
+
+  ProcessViews(HostKernel kernel, HostFiles files, Mounts mounts) {
+    this.kernel = kernel;
+    this.files = files;
+    this.mounts = mounts;
+  }
+
+  Tree addTo(Tree proc, Task reader) {
+    for (LinuxProcess process : kernel.processes()) {
+      proc.folder(
+          String.valueOf(process.id()),
+          () -> of(Subject.of(process)).folder("task", () -> threads(process)));
+    }
+    String self = String.valueOf(reader.process().id());
+    return proc.add("self", new GeneratedFile.Link(self))
+        .add("thread-self", new GeneratedFile.Link(self + "/task/" + reader.id()));
+  }
+
+  private Tree threads(LinuxProcess process) {
+    Tree all = new Tree();
+    process
+        .tasks()
+        .forEach(task -> all.folder(String.valueOf(task.id()), () -> of(Subject.of(task))));
+    return all;
+  }
+
+  private Tree of(Subject subject) {
+    LinuxProcess process = subject.process;
+    Tree tree =
+        new Tree()
+            .text("stat", () -> numbers(subject))
+            .text("status", () -> status(subject))
+            .line("statm", PAGES + " " + PAGES + " 0 0 0 0 0")
+            .line("comm", subject.name)
+            .text("cmdline", () -> real(process, "cmdline"))
+            .text("environ", () -> real(process, "environ"))
+            .text("maps", () -> stack(process))
+            .text("limits", ProcessViews::limits)
+            .line("cgroup", "0::/")
+            .text("mounts", MachineViews::mounts)
+            .text("mountinfo", MachineViews::mountInfo)
+            .folder("net", new SocketViews(kernel)::tree)
+            .folder("fd", () -> descriptors(process))
+            .folder("fdinfo", () -> positions(process));
+    if (!process.isEnded()) {
+      tree.add("root", new GeneratedFile.Link("/"))
+          .add("cwd", new GeneratedFile.Link(pathOf(process.files().folder())));
+      process
+          .files()
+          .program()
+          .ifPresent(file -> tree.add("exe", new GeneratedFile.Link(pathOf(file))));
+    }
+    return tree;
+  }
+
+  private String pathOf(Inode file) {
+    return mounts.seen(file.name) + (files.isNamed(file) ? "" : " (deleted)");
+  }
+
+  private Tree descriptors(LinuxProcess process) {
+    Tree all = new Tree();
+    for (int number : process.descriptors().numbers()) {
+      Inode file = process.descriptors().get(number).attributes();
+      all.add(
+          String.valueOf(number),
+          files.isNamed(file)
+              ? new GeneratedFile.Link(pathOf(file))
+              : new GeneratedFile.Unnamed(describe(file), process, number));
+    }
+    return all;
+  }
+
+  private static Tree positions(LinuxProcess process) {
+    Tree all = new Tree();
+    for (int number : process.descriptors().numbers()) {
+      Description open = process.descriptors().get(number);
+      int flags = open instanceof OpenFile file ? file.realFlags() : ((Pollable) open).accessMode();
+      all.text(
+          String.valueOf(number),
+          () ->
+              real(process, "fdinfo/" + number).lines().findFirst().orElse("")
+                  + "\nflags:\t0%o\n".formatted(flags));
+    }
+    return all;
+  }
+
+  private String describe(Inode file) {
+    return switch (file.type()) {
+      case Description.S_IFSOCK -> "socket:[" + file.number + "]";
+      case Description.S_IFIFO -> "pipe:[" + file.number + "]";
+      case 0 -> "anon_inode:[" + file.number + "]";
+      default -> pathOf(file);
+    };
+  }
+
+  private static String numbers(Subject subject) {
+    LinuxProcess process = subject.process;
+    return "%s (%s) %s %s %s %s 0 -1 0 0 0 0 0 0 0 0 0 20 0 %s 0 %s %s %s 18446744073709551615%s\n"
+        .formatted(
+            subject.id,
+            subject.name,
+            subject.state.charAt(0),
+            process.parentId(),
+            process.group(),
+            process.session(),
+            threadCount(process),
+            process.startTicks(),
+            PAGES * Inode.BLOCK_BYTES,
+            PAGES,
+            " 0".repeat(OTHER_STAT_FIELDS));
+  }
+
+  private static int threadCount(LinuxProcess process) {
+    return Math.max(1, process.tasks().size());
+  }
+
+  private String status(Subject subject) {
+    return """
+        Name:\t%s
+        State:\t%s
+        Tgid:\t%s
+        Pid:\t%s
+        PPid:\t%s
+        TracerPid:\t0
+        Uid:\t%6$s
+        Gid:\t%6$s
+        Groups:\t
+        VmSize:\t%7$s kB
+        VmHWM:\t%7$s kB
+        VmRSS:\t%7$s kB
+        Threads:\t%8$s
+        Cpus_allowed_list:\t0-%9$s
+        voluntary_ctxt_switches:\t0
+        nonvoluntary_ctxt_switches:\t0
+        """
+        .formatted(
+            subject.name,
+            subject.state,
+            subject.process.id(),
+            subject.id,
+            subject.process.parentId(),
+            (Kernel.USER + "\t").repeat(4).strip(),
+            PAGES * PAGE_KIB,
+            threadCount(subject.process),
+            kernel.processors() - 1);
+  }
+
+  private static String limits() {
+
+    return "%-25s %-20s %-20s Units\n".formatted("Limit", "Soft Limit", "Hard Limit")
+        + "%-25s %-20s %2$-20s bytes\n".formatted("Max stack size", Spawner.STACK_BYTES)
+        + "%-25s %-20s %2$-20s files\n".formatted("Max open files", Spawner.MOST_DESCRIPTORS);
+  }
+
+  /** Returns a file that the real kernel makes from the memory of the process. */
+  private static String real(LinuxProcess process, String name) throws IOException {
+    return process.isEnded()
+        ? ""
+        : Files.readString(Path.of("/proc/" + process.realId(), name), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Shows only the stack, whose bounds glibc looks up here. */
+  private static String stack(LinuxProcess process) throws IOException {
+    return real(process, "maps")
+        .lines()
+        .filter(line -> line.endsWith("[stack]"))
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
+  }
+}

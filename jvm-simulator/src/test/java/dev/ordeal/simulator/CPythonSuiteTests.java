@@ -1,0 +1,99 @@
+package dev.ordeal.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What passes of CPython's own tests on Linux passes in the simulation, or differs as the manual
+ * says.
+ */
+@Tag("slow")
+@Tag("nightly")
+class CPythonSuiteTests {
+  private static final String RESULT = "RESULT ";
+
+  /** Runs a command as the simulation's user, in a network namespace of its own. */
+  private static final List<String> APART =
+      List.of(
+          "unshare",
+          "-n",
+          "sh",
+          "-c",
+          "ip link set lo up; exec setpriv --reuid 65534 --regid 65534 --clear-groups env HOME=\"$PWD\" \"$@\" </dev/null",
+          "sh");
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "test_epoll",
+        "test_poll",
+        "test_select",
+        "test_selectors",
+        "test_fcntl",
+        "test_mmap",
+        "test_resource",
+        "test_posix",
+        "test_os",
+        "test_signal",
+        "test_socket"
+      })
+  void what_passes_on_linux_passes_simulated(String module, @TempDir Path folder) throws Exception {
+    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    LinuxSources.needPythonModule("test." + module, folder);
+    Assumptions.assumeTrue(
+        System.getProperty("user.name").equals("root"), "network namespaces need root");
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+    Path suite = Files.copy(Path.of(LinuxSources.path("suite.py")), folder.resolve("suite.py"));
+    List<String> command = List.of(LinuxSources.PYTHON, suite.toString(), module);
+
+    Process linux =
+        LinuxSources.start(Stream.concat(APART.stream(), command.stream()).toList(), folder);
+    CompletableFuture<List<String>> printed =
+        CompletableFuture.supplyAsync(
+            () -> linux.inputReader(StandardCharsets.UTF_8).lines().toList());
+    Map<String, String> simulated =
+        results(Script.run("exec n1 " + String.join(" ", command), "wait 3600000"));
+    Map<String, String> real = results(printed.get());
+
+    real.values().removeIf(outcome -> !outcome.equals("ok"));
+    Map<String, String> wrong = new TreeMap<>();
+    real.keySet().forEach(test -> wrong.put(test, simulated.getOrDefault(test, "did not run")));
+    wrong.values().removeIf("ok"::equals);
+    System.out.printf("%s: %s of %s pass%n", module, real.size() - wrong.size(), real.size());
+    List<Pattern> known = knownDifferences();
+    wrong.keySet().removeIf(test -> known.stream().anyMatch(each -> each.matcher(test).find()));
+    assertThat(real).isNotEmpty();
+    assertThat(wrong).isEmpty();
+  }
+
+  private static Map<String, String> results(List<String> lines) {
+    Map<String, String> outcomes = new TreeMap<>();
+    lines.stream()
+        .filter(line -> line.contains(RESULT))
+        .map(line -> line.substring(line.indexOf(RESULT) + RESULT.length()).split(" ", 2))
+        .forEach(parts -> outcomes.put(parts[0], parts[1]));
+    return outcomes;
+  }
+
+  private static List<Pattern> knownDifferences() throws Exception {
+    return Files.readAllLines(Path.of(LinuxSources.path("suite-differences.txt"))).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(Pattern::compile)
+        .toList();
+  }
+}
