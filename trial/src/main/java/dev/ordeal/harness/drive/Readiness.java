@@ -8,24 +8,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Waits until nodes are ready or names those that are not; runs in the scheduler's thread. */
-public final class Readiness {
+/**
+ * Waits until nodes are ready or names those that are not; runs in the scheduler's thread.
+ *
+ * @param over whether the trial has ended
+ */
+public record Readiness(Scheduler scheduler, Deployment deployment, BooleanSupplier over) {
   private static final long POLL_NANOS = 200_000_000L;
-
-  private final Scheduler scheduler;
-  private final Deployment deployment;
-  private final BooleanSupplier over;
-
-  /**
-   * Prepares to wait.
-   *
-   * @param over whether the trial has ended
-   */
-  public Readiness(Scheduler scheduler, Deployment deployment, BooleanSupplier over) {
-    this.scheduler = scheduler;
-    this.deployment = deployment;
-    this.over = over;
-  }
 
   /**
    * Asks these nodes repeatedly until all are ready at the same time.

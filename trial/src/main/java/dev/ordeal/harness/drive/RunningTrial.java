@@ -2,9 +2,11 @@ package dev.ordeal.harness.drive;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.workload.Workload;
+import java.util.List;
 
 /**
  * A trial whose cluster is ready, as a driver sees it.
@@ -22,4 +24,9 @@ public record RunningTrial(
     Readiness readiness,
     Stalls stalls,
     Liveness liveness,
-    long limitNanos) {}
+    long limitNanos) {
+  /** Returns the nodes that clients talk to. */
+  public List<String> withClients() {
+    return RoleTarget.servingClients(target, deployment.cluster().nodes());
+  }
+}

@@ -1,14 +1,11 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.drive.ClientThreads;
-import dev.ordeal.harness.drive.NemesisProcess;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.FaultInjection;
-import dev.ordeal.nemesis.Scheduler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -16,20 +13,14 @@ import java.util.function.Supplier;
 
 /** A running trial as its {@link Director} sees it. All that is done here is recorded. */
 public final class Stage {
-  private final Scheduler scheduler;
-  private final Deployment deployment;
-  private final ClientThreads clients;
-  private final NemesisProcess nemesis;
+  private final RunningTrial trial;
   private final Consumer<String> doubts;
 
   /** Used only in the scheduler's thread. */
   private boolean directed = true;
 
   Stage(RunningTrial trial, Consumer<String> doubts) {
-    this.scheduler = trial.scheduler();
-    this.deployment = trial.deployment();
-    this.clients = trial.clients();
-    this.nemesis = trial.nemesis();
+    this.trial = trial;
     this.doubts = doubts;
   }
 
@@ -70,23 +61,25 @@ public final class Stage {
   }
 
   private void inTrial(Runnable task) {
-    scheduler.execute(
-        () -> {
-          if (directed) {
-            task.run();
-          }
-        });
+    trial
+        .scheduler()
+        .execute(
+            () -> {
+              if (directed) {
+                task.run();
+              }
+            });
   }
 
   /** Returns the nodes. */
   public Deployment deployment() {
-    return deployment;
+    return trial.deployment();
   }
 
   /** Invokes an operation in a client thread that has none pending; completes with its outcome. */
   public CompletableFuture<EventType> invoke(int thread, Operation operation) {
     CompletableFuture<EventType> outcome = new CompletableFuture<>();
-    inTrial(() -> clients.invoke(thread, operation, done -> outcome.complete(done.type())));
+    inTrial(() -> trial.clients().invoke(thread, operation, done -> outcome.complete(done.type())));
     return outcome;
   }
 
@@ -95,18 +88,20 @@ public final class Stage {
     CompletableFuture<Void> done = new CompletableFuture<>();
     inTrial(
         () ->
-            nemesis.begin(
-                number,
-                fault,
-                () -> fault.inject(deployment.cluster()),
-                () -> done.complete(null)));
+            trial
+                .nemesis()
+                .begin(
+                    number,
+                    fault,
+                    () -> fault.inject(deployment().cluster()),
+                    () -> done.complete(null)));
     return done;
   }
 
   /** Ends a fault by an action; completes when its effect has been observed. */
   public CompletableFuture<Void> end(int number, Supplier<CompletionStage<Evidence>> action) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    inTrial(() -> nemesis.end(number, action, () -> done.complete(null)));
+    inTrial(() -> trial.nemesis().end(number, action, () -> done.complete(null)));
     return done;
   }
 

@@ -1,9 +1,8 @@
 package dev.ordeal.harness.drive.walk;
 
-import dev.ordeal.harness.drive.Stalls;
+import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.Supervisor;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.Violation;
@@ -31,12 +30,9 @@ final class RequestRetrier {
   /** After this time, a ready node that refuses a request counts as having answered it. */
   private static final long REFUSALS_NANOS = 3 * SECOND;
 
+  private final RunningTrial trial;
   private final Scheduler scheduler;
-  private final Deployment deployment;
   private final FaultInjector faults;
-  private final List<String> withClients;
-  private final Liveness liveness;
-  private final Stalls stalls;
   private final WalkClients clients;
   private final Consumer<Violation> stopped;
 
@@ -48,14 +44,12 @@ final class RequestRetrier {
    *
    * @param stopped told of a node that cannot start; the wait does not end then
    */
-  RequestRetrier(Walker.Parts trial, Consumer<Violation> stopped) {
+  RequestRetrier(
+      RunningTrial trial, FaultInjector faults, WalkClients clients, Consumer<Violation> stopped) {
+    this.trial = trial;
     this.scheduler = trial.scheduler();
-    this.deployment = trial.deployment();
-    this.faults = trial.faults();
-    this.liveness = trial.liveness();
-    this.stalls = trial.stalls();
-    this.clients = trial.clients();
-    this.withClients = trial.withClients();
+    this.faults = faults;
+    this.clients = clients;
     this.stopped = stopped;
   }
 
@@ -66,7 +60,7 @@ final class RequestRetrier {
 
   /** Asks these nodes in turn for as long as a failover takes, and tells whether one has served. */
   void attempt(List<String> nodes, Request request, Consumer<Boolean> served) {
-    attempt(nodes, request, liveness.failoverNanos(), served);
+    attempt(nodes, request, trial.liveness().failoverNanos(), served);
   }
 
   void attempt(List<String> nodes, Request request, long nanos, Consumer<Boolean> served) {
@@ -86,7 +80,8 @@ final class RequestRetrier {
    */
   void demand(
       List<String> nodes, Request request, String what, Consumer<Optional<Violation>> then) {
-    await(new Demand(nodes, request, what, scheduler.now(), then), liveness.patienceNanos());
+    await(
+        new Demand(nodes, request, what, scheduler.now(), then), trial.liveness().patienceNanos());
   }
 
   private record Demand(
@@ -100,7 +95,7 @@ final class RequestRetrier {
     Consumer<Boolean> then =
         served -> {
           if (served) {
-            stalls.recovered(demand.nodes(), scheduler.now() - demand.began());
+            trial.stalls().recovered(demand.nodes(), scheduler.now() - demand.began());
             demand.then().accept(Optional.empty());
           } else {
             askOthers(demand);
@@ -115,7 +110,7 @@ final class RequestRetrier {
    */
   private void askOthers(Demand demand) {
     List<String> others =
-        withClients.stream()
+        trial.withClients().stream()
             .filter(node -> faults.runs(node) && !demand.nodes().contains(node))
             .toList();
     List<String> in = others.stream().filter(faults.in()::contains).toList();
@@ -142,11 +137,11 @@ final class RequestRetrier {
 
   private void stalled(Demand demand, boolean othersServe) {
     long silentNanos = scheduler.now() - demand.began();
-    if (stalls.waitsOn(silentNanos)) {
-      await(demand, liveness.stoppedAfterNanos() - silentNanos);
+    if (trial.stalls().waitsOn(silentNanos)) {
+      await(demand, trial.liveness().stoppedAfterNanos() - silentNanos);
     } else {
       List<String> silent = othersServe ? demand.nodes() : faults.in();
-      demand.then().accept(Optional.of(stalls.stopped(silent, othersServe, demand.what())));
+      demand.then().accept(Optional.of(trial.stalls().stopped(silent, othersServe, demand.what())));
     }
   }
 
@@ -158,7 +153,7 @@ final class RequestRetrier {
     private final boolean isPromised;
     private final long limitNanos;
     private final Consumer<Boolean> served;
-    private final Supervisor supervisor = new Supervisor(deployment, faults::restart);
+    private final Supervisor supervisor = new Supervisor(trial.deployment(), faults::restart);
     private long nextRestart;
     private int tries;
 
@@ -192,7 +187,8 @@ final class RequestRetrier {
           || waited() < REFUSALS_NANOS) {
         failed();
       } else {
-        deployment
+        trial
+            .deployment()
             .unready(nodes)
             .thenAccept(unready -> scheduler.execute(() -> asked(unready.size() < nodes.size())));
       }
@@ -218,11 +214,11 @@ final class RequestRetrier {
         served.accept(false);
         return;
       }
-      if (waited() > BACK_OFF_NANOS && deployment instanceof SimulatedPrograms programs) {
+      if (waited() > BACK_OFF_NANOS && trial.deployment() instanceof SimulatedPrograms programs) {
         programs.retransmit();
       }
       long pause = Math.min(FIRST_PAUSE_NANOS << Math.min(tries - 1, 4), SECOND);
-      if (liveness.serving() != Liveness.Serving.ALL) {
+      if (trial.liveness().serving() != Liveness.Serving.ALL) {
         // A follower's refusal says nothing about the next node.
         pause = tries % nodes.size() == 0 ? FIRST_PAUSE_NANOS + waited() / 5 : 0;
       }

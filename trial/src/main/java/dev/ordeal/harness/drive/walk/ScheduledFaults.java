@@ -1,16 +1,13 @@
 package dev.ordeal.harness.drive.walk;
 
-import dev.ordeal.harness.drive.Recorder;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.Victims;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.nemesis.ProcessFault;
-import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,9 +34,7 @@ public final class ScheduledFaults {
     }
   }
 
-  private final Scheduler scheduler;
-  private final Recorder recorder;
-  private final Deployment deployment;
+  private final RunningTrial trial;
   private final FaultInjector faults;
   private final List<Waiting> waiting = new ArrayList<>();
   private final List<WalkStep> inForce = new ArrayList<>();
@@ -54,9 +49,7 @@ public final class ScheduledFaults {
   private long earlierNanos;
 
   public ScheduledFaults(RunningTrial trial, FaultInjector faults) {
-    this.scheduler = trial.scheduler();
-    this.recorder = trial.recorder();
-    this.deployment = trial.deployment();
+    this.trial = trial;
     this.faults = faults;
   }
 
@@ -92,7 +85,7 @@ public final class ScheduledFaults {
 
   public void open() {
     earlierNanos = elapsed();
-    openedAt = recorder.now();
+    openedAt = trial.recorder().now();
     open = true;
     waiting.forEach(this::setTimer);
   }
@@ -134,7 +127,7 @@ public final class ScheduledFaults {
 
   /** Returns how long it has been open. */
   public long elapsed() {
-    return earlierNanos + (open ? recorder.now() - openedAt : 0);
+    return earlierNanos + (open ? trial.recorder().now() - openedAt : 0);
   }
 
   /** Hears an event of a node, and returns whether a fault begins before any thread goes on. */
@@ -150,7 +143,7 @@ public final class ScheduledFaults {
         waiting.remove(each);
         // A dropped fault must not end the thread's step, because a replay omits it.
         if (canLand(each)) {
-          scheduler.execute(() -> land(each));
+          trial.scheduler().execute(() -> land(each));
           any = true;
         }
       }
@@ -170,7 +163,7 @@ public final class ScheduledFaults {
         && (!(fault instanceof WalkStep.Out out)
             || nodes.stream().allMatch(node -> faults.adds(out.way(), node)))
         && (!(fault instanceof WalkStep.Reset)
-            || nodes.stream().anyMatch(((SimulatedPrograms) deployment)::hasConnections));
+            || nodes.stream().anyMatch(((SimulatedPrograms) trial.deployment())::hasConnections));
   }
 
   private static boolean replaces(WalkStep fault, WalkStep other) {
@@ -189,7 +182,7 @@ public final class ScheduledFaults {
     WalkStep fault = line.action();
     if (canLand(due)) {
       beforeLanding.accept(line);
-      landed.add(new TakenStep(line, recorder.now()));
+      landed.add(new TakenStep(line, trial.recorder().now()));
       Runnable lasting = () -> line.nanos().ifPresent(nanos -> after(nanos, () -> end(fault)));
       // A process takes its time to shut down, and cannot start again before.
       boolean endsSlowly = fault.fault().equals(Optional.of(ProcessFault.Kind.SHUTDOWN.word()));
@@ -215,7 +208,7 @@ public final class ScheduledFaults {
   }
 
   private void after(long nanos, Runnable task) {
-    scheduler.schedule(scheduler.now() + Math.min(nanos, Long.MAX_VALUE / 2), task);
+    trial.scheduler().schedule(trial.scheduler().now() + Math.min(nanos, Long.MAX_VALUE / 2), task);
   }
 
   public List<TakenStep> landed() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Evidence;
@@ -81,11 +82,11 @@ final class WalkActions {
   private final Set<String> succeeded = new TreeSet<>();
   private final Map<String, String> failures = new TreeMap<>();
 
-  WalkActions(Walker.Parts trial) {
-    this.faults = trial.faults();
+  WalkActions(RunningTrial trial, FaultInjector faults) {
+    this.faults = faults;
 
     this.size = trial.deployment().cluster().nodes().size();
-    this.members = new WalkMembers(trial, setup, request, this::upgradeIfLast);
+    this.members = new WalkMembers(trial, faults, setup, request, this::upgradeIfLast);
   }
 
   WalkMembers members() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.walk.WalkActions.Pending;
 import dev.ordeal.harness.drive.walk.WalkActions.Turn;
 import dev.ordeal.harness.target.MembershipTarget;
@@ -39,7 +40,7 @@ final class WalkMembers {
 
   private record Change(String node, Phase phase) {}
 
-  private final Walker.Parts trial;
+  private final RunningTrial trial;
   private final FaultInjector faults;
   private final List<String> nodes;
   private final Pending setup;
@@ -50,13 +51,14 @@ final class WalkMembers {
   private String lastAnswer = "";
 
   WalkMembers(
-      Walker.Parts trial,
+      RunningTrial trial,
+      FaultInjector faults,
       Pending setup,
       Pending request,
       BiConsumer<String, Runnable> beforeStart) {
     this.beforeStart = beforeStart;
     this.trial = trial;
-    this.faults = trial.faults();
+    this.faults = faults;
     this.nodes = trial.deployment().cluster().nodes();
     this.setup = setup;
     this.request = request;

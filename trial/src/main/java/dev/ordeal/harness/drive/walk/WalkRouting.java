@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness.Serving;
 import dev.ordeal.harness.walk.WalkStep;
@@ -17,10 +18,10 @@ final class WalkRouting {
   private final WalkClients clients;
   private Serving serving;
 
-  WalkRouting(Walker.Parts trial) {
+  WalkRouting(RunningTrial trial, FaultInjector faults, WalkClients clients) {
     this.withClients = trial.withClients();
-    this.faults = trial.faults();
-    this.clients = trial.clients();
+    this.faults = faults;
+    this.clients = clients;
     this.serving = trial.liveness().serving();
   }
 

@@ -1,19 +1,13 @@
 package dev.ordeal.harness.drive.walk;
 
-import dev.ordeal.harness.drive.Recorder;
 import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.Stalls;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
-import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.target.RoleTarget;
-import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
-import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -30,22 +24,6 @@ import java.util.function.Consumer;
  * <p>It draws nothing, so the steps that it took repeat a simulated trial exactly.
  */
 public final class Walker implements Walk.Position {
-  /** The parts of the running trial that a walk uses. */
-  record Parts(
-      Scheduler scheduler,
-      Recorder recorder,
-      Target target,
-      Deployment deployment,
-      FaultInjector faults,
-      WalkClients clients,
-      Traps traps,
-      Liveness liveness,
-      Stalls stalls) {
-    List<String> withClients() {
-      return RoleTarget.servingClients(target, deployment.cluster().nodes());
-    }
-  }
-
   private record Taken(WalkStep step, long atNanos, Optional<Traps.Trap> trap) {
     boolean happened() {
       return trap.map(Traps.Trap::hasSprung).orElse(true);
@@ -62,7 +40,8 @@ public final class Walker implements Walk.Position {
   /** The nodes are idle once they have handled the messages that were under way. */
   private static final long SETTLE_NANOS = 100_000_000;
 
-  private final Parts trial;
+  private final RunningTrial trial;
+  private final Traps traps;
   private final FaultInjector faults;
   private final WalkClients clients;
   private final Walk walk;
@@ -88,31 +67,24 @@ public final class Walker implements Walk.Position {
   /** The number of the current step; callbacks of earlier steps are ignored. */
   private int turn;
 
-  public Walker(RunningTrial running, Traps traps, Walk walk) {
-    this.trial =
-        new Parts(
-            running.scheduler(),
-            running.recorder(),
-            running.target(),
-            running.deployment(),
-            new FaultInjector(running),
-            new WalkClients(running.clients(), running.workload()),
-            traps,
-            running.liveness(),
-            running.stalls());
+  public Walker(RunningTrial trial, Traps traps, Walk walk) {
+    this.trial = trial;
+    this.traps = traps;
     // If the workload's generator drives the clients, faults go on until the time limit.
-    this.untilNanos = walk.drivesClients() ? 0 : running.limitNanos();
-    this.faults = trial.faults();
-    this.clients = trial.clients();
+    this.untilNanos = walk.drivesClients() ? 0 : trial.limitNanos();
+    this.faults = new FaultInjector(trial);
+    this.clients = new WalkClients(trial.clients(), trial.workload());
     this.walk = walk;
     this.nodes = trial.deployment().cluster().nodes();
     this.groups = trial.target().groups(nodes);
-    this.scheduled = new ScheduledFaults(running, faults);
-    this.routing = new WalkRouting(trial);
-    this.actions = new WalkActions(trial);
+    this.scheduled = new ScheduledFaults(trial, faults);
+    this.routing = new WalkRouting(trial, faults, clients);
+    this.actions = new WalkActions(trial, faults);
     this.retrier =
         new RequestRetrier(
             trial,
+            faults,
+            clients,
             failure -> {
               trial.stalls().stoppedForGood(failure);
               done.run();
@@ -123,8 +95,8 @@ public final class Walker implements Walk.Position {
   /** Begins the walk. */
   public void begin(Runnable whenDone) {
     done = whenDone;
-    trial.traps().onSpring(trap -> trial.scheduler().execute(() -> spring(trap)));
-    trial.traps().alsoTell(scheduled::hear);
+    traps.onSpring(trap -> trial.scheduler().execute(() -> spring(trap)));
+    traps.alsoTell(scheduled::hear);
     scheduled.onLanding(this::stopAsking);
 
     if (!walk.drivesClients()) {
@@ -183,7 +155,7 @@ public final class Walker implements Walk.Position {
     Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
     sprung = false;
     stalled = false;
-    clients.beginStep(trial.traps().isAnySet());
+    clients.beginStep(traps.isAnySet());
     if (step.isPresent()) {
       take(routing.routed(step.get()), nextStep());
     } else if (nowNanos() < untilNanos) {
@@ -206,7 +178,7 @@ public final class Walker implements Walk.Position {
 
   private void take(WalkStep step, Runnable then) {
     Optional<Traps.Trap> trap =
-        step instanceof WalkStep.AtEvent at ? Optional.of(trial.traps().set(at)) : Optional.empty();
+        step instanceof WalkStep.AtEvent at ? Optional.of(traps.set(at)) : Optional.empty();
     taken.add(new Taken(step, nowNanos(), trap));
     noteOut();
     if (step instanceof WalkStep.Operate) {
@@ -307,7 +279,7 @@ public final class Walker implements Walk.Position {
   }
 
   private void read(String node, List<Request> reads, Runnable then) {
-    clients.beginStep(trial.traps().isAnySet());
+    clients.beginStep(traps.isAnySet());
     boolean waits = isServed(List.of(node));
     each(
         waits ? reads : reads.stream().limit(1).toList(),
@@ -525,7 +497,7 @@ public final class Walker implements Walk.Position {
 
   @Override
   public List<EventKind> eventKinds() {
-    return trial.traps().kinds();
+    return traps.kinds();
   }
 
   @Override
@@ -545,12 +517,12 @@ public final class Walker implements Walk.Position {
 
   @Override
   public long events(List<String> some, ProgramEvent.Kind kind) {
-    return some.stream().mapToLong(node -> trial.traps().count(node, kind)).sum();
+    return some.stream().mapToLong(node -> traps.count(node, kind)).sum();
   }
 
   @Override
   public void removeTraps() {
-    trial.traps().remove();
+    traps.remove();
   }
 
   /** Returns where the cluster did not serve, in states in which it need not. */
