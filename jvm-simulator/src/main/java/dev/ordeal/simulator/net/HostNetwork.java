@@ -162,12 +162,14 @@ public final class HostNetwork {
         .collect(Collectors.joining("", "127.0.0.1 localhost\n", ""));
   }
 
-  /** Writes the {@link #NAME_FILES} of these hosts' Java programs to a folder. */
-  public void publishNames(Path folder) throws IOException {
-    Files.createDirectories(folder);
-    Path hosts = Files.writeString(folder.resolve("hosts"), hostsText());
-    Path resolver =
-        Files.writeString(folder.resolve("resolv.conf"), "nameserver " + NameServer.ADDRESS + "\n");
+  /**
+   * Writes the {@link #NAME_FILES} of these hosts' Java programs: the hosts file, and one beside
+   * it.
+   */
+  public void publishNames(Path hosts) throws IOException {
+    Files.writeString(hosts, hostsText());
+    Path resolver = hosts.resolveSibling(hosts.getFileName() + "-resolver");
+    Files.writeString(resolver, "nameserver " + NameServer.ADDRESS + "\n");
     Map<String, String> files = Map.of(HOSTS, hosts.toString(), RESOLVER, resolver.toString());
     all().forEach(host -> host.nameFiles = files);
   }
@@ -175,6 +177,17 @@ public final class HostNetwork {
   /** Returns what its Java programs read in place of one of the {@link #NAME_FILES}. */
   public String nameFile(String path) {
     return nameFiles.getOrDefault(path, path);
+  }
+
+  /**
+   * Returns what its Java programs read as {@link #HOSTS}.
+   *
+   * @deprecated use {@link #nameFile}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public String hostsFile() {
+    return nameFile(HOSTS);
   }
 
   Optional<InetAddress> addressOf(String name) {

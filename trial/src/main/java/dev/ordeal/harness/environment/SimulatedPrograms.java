@@ -43,7 +43,19 @@ public interface SimulatedPrograms {
   default void extendBudget(int factor) {}
 
   /** Describes how a node fails to serve, without saying who is at fault. */
-  String symptoms(String node);
+  default String symptoms(String node) {
+    return lastException(node).orElse("");
+  }
+
+  /**
+   * Describes how a node fails to serve.
+   *
+   * @deprecated use {@link #symptoms}
+   */
+  @Deprecated
+  default String blame(String node) {
+    return symptoms(node);
+  }
 
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
