@@ -88,9 +88,9 @@
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <slf4j.version>2.0.20</slf4j.version>
     <rabbitmq.version>5.26.0</rabbitmq.version>
-    <snakeyaml-engine.version>3.0.1</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <fastcsv.version>4.4.0</fastcsv.version>
-    <jna.version>5.18.1</jna.version>
+    <jna.version>5.19.1</jna.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <uplot.version>1.6.30</uplot.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -541,7 +541,6 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial</arg>
-            <arg>-Werror</arg>
             <!-- Strings put together by plain calls: each first use of the other way makes classes at run time. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -618,7 +617,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone. It sees only what is compiled anew: mvn clean test-compile -Plint -->
+      <!-- Error Prone, and warnings as errors; a plain build must outlive the new warnings of a later JDK.
+           It sees only what is compiled anew: mvn clean test-compile -Plint -->
       <id>lint</id>
       <build>
         <plugins>
@@ -627,6 +627,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.*</arg>

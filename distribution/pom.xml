@@ -109,6 +109,38 @@
                     <exclude>org/testcontainers/shaded/com/google/common/reflect/**</exclude>
                     <exclude>org/testcontainers/shaded/org/checkerframework/**</exclude>
                     <exclude>org/testcontainers/shaded/org/yaml/**</exclude>
+                    <exclude>**/zerodep/**/client5/http/impl/compat/**</exclude>
+                    <exclude>**/zerodep/**/core5/http/impl/routing/**</exclude>
+                    <exclude>**/zerodep/**/core5/http2/frame/**</exclude>
+                    <exclude>**/zerodep/**/core5/reactor/*.class</exclude>
+                    <exclude>org/apache/commons/compress/archivers/arj/**</exclude>
+                    <exclude>org/apache/commons/compress/compressors/bzip2/**</exclude>
+                    <exclude>org/apache/commons/compress/compressors/deflate64/**</exclude>
+                    <exclude>org/apache/commons/compress/compressors/lz4/**</exclude>
+                    <exclude>org/apache/commons/compress/compressors/lz77support/**</exclude>
+                    <exclude>org/apache/commons/compress/compressors/pack200/**</exclude>
+                    <exclude>org/apache/commons/compress/compressors/snappy/**</exclude>
+                    <exclude>org/apache/commons/compress/archivers/zip/ZipFile*</exclude>
+                    <exclude>org/apache/commons/compress/archivers/zip/ZipArchive*</exclude>
+                    <exclude>org/apache/commons/compress/archivers/zip/X*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/Standard*Table*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/ArrayTable*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/Tables*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/LinkedHashMultimap*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/LinkedListMultimap*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/HashBiMap*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/TreeMultiset*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/TreeRangeMap*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/ClosingFuture*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/Service*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/AbstractS*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/Striped*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/CycleDetecting*</exclude>
+                    <exclude>META-INF/maven/**/pom.xml</exclude>
+                    <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.cjs.js</exclude>
+                    <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.esm.js</exclude>
+                    <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.iife.js</exclude>
+                    <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.d.ts</exclude>
                     <!-- Native code for systems without Docker. -->
                     <exclude>com/sun/jna/aix-*/**</exclude>
                     <exclude>com/sun/jna/*bsd-*/**</exclude>
@@ -129,6 +161,7 @@
                   <manifestEntries>
                     <Launcher-Agent-Class>dev.ordeal.harness.target.maven.FetchedLibraries</Launcher-Agent-Class>
                     <Premain-Class>dev.ordeal.harness.target.maven.FetchedLibraries</Premain-Class>
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                     <Implementation-Title>Ordeal</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>

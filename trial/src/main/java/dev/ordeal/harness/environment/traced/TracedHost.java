@@ -61,10 +61,18 @@ public final class TracedHost implements ProgramHost {
               .formatted(system, processor));
     }
     Optional<String> missing =
-        new Library("net.java.dev.jna:jna:5.18.1", "com.sun.jna.Native")
+        new Library("net.java.dev.jna:jna:5.19.1", "com.sun.jna.Native")
             .missing("simulating a program that speaks over standard input and output");
     if (missing.isPresent()) {
       throw new EnvironmentException(missing.get());
+    }
+    try {
+      new JnaAccess();
+    } catch (LinkageError e) {
+      throw new EnvironmentException(
+          "simulating a program needs native access (%s): give the JVM --enable-native-access=ALL-UNNAMED, or use --on local"
+              .formatted(e.getCause() == null ? e : e.getCause()),
+          e);
     }
   }
 
