@@ -96,6 +96,12 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
           first(THREAD, "getState", REPLACE_IF_SIMULATED, "ThreadHooks.getState"),
           first(THREAD, "getStackTrace", REPLACE_IF_SIMULATED, "ThreadHooks.getStackTrace"),
           first(THREAD, "setContextClassLoader", CALL_FIRST, "ThreadHooks.setContextClassLoader"),
+          first(
+              THREAD,
+              "setDefaultUncaughtExceptionHandler",
+              RETURN_IF_TRUE,
+              "ThreadHooks.setHandler"),
+          first(THREAD, "getDefaultUncaughtExceptionHandler", PASS_RETURN, "ThreadHooks.handler"),
           at(THREAD, "<init>", "isDaemon", REPLACE, "ThreadHooks.isDaemon"),
           first(CONCURRENT + "locks/LockSupport", "unpark", REPLACE_ARGUMENT, "ThreadHooks.toWake"),
           first(
@@ -667,6 +673,8 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               CALL_FIRST,
               "KeptHooks.initialiseFor"),
           first("sun/misc/Unsafe", "allocateInstance", CALL_FIRST, "KeptHooks.initialiseFor"),
+          at("java/lang/StackTraceElement", "*", "methodName", PASS_RESULT, "KeptHooks.methodName"),
+          first("java/lang/StackFrameInfo", "getMethodName", PASS_RETURN, "KeptHooks.methodName"),
           first(LOOKUP, "findStaticGetter", CALL_FIRST, "KeptHooks.initialiseFor"),
           first(LOOKUP, "findStaticSetter", CALL_FIRST, "KeptHooks.initialiseFor"),
           first(LOOKUP, "findStaticVarHandle", CALL_FIRST, "KeptHooks.initialiseFor"),

@@ -21,6 +21,7 @@ import org.objectweb.asm.Type;
 final class ProgramRewriter {
   private static final String PREEMPTION = "dev/ordeal/simulator/thread/Preemption";
   private static final String SYSTEM_HOOKS = "dev/ordeal/simulator/hook/SystemHooks";
+  private static final HookMethod VISIBLE = HookMethod.named("ThreadHooks.visible");
 
   private final Replacements replacements = Replacements.in(Replaces.Where.PROGRAMS);
 
@@ -86,6 +87,10 @@ final class ProgramRewriter {
       HookMethod hook = isPrepared ? null : replacements.find(opcode, owner, name, descriptor);
       if (hook == null) {
         super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+        // Within a subclass of Thread, the compiler names that class as the owner.
+        if (name.equals("currentThread") && descriptor.equals("()Ljava/lang/Thread;")) {
+          VISIBLE.call(mv);
+        }
       } else {
         hook.call(mv);
       }

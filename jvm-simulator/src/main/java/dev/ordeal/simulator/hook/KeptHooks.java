@@ -123,6 +123,11 @@ public final class KeptHooks {
     return type;
   }
 
+  /** Gives a frame of a kept class's initialiser its real name, for which libraries look. */
+  public static String methodName(String name) {
+    return ClassState.INITIALISER.equals(name) ? "<clinit>" : name;
+  }
+
   /** Hides the field that rewriting has added. */
   public static Field[] ownFields(Field[] fields) {
     return own(fields);

@@ -236,6 +236,11 @@ public final class ThreadHooks {
     return thread == null ? Thread.currentThread() : thread.visible();
   }
 
+  /** Returns a thread as the program knows it, if it is the running one. */
+  public static Thread visible(Thread thread) {
+    return thread == Thread.currentThread() ? currentThread() : thread;
+  }
+
   /** Lets others run, since the thread waits for one of them. */
   @Replaces(type = "java/lang/Thread")
   @SuppressWarnings("ThreadPriorityCheck") // The scheduler is ours.
@@ -286,23 +291,42 @@ public final class ThreadHooks {
     return process == null ? shared : process.filePool();
   }
 
-  /** Sets what handles uncaught exceptions, for the process. */
-  @Replaces(type = "java/lang/Thread")
-  public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
+  /** Sets what handles uncaught exceptions of the process; returns false if there is none. */
+  public static boolean setHandler(Thread.UncaughtExceptionHandler handler) {
     SimulatedProcess process = Running.process();
-    if (process == null) {
-      Thread.setDefaultUncaughtExceptionHandler(handler);
-    } else {
+    if (process != null) {
       process.setExceptionHandler(handler);
     }
+    return process != null;
   }
 
   /** Returns what handles uncaught exceptions of the process. */
-  @Replaces(type = "java/lang/Thread")
-  public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
+  public static Thread.UncaughtExceptionHandler handler(Thread.UncaughtExceptionHandler ofJvm) {
     SimulatedProcess process = Running.process();
-    return process == null
-        ? Thread.getDefaultUncaughtExceptionHandler()
-        : process.exceptionHandler();
+    return process == null ? ofJvm : process.exceptionHandler();
+  }
+
+  // ---- kept because a release had them public; the simulator does not call them
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
+    Thread.setDefaultUncaughtExceptionHandler(handler);
+  }
+
+  /**
+   * Asks the JDK.
+   *
+   * @deprecated call the JDK, which is simulated
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
+    return Thread.getDefaultUncaughtExceptionHandler();
   }
 }

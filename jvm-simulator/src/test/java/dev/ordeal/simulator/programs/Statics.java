@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Initialises classes in every way, and prints what would show the state of an earlier process. */
 @SuppressWarnings({"InterfaceWithOnlyStatics", "MutablePublicArray", "UnusedVariable"})
@@ -66,6 +67,12 @@ public final class Statics {
     public int get() {
       return OWN;
     }
+  }
+
+  static final class Framed {
+    static final String BY_TRACE = new Throwable().getStackTrace()[0].getMethodName();
+    static final String BY_WALKER =
+        StackWalker.getInstance().walk(Stream::findFirst).orElseThrow().getMethodName();
   }
 
   static final class ByName {
@@ -135,6 +142,7 @@ public final class Statics {
   @SuppressWarnings("LockOnNonEnclosingClassLiteral")
   public static void main(String[] arguments) throws Throwable {
     say("start " + ++starts);
+    say(Framed.BY_TRACE + " " + Framed.BY_WALKER);
     byInstructions();
     byReflection();
     enums();

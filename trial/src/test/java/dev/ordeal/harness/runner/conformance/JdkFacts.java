@@ -109,8 +109,33 @@ final class JdkFacts {
                 .getAttribute(new ObjectName("java.lang:type=OperatingSystem"), "Name"));
   }
 
+  /** Its calls of inherited static methods name this class, and not {@link Thread}. */
+  private static final class Worker extends Thread {
+    private volatile List<Boolean> seen = List.of();
+
+    @Override
+    public void run() {
+      boolean hadNone = getDefaultUncaughtExceptionHandler() == null;
+      UncaughtExceptionHandler handler = (thread, thrown) -> thrown.printStackTrace();
+      setDefaultUncaughtExceptionHandler(handler);
+      seen =
+          List.of(
+              currentThread() == this,
+              hadNone,
+              Thread.getDefaultUncaughtExceptionHandler() == handler);
+    }
+  }
+
   private static void threads() {
     Thread main = Thread.currentThread();
+    fact(
+        "subclass of Thread",
+        () -> {
+          Worker worker = new Worker();
+          worker.start();
+          worker.join();
+          return worker.seen;
+        });
     fact(
         "main thread",
         () -> List.of(main.getName(), main.isDaemon(), main.getThreadGroup().getName()));
