@@ -98,7 +98,10 @@ class SimulatorWorkerTests {
     try (TrialSimulator simulator = new TrialSimulator()) {
       TrialResult stored = simulator.store(plan, notes);
       assertThat(stored.verdict().status()).isEqualTo(Verdict.Status.INVALID);
-      assertThat(stored.remarks()).singleElement().asString().contains("second run parted at step");
+      assertThat(stored.remarks())
+          .satisfiesExactly(
+              first -> assertThat(first).contains("second run parted at step"),
+              second -> assertThat(second).startsWith("no fault was injected"));
       assertThat(notes.heard).containsSubsequence("began", "running", "checking", "judged");
 
       assertThat(simulator.run(plan).verdict().status()).isEqualTo(Verdict.Status.INVALID);

@@ -30,7 +30,6 @@ import org.testcontainers.dockerclient.RootlessDockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TestcontainersHostPropertyClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
 import org.testcontainers.dockerclient.UnixSocketClientProviderStrategy;
-import org.testcontainers.shaded.com.github.dockerjava.core.LocalDirectorySSLConfig;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /**
@@ -175,10 +174,13 @@ final class DockerEngine {
 
   private static EngineEndpoint endpoint(TransportConfig transport, String ofDocker) {
     String address = transport.getDockerHost().toString().replaceFirst("^https?:", "tcp:");
+    String folder =
+        TestcontainersConfiguration.getInstance()
+            .getEnvVarOrUserProperty(
+                "docker.cert.path", System.getProperty("user.home") + "/.docker");
     Optional<String> certificates =
-        address.startsWith("tcp:")
-                && transport.getSslConfig() instanceof LocalDirectorySSLConfig tls
-            ? Optional.of(Path.of(tls.getDockerCertPath()).toAbsolutePath().toString())
+        address.startsWith("tcp:") && transport.getSslConfig() != null
+            ? Optional.of(Path.of(folder).toAbsolutePath().toString())
             : Optional.empty();
     return new EngineEndpoint(address, certificates, address.equals(ofDocker));
   }
