@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
+import java.util.Arrays;
 import java.util.Hashtable;
 import java.util.Map;
 import javax.naming.Context;
@@ -20,9 +21,9 @@ import javax.naming.directory.InitialDirContext;
 public final class ShortcutExamples {
   private static final Server LEDGER = program(Ledger.class, "0.0.0.0", "7000").port(7000);
 
-  /** A kept class has its initialiser under another name. */
+  /** The simulator calls the initialiser of a kept class; the JVM calls that of a new one. */
   private static final boolean IS_KEPT =
-      !new Throwable().getStackTrace()[0].getMethodName().equals("<clinit>");
+      Arrays.toString(new Throwable().getStackTrace()).contains("ClassState");
 
   /** Returns whether a fault has made the ledger forget its entry. */
   private static boolean forgets(World world) throws Exception {

@@ -63,7 +63,7 @@ public final class RealCheck {
       return Optional.empty();
     }
     Optional<Path> script = startScript(run);
-    if (script.isPresent() || plan.target() instanceof StartsItsNodes) {
+    if (script.isPresent() || StartsItsNodes.of(plan.target()).isPresent()) {
       return script.map(
           file ->
               ADVICE

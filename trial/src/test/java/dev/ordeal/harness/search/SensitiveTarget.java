@@ -9,6 +9,7 @@ import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,9 @@ import java.util.concurrent.locks.LockSupport;
 public record SensitiveTarget(String losesWith) implements Target {
   /** The state of the clients' process. */
   private static final class State {
-    /** A kept class has its initialiser under another name. */
+    /** The simulator calls the initialiser of a kept class; the JVM calls that of a new one. */
     static final boolean IS_KEPT =
-        !new Throwable().getStackTrace()[0].getMethodName().equals("<clinit>");
+        Arrays.toString(new Throwable().getStackTrace()).contains("ClassState");
 
     static final Map<String, List<Object>> SETS = new HashMap<>();
   }
