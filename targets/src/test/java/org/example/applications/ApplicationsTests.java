@@ -144,6 +144,21 @@ class ApplicationsTests {
 
   @Test
   @Tag("nightly")
+  void spring_reaches_a_redis_that_starts_later_with_kept_classes() throws IOException {
+    System.setProperty(
+        SpringTickets.PROPERTY, SpringTickets.compile(store.resolve("tickets")).toString());
+    try {
+      String words = search(SpringTickets.class, "atomic", 2);
+      Assumptions.assumeFalse(words.contains("is not installed"), words);
+      assertThat(words).startsWith("Passed 2 seeds").doesNotContain("ran differently");
+      assertThat(search(SpringTickets.class, "racing", 2)).startsWith("[twice]");
+    } finally {
+      System.clearProperty(SpringTickets.PROPERTY);
+    }
+  }
+
+  @Test
+  @Tag("nightly")
   void names_the_package_of_a_missing_program() {
     assertThat(search(Dependencies.class, "missing", 1))
         .contains("run 'apt-get install its-package'");
