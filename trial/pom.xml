@@ -106,6 +106,16 @@
           </archive>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Not among the test resources, which the harness's simulation tests would see. -->
+          <additionalClasspathElements>
+            <element>${project.basedir}/src/test/logging</element>
+          </additionalClasspathElements>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
