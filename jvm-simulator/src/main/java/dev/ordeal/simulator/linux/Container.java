@@ -1,0 +1,36 @@
+package dev.ordeal.simulator.linux;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of a container, with the meanings that they have to Docker.
+ *
+ * @param user {@code user[:group]}, as names of the image or as numbers
+ * @param folder the working folder, which is created if it is missing
+ * @param hostName empty for the name of its host
+ * @param stopSignal such as {@code SIGINT}, {@code INT} or {@code 2}
+ * @param init whether the program runs below a process 1 that reaps orphans and passes signals on
+ */
+public record Container(
+    ImageFiles image,
+    List<Mount> mounts,
+    String user,
+    String folder,
+    Optional<String> hostName,
+    String stopSignal,
+    boolean readOnly,
+    boolean init) {
+  /** Takes Docker's default for each text that is empty, as it may be in an image. */
+  public Container {
+    mounts = List.copyOf(mounts);
+    user = user.isEmpty() ? "0" : user;
+    folder = folder.isEmpty() ? "/" : folder;
+    stopSignal = stopSignal.isEmpty() ? "SIGTERM" : stopSignal;
+  }
+
+  /** Has Docker's defaults. */
+  public Container(ImageFiles image, List<Mount> mounts) {
+    this(image, mounts, "", "", Optional.empty(), "", false, false);
+  }
+}
