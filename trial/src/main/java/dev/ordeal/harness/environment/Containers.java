@@ -1,0 +1,76 @@
+package dev.ordeal.harness.environment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A deployment of a Compose file, in whose containers test commands can run. All methods are called
+ * in the thread of the trial's loop.
+ *
+ * <p>This type is internal.
+ */
+public interface Containers {
+  /** The folder in each container to which the Antithesis SDKs write. */
+  String SDK_FOLDER = "/.ordeal-sdk";
+
+  String SDK_FILE = "sdk.jsonl";
+
+  /** Returns the variables that make every process write to {@link #SDK_FILE} in a folder. */
+  static Map<String, String> sdkVariables(String folder) {
+    return new TreeMap<>(
+        Map.of(
+            "ANTITHESIS_OUTPUT_DIR",
+            folder,
+            "ANTITHESIS_SDK_LOCAL_OUTPUT",
+            folder + "/" + SDK_FILE));
+  }
+
+  /** Returns all containers, nodes or not, with the replicas of a service in their order. */
+  List<Container> containers();
+
+  /** A container, across its restarts. */
+  interface Container {
+    String service();
+
+    /** Returns its name as a node; empty if faults spare it. */
+    Optional<String> node();
+
+    /**
+     * Returns the executable files and the symbolic links in the subfolders of a folder, as {@code
+     * subfolder/name}; none if there is no such folder.
+     */
+    List<String> executables(String folder);
+
+    boolean hasFile(String path);
+
+    /** Starts a program without arguments, with the container's user, variables and folder. */
+    Execution run(String program);
+
+    /**
+     * Returns the lines that its processes have written to {@link #SDK_FILE} since the last call.
+     * Most SDKs truncate that file and write at their own offset, which must lose no line.
+     */
+    List<String> newSdkLines();
+  }
+
+  /** A program that was started in a container. */
+  interface Execution {
+    /** Completes in any thread, and exceptionally only if the environment has failed. */
+    CompletionStage<Exit> exit();
+
+    /** Kills the program and the processes that it has started; {@link #exit} then completes. */
+    void kill();
+  }
+
+  /**
+   * How a program ended.
+   *
+   * @param code as a shell reports it; empty if the container did not run, or stopped first
+   * @param output standard output and standard error, or their end
+   */
+  record Exit(OptionalInt code, String output) {}
+}
