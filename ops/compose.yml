@@ -1,4 +1,4 @@
-# Prometheus and Grafana for the trials that run on this machine; docs/run-store.md says how to use them.
+# Prometheus and Grafana for the trials that run on this machine; docs/reference/run-store.md says how to use them.
 # Both use the network of the host, because the nodes of a local trial listen on loopback addresses.
 services:
   prometheus:

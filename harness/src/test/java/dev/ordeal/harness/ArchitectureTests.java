@@ -27,7 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
-/** Holds the rooms and the only arrows between them, as drawn in docs/architecture.md. */
+/** Holds the rooms and the only arrows between them, as drawn in docs/project/architecture.md. */
 class ArchitectureTests {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

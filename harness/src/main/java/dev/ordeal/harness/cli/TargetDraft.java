@@ -188,7 +188,7 @@ record TargetDraft(
             .map(node -> "  \"" + node.name() + "\": " + port(node) + "\n")
             .collect(Collectors.joining());
     return """
-        # A target file for the nodes %s; docs/target-file.md of Ordeal describes all keys.
+        # A target file for the nodes %s; docs/reference/target-file.md of Ordeal describes all keys.
         #   %s
         %sversion: 1
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that Ordeal accepts the options of each challenge, as its section shows them. */
 class ChallengeCommandsTests {
-  private static final Path PAGE = Path.of("../docs/maelstrom.md");
+  private static final Path PAGE = Path.of("../docs/guides/maelstrom.md");
   private static final Pattern COMMAND =
       Pattern.compile("(?m)(?:^|`)\\./ordeal (test --node \\./my-node [^`\\n]*)");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| \\d[^|]*\\|[^`\\n]*`(--[^`]*)`");

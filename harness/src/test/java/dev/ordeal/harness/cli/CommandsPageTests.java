@@ -13,7 +13,7 @@ import picocli.CommandLine.Help.Ansi;
  * The page that holds the help of every command; the launcher shows it before anything is built.
  */
 class CommandsPageTests {
-  private static final Path PAGE = Path.of("../docs/commands.md");
+  private static final Path PAGE = Path.of("../docs/reference/commands.md");
 
   /** Set the system property {@code docs.rewrite} to write the page anew. */
   @Test

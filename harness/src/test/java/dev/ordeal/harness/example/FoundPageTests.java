@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/found.md to its scenarios, and the README's counts to that page. */
+/** Holds docs/project/found.md to its scenarios, and the README's counts to that page. */
 class FoundPageTests {
-  private static final Path DOCS = Path.of("../docs");
+  private static final Path PAGE = Path.of("../docs/project/found.md");
   private static final Pattern STEPS =
       Pattern.compile("```text\\n(.*?)```.*\\[Scenario]\\((.*?)\\)", Pattern.DOTALL);
 
@@ -25,7 +25,7 @@ class FoundPageTests {
       Matcher shown = STEPS.matcher(entry);
       assertThat(shown.find()).as(entry).isTrue();
       List<String> steps =
-          Files.readAllLines(DOCS.resolve(shown.group(2))).stream()
+          Files.readAllLines(PAGE.resolveSibling(shown.group(2))).stream()
               .dropWhile(line -> !line.startsWith("expect "))
               .skip(1)
               .filter(line -> !line.startsWith("#"))
@@ -36,7 +36,7 @@ class FoundPageTests {
 
   @Test
   void the_readme_counts_the_entries() throws IOException {
-    assertThat(Files.readString(DOCS.resolveSibling("README.md")))
+    assertThat(Files.readString(Path.of("../README.md")))
         .contains(
             "[%d failures that real processes confirm]".formatted(entries("Confirmed").size()),
             " %d of them lose".formatted(entries("Confirmed losses").size()),
@@ -45,7 +45,7 @@ class FoundPageTests {
 
   private static List<String> entries(String heading) throws IOException {
     return Pattern.compile("\\n## ")
-        .splitAsStream(Files.readString(DOCS.resolve("found.md")))
+        .splitAsStream(Files.readString(PAGE))
         .filter(section -> section.startsWith(heading))
         .flatMap(section -> Pattern.compile("\\n### ").splitAsStream(section).skip(1))
         .toList();

@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A format that Ordeal stores and reads again; {@code docs/compatibility.md} lists their files.
+ * A format that Ordeal stores and reads again; {@code docs/project/compatibility.md} lists their
+ * files.
  *
  * <p>A reader checks the version before anything else, since a later version may have changed all
  * the rest. These checks refuse only later versions. A file without a version is version 1, and a

@@ -45,7 +45,7 @@ final class Release {
   /** Fails unless there are no problems. */
   static void failOn(List<String> problems, String heading) {
     if (!problems.isEmpty()) {
-      fail("%s (see docs/compatibility.md):%n  %s", heading, String.join("\n  ", problems));
+      fail("%s (see docs/project/compatibility.md):%n  %s", heading, String.join("\n  ", problems));
     }
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class ConformanceTests {
-  private static final Path PAGE = Path.of("../docs/jvm-simulation.md");
+  private static final Path PAGE = Path.of("../docs/reference/jvm-simulation.md");
   private static final String HEAD = "| differs | in the simulation |";
 
   @TempDir private Path folder;
