@@ -4,6 +4,7 @@ import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
+import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.harness.registry.Registry;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Remove processes, containers, networks and directories of trials whose harness crashed.",
-      "Running trials and the run store are not affected."
+      "Empty the cache of unpacked images. Running trials and the run store are not affected."
     })
 final class CleanCommand implements Callable<Integer> {
   @Option(
@@ -60,6 +61,20 @@ final class CleanCommand implements Callable<Integer> {
           err.println("ordeal: " + e.getMessage());
           failed++;
         }
+      }
+    }
+    if (engines == null) {
+      try {
+        ImageCache.Emptying images = ImageCache.ofThisUser().empty();
+        if (images == ImageCache.Emptying.DONE) {
+          out.println("removed the cache of unpacked images");
+          removed++;
+        } else if (images == ImageCache.Emptying.IN_USE) {
+          out.println("unpacked images: skipped: a running command uses them");
+        }
+      } catch (EnvironmentException e) {
+        err.println("ordeal: " + e.getMessage());
+        failed++;
       }
     }
     out.println(removed == 0 && failed == 0 ? "no leftovers found" : removed + " removed");

@@ -28,6 +28,9 @@ public record ComposeFile(List<Path> files) {
   private static final List<List<String>> PROGRAMS =
       List.of(List.of("docker", "compose"), List.of("docker-compose"));
 
+  /** The one of the programs that works. Each start of Compose 1 takes half a second. */
+  private static volatile Optional<List<String>> installed = Optional.empty();
+
   /** Copies the list. */
   public ComposeFile {
     files = List.copyOf(files);
@@ -39,17 +42,12 @@ public record ComposeFile(List<Path> files) {
    * @throws EnvironmentException if Compose is missing; a refusal if it rejects the file
    */
   public Map<String, Value> services() throws EnvironmentException {
-    for (Path file : files) {
-      if (!Files.isRegularFile(file)) {
-        throw EnvironmentException.refusal("cannot read " + file + ": there is no such file");
-      }
-    }
-    Optional<String> tooLarge = ComposeLimits.refusal(files);
-    if (tooLarge.isPresent()) {
-      throw EnvironmentException.refusal(tooLarge.get());
-    }
-    List<String> compose = command("ordeal");
-    Value all = Yaml.parse(toString(), config(compose, "")).entries().get("services");
+    return services(read("ordeal"));
+  }
+
+  /** Returns the active services of what was {@link #read}. */
+  Map<String, Value> services(Value config) throws EnvironmentException {
+    Value all = config.entries().get("services");
     Map<String, Value> services = new TreeMap<>(all == null ? Map.of() : all.entries());
     if (services.values().stream().anyMatch(each -> !profiles(each).isEmpty())) {
       List<String> active = activeProfiles();
@@ -65,6 +63,20 @@ public record ComposeFile(List<Path> files) {
       throw EnvironmentException.refusal(this + " has no services");
     }
     return services;
+  }
+
+  /** Returns the output of {@code compose config} for a project. */
+  Value read(String project) throws EnvironmentException {
+    for (Path file : files) {
+      if (!Files.isRegularFile(file)) {
+        throw EnvironmentException.refusal("cannot read " + file + ": there is no such file");
+      }
+    }
+    Optional<String> tooLarge = ComposeLimits.refusal(files);
+    if (tooLarge.isPresent()) {
+      throw EnvironmentException.refusal(tooLarge.get());
+    }
+    return Yaml.parse(toString(), config(command(project), ""));
   }
 
   private static List<String> profiles(Value service) {
@@ -106,7 +118,7 @@ public record ComposeFile(List<Path> files) {
 
   /** Returns what Compose would start as this project. */
   ComposeConfig resolved(String project, Set<String> active) throws EnvironmentException {
-    return ComposeConfig.of(Yaml.parse(toString(), config(command(project), "")), active);
+    return ComposeConfig.of(read(project), active);
   }
 
   /** Returns the folder of the project. */
@@ -158,6 +170,32 @@ public record ComposeFile(List<Path> files) {
     }
   }
 
+  /** Builds the images of some services of a configuration. */
+  void build(
+      EngineEndpoint engine,
+      String project,
+      ComposeConfig config,
+      List<String> services,
+      Consumer<String> progress)
+      throws EnvironmentException {
+    Map<String, String> variables = new TreeMap<>(engine.variables());
+    // An attestation has the time of the build, so the engine's id would change each time.
+    variables.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
+    List<String> arguments = Stream.concat(Stream.of("build"), services.stream()).toList();
+    Ran ran =
+        run(
+            folder(),
+            readingInput(project),
+            arguments,
+            variables,
+            config.root().toString(),
+            progress);
+    if (ran.code != 0) {
+      throw new EnvironmentException(
+          "Compose cannot build the images of %s: %s".formatted(this, ran.complaint()));
+    }
+  }
+
   List<String> command(String project) throws EnvironmentException {
     List<String> command = new ArrayList<>(program());
     command.addAll(List.of("--project-name", project));
@@ -176,10 +214,14 @@ public record ComposeFile(List<Path> files) {
 
   /** Returns the command that runs Compose. */
   static List<String> program() throws EnvironmentException {
+    if (installed.isPresent()) {
+      return installed.get();
+    }
     List<String> errors = new ArrayList<>();
     for (List<String> program : PROGRAMS) {
       try {
         if (run(Path.of("."), program, List.of("version"), Map.of(), "", line -> {}).code == 0) {
+          installed = Optional.of(program);
           return program;
         }
       } catch (EnvironmentException notInstalled) {

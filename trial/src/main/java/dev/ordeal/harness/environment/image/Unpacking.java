@@ -1,0 +1,88 @@
+package dev.ordeal.harness.environment.image;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.history.text.Json;
+import dev.ordeal.simulator.linux.ImageFiles;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One use of an archive. All is written in a scratch folder and then renamed, so other commands
+ * never see a part of a result. The archive is opened at most once.
+ */
+final class Unpacking implements Closeable {
+  private static final String CONFIG = "config.json";
+  private static final String ATTRIBUTES = "attributes.json";
+  private static final String ROOT = "root";
+
+  private final ImageSource source;
+  private final Path scratch;
+  private Optional<ImageArchive> archive = Optional.empty();
+
+  Unpacking(ImageSource source, Path cache) throws IOException {
+    this.source = source;
+    this.scratch = Files.createTempDirectory(cache, "scratch-");
+  }
+
+  private ImageArchive archive() throws IOException {
+    if (archive.isEmpty()) {
+      archive = Optional.of(new ImageArchive(source.opener().open(scratch)));
+    }
+    return archive.get();
+  }
+
+  /** Returns the archive's images, which are remembered in a file. */
+  List<SavedImage> images(Path listing) throws IOException {
+    try {
+      return List.of(Json.JSON.readValue(listing.toFile(), SavedImage[].class));
+    } catch (IOException notListedYet) {
+      List<SavedImage> images = archive().images(source.repository());
+      if (!images.isEmpty()) {
+        Path written = Files.write(scratch.resolve("listing"), Json.JSON.writeValueAsBytes(images));
+        Files.move(written, listing, StandardCopyOption.ATOMIC_MOVE);
+      }
+      return images;
+    }
+  }
+
+  /** Creates the folder of an image. Only this user can enter it, as images may hold secrets. */
+  void unpack(SavedImage image, Path folder) throws IOException {
+    Path written = Files.createTempDirectory(scratch, "image");
+    LayerUnpacker unpacker = new LayerUnpacker(written.resolve(ROOT));
+    Files.write(written.resolve(CONFIG), archive().unpack(image, unpacker));
+    Json.JSON.writeValue(written.resolve(ATTRIBUTES).toFile(), unpacker.attributes());
+    try {
+      Files.move(written, folder, StandardCopyOption.ATOMIC_MOVE);
+    } catch (FileSystemException e) {
+      if (!Files.isDirectory(folder)) { // Otherwise another command was quicker.
+        throw e;
+      }
+    }
+  }
+
+  /** Reads what {@link #unpack} has written. */
+  static CachedImage read(String digest, Path folder) throws IOException {
+    return new CachedImage(
+        digest,
+        ImageConfig.of(Json.JSON.readTree(folder.resolve(CONFIG).toFile()).path("config")),
+        new ImageFiles(
+            folder.resolve(ROOT),
+            Json.JSON.readValue(folder.resolve(ATTRIBUTES).toFile(), new TypeReference<>() {})));
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (archive.isPresent()) {
+      archive.get().files().close();
+    }
+    WorkDirectory.eraseData(scratch);
+    Files.delete(scratch);
+  }
+}
