@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
     name = "check",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Judge recorded histories: is each linearizable?",
+    description = "Check recorded histories: is each linearizable?",
     footer = {
       "",
       "A FILE is a history, gzipped or not, or the directory of a run: ours, Jepsen's",
@@ -71,6 +71,7 @@ class CheckCommand implements Callable<Integer> {
 
   @Option(
       names = "--timeout",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
       defaultValue = TIMEOUT_SECONDS + "s",
       description =

@@ -14,7 +14,8 @@ final class ExplorationOptions {
       names = "--target",
       paramLabel = "NAME",
       defaultValue = "paxos",
-      description = "System under test (default: ${DEFAULT-VALUE}).")
+      description =
+          "System under test: a name from `ordeal list targets`, or a target file (default: ${DEFAULT-VALUE}).")
   private String target;
 
   @Option(
@@ -34,13 +35,13 @@ final class ExplorationOptions {
       paramLabel = "FAULTS|all",
       defaultValue = "all",
       description =
-          "Faults that each trial draws from; with walk, only walks (default: ${DEFAULT-VALUE}).")
+          "Faults that the search may inject; with walk, only walks (default: ${DEFAULT-VALUE}).")
   private String nemesis;
 
   @Option(
       names = {"--nodes", "--node-count"},
       paramLabel = "N",
-      description = "Number of nodes (default: drawn for each trial).")
+      description = "Number of nodes (default: random for each trial).")
   private Integer nodes;
 
   @Mixin private SettingsOption settings;

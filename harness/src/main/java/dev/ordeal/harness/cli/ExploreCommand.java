@@ -70,24 +70,32 @@ final class ExploreCommand implements Callable<Integer> {
       description = "Inject a known bug to see whether it is found; several are tried in turn.")
   private String plant;
 
-  @Option(names = "--seeds", description = "Maximum number of trials (default: no limit).")
+  @Option(
+      names = "--seeds",
+      paramLabel = "N",
+      description = "Maximum number of trials (default: no limit).")
   private Long seeds;
 
   @Option(
       names = "--time-limit",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "Maximum duration of the search in real time, for each planted bug (default: 60s; 5m for Java and Linux programs).")
+          "Maximum duration of the search in real time (default: 60s; 5m for Java and Linux programs).")
   private Duration timeLimit;
 
   @Option(
       names = "--stop-after",
+      paramLabel = "N",
       description =
-          "Stop after this many distinct failures (default: 1; for such programs, a lost write"
+          "Stop after this many distinct failures (default: 1; for Java and Linux programs, a lost write"
               + " and one of another kind).")
   private Integer stopAfter;
 
-  @Option(names = "--seed", description = "First seed (default: random, printed).")
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      description = "First seed (default: random, printed).")
   private Long seed;
 
   @Option(
@@ -111,7 +119,10 @@ final class ExploreCommand implements Callable<Integer> {
           "Scenarios of accepted failures. They run first, and only other failures count.")
   private Path known;
 
-  @Option(names = "--threads", description = "Number of concurrent trials (default: one per core).")
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      description = "Number of concurrent trials (default: one per core).")
   private Integer threads;
 
   @Mixin private CoverageOption coverage;

@@ -5,11 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
 
-/** Groups the commands and options in a help text by task. */
+/**
+ * Groups the commands and options in a help text by task. {@code --help} shows the common ones, and
+ * {@code --help-all} all of them.
+ */
 final class HelpGroups {
   /**
    * A heading with its commands or options. A group without names takes those that no other group
@@ -20,6 +25,46 @@ final class HelpGroups {
       this(heading, List.of(names));
     }
   }
+
+  static final String HELP_ALL = "--help-all";
+
+  private static final Set<String> COMMON_COMMANDS =
+      Set.of("test", "explore", "replay", "recheck", "init", "check", "list");
+
+  /** A command that is not named here has few options, and always shows all of them. */
+  private static final Map<String, Set<String>> COMMON_OPTIONS =
+      Map.of(
+          "test",
+          Set.of(
+              "on",
+              "target",
+              "nodes",
+              "set",
+              "classpath",
+              "workload",
+              "nemesis",
+              "time-limit",
+              "seed",
+              "compose",
+              "services"),
+          "explore",
+          Set.of(
+              "target",
+              "nodes",
+              "set",
+              "classpath",
+              "workload",
+              "nemesis",
+              "time-limit",
+              "stop-after",
+              "seed",
+              "known",
+              "compose",
+              "services"),
+          "replay",
+          Set.of("on", "set", "classpath", "tries", "versions", "until"),
+          "check",
+          Set.of("model", "checker", "level", "initial", "witness", "report"));
 
   private static final List<Group> COMMANDS =
       List.of(
@@ -32,7 +77,7 @@ final class HelpGroups {
               "explain",
               "findings",
               "init"),
-          new Group("Judge a recorded history", "check", "report", "verify", "generate"),
+          new Group("Check a recorded history", "check", "report", "verify", "generate"),
           new Group("Run and compare many trials", "nightly", "experiment", "serve", "bench"),
           new Group("Other commands"));
 
@@ -90,15 +135,20 @@ final class HelpGroups {
       return help.commandList();
     }
     Map<String, Help> all = help.subcommands();
+    List<String> shown = new ArrayList<>(all.keySet());
+    if (isShort(help)) {
+      shown.retainAll(COMMON_COMMANDS);
+    }
     return grouped(
-        COMMANDS,
-        List.copyOf(all.keySet()),
-        List::of,
-        names -> {
-          Map<String, Help> some = new LinkedHashMap<>(all);
-          some.keySet().retainAll(names);
-          return help.commandList(some);
-        });
+            COMMANDS,
+            shown,
+            List::of,
+            names -> {
+              Map<String, Help> some = new LinkedHashMap<>(all);
+              some.keySet().retainAll(names);
+              return help.commandList(some);
+            })
+        + more(help, all.size() - shown.size(), "commands");
   }
 
   /** Only the help of {@code ordeal} itself lists {@code --help} and {@code --version}. */
@@ -108,6 +158,32 @@ final class HelpGroups {
     }
     List<OptionSpec> options = new ArrayList<>(help.commandSpec().options());
     options.removeIf(option -> option.hidden() || option.usageHelp() || option.versionHelp());
+    int all = options.size();
+    Set<String> common = COMMON_OPTIONS.get(help.commandSpec().name());
+    if (common != null && isShort(help)) {
+      options.removeIf(option -> names(option).stream().noneMatch(common::contains));
+    }
+    return listed(help, options) + more(help, all - options.size(), "options");
+  }
+
+  private static boolean isShort(Help help) {
+    ParseResult parsed = help.commandSpec().root().commandLine().getParseResult();
+    return parsed != null && !parsed.expandedArgs().contains(HELP_ALL);
+  }
+
+  private static String more(Help help, int hidden, String what) {
+    return hidden == 0
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "%n`%s %s` shows %d more %s.%n",
+            help.commandSpec().qualifiedName(),
+            HELP_ALL,
+            hidden,
+            what);
+  }
+
+  private static String listed(Help help, List<OptionSpec> options) {
     Function<List<OptionSpec>, String> list = help::optionListExcludingGroups;
     return switch (help.commandSpec().name()) {
       case "test", "explore", "replay" -> grouped(OF_TRIALS, options, HelpGroups::names, list);

@@ -73,6 +73,7 @@ final class NightlyCommand implements Callable<Integer> {
 
   @Option(
       names = "--budget",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
       description = "Time limit for all trials and searches (default: the budget in FILE).")
   private Duration budget;

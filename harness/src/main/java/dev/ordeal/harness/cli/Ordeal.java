@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
@@ -24,7 +25,7 @@ import picocli.CommandLine.ParameterException;
  */
 @Command(
     name = "ordeal",
-    description = "Puts a replicated system on trial.",
+    description = "Finds bugs in replicated systems by injecting faults, and replays them exactly.",
     mixinStandardHelpOptions = true,
     versionProvider = OrdealVersion.class,
     synopsisSubcommandLabel = "COMMAND",
@@ -188,10 +189,25 @@ public final class Ordeal implements Runnable {
     commandLine.setHelpSectionMap(sections);
     commandLine.setUsageHelpWidth(HELP_WIDTH).setUsageHelpLongOptionsMaxWidth(HELP_OPTION_WIDTH);
     commandLine.getSubcommands().values().forEach(Ordeal::abbreviateSynopsis);
+    addHelpAll(commandLine);
     commandLine.setExecutionStrategy(Ordeal::runOrTellVersion);
     commandLine.setParameterExceptionHandler(Ordeal::badArguments);
     commandLine.setExecutionExceptionHandler(Ordeal::failed);
     return commandLine;
+  }
+
+  /** picocli allows one option for help, so {@code --help-all} becomes a further name of it. */
+  private static void addHelpAll(CommandLine command) {
+    OptionSpec help = command.getCommandSpec().findOption("--help");
+    command
+        .getCommandSpec()
+        .remove(help)
+        .addOption(
+            help.toBuilder()
+                .names("-h", "--help", HelpGroups.HELP_ALL)
+                .description("Show the common commands and options, or all of them.")
+                .build());
+    command.getSubcommands().values().forEach(Ordeal::addHelpAll);
   }
 
   private static void abbreviateSynopsis(CommandLine command) {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "recheck",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Is it fixed? Run a scenario with other seeds, timing and parts of the nodes.",
+    description = "Is it fixed? Run a scenario with different seeds, timing and node order.",
     footer = {
       "",
       "Exit codes: 0 fixed, 1 a run fails, 2 the runs do not tell, 254 bad arguments, 255 harness error.",

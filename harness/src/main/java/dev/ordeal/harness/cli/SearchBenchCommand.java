@@ -21,12 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ordeal bench search}: measures how soon the search finds known bugs without a hint. */
+/** {@code ordeal bench search}: measures how soon the search finds known bugs. */
 @Command(
     name = "search",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Measure how soon explore finds published and planted bugs without a hint.",
+    description = "Measure how soon explore finds published and planted bugs.",
     footer = {
       "",
       "A failure counts if it has the row's symptom, and its shrunk scenario fails with seven other"

@@ -28,6 +28,7 @@ final class ServeCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      paramLabel = "PORT",
       defaultValue = "8080",
       description = "Port on 127.0.0.1, or 0 for any free one (${DEFAULT-VALUE}).")
   private int port;

@@ -23,7 +23,7 @@ class CommandsPageTests {
             """
             # Commands
 
-            The help of every command, as `./ordeal COMMAND --help` prints it.
+            The help of every command, as `ordeal COMMAND --help-all` prints it. `--help` shows only the common options.
             """);
     CommandLine ordeal = Ordeal.commandLine();
     add(page, "ordeal", ordeal);

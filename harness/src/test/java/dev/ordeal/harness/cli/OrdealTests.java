@@ -177,23 +177,35 @@ class OrdealTests {
 
   @Test
   void help_groups_options_by_task_and_loses_none() {
-    assertThat(run("test", "--help").out())
+    assertThat(run("test", "--help-all").out())
         .containsSubsequence(
             "The system:", "--target", "The faults:", "--nemesis", "standard input", "--topology");
-    String ofOrdeal = run("--help").out();
-    String ofCheck = run("check", "--help").out();
+    String ofOrdeal = run("--help-all").out();
+    String ofCheck = run("check", "--help-all").out();
     Ordeal.commandLine()
         .getSubcommands()
         .forEach(
             (name, command) -> {
               boolean refersToCheck = List.of("report", "verify").contains(name);
-              String help = run(name, "--help").out() + (refersToCheck ? ofCheck : "");
+              String help = run(name, "--help-all").out() + (refersToCheck ? ofCheck : "");
               assertThat(ofOrdeal).contains("\n  " + name + " ");
               assertThat(command.getCommandSpec().options())
                   .filteredOn(each -> !each.hidden() && !each.usageHelp() && !each.versionHelp())
                   .allSatisfy(
                       each -> assertThat(help.replace("[no-]", "")).contains(each.longestName()));
             });
+  }
+
+  @Test
+  void short_help_shows_what_is_common_and_points_to_the_rest() {
+    assertThat(run("--help").out())
+        .contains("\n  explore ", "`ordeal --help-all` shows")
+        .doesNotContain("bench");
+    assertThat(run("test", "--help").out())
+        .contains("--target=", "`ordeal test --help-all` shows")
+        .doesNotContain("--plant=", "--topology");
+    assertThat(run("help", "test")).isEqualTo(run("test", "-h"));
+    assertThat(run("recheck", "--help")).isEqualTo(run("recheck", "--help-all"));
   }
 
   @Test
