@@ -84,7 +84,7 @@ public final class ShortcutExamples {
                     Context.INITIAL_CONTEXT_FACTORY,
                     "com.sun.jndi.dns.DnsContextFactory",
                     Context.PROVIDER_URL,
-                    "dns://127.0.0.53")));
+                    "dns://127.0.0.11")));
     String[] address = {"A"};
     assertThrows(NameNotFoundException.class, () -> dns.getAttributes("ledger", address));
     world.start("ledger", LEDGER);

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.GeneratedFile.Tree;
+import dev.ordeal.simulator.net.NameServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ final class GeneratedFiles {
         .text("hosts", kernel.network()::hostsText)
         .line("hostname", kernel.name())
         .line("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files")
-        .line("resolv.conf", "nameserver " + NameServer.ADDRESS.getAddress().getHostAddress())
+        .line("resolv.conf", "nameserver " + NameServer.ADDRESS)
         .line("host.conf", "")
         .line("gai.conf", "")
         .line(

@@ -124,7 +124,12 @@ final class RouteSocket extends LinuxSocket {
     for (Device device :
         List.of(
             new Device(1, NAMES.get(0), IFF_LOOPBACK, HostNetwork.LOOPBACK, 8),
-            new Device(2, NAMES.get(1), IFF_BROADCAST, host.network().address(), 24))) {
+            new Device(
+                2,
+                NAMES.get(1),
+                IFF_BROADCAST,
+                host.network().address(),
+                host.network().prefixBits()))) {
       byte[] name = Struct.text(device.name);
       byte[] host = device.address.getAddress();
       if (request.getShort(TYPE) == RTM_GETLINK) {

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.net.NameServer;
 import dev.ordeal.simulator.net.UdpPort;
 import java.io.IOException;
 import java.net.BindException;
@@ -92,7 +93,7 @@ final class UdpSocket extends LinuxSocket {
             ? addresses.remote(message.address())
             : port.remote().orElseThrow(Errno.EDESTADDRREQ::error);
     try {
-      if (to.equals(NameServer.ADDRESS)) {
+      if (NameServer.isAt(to)) {
         NameServer.answer(host.network(), data).ifPresent(answer -> port.deliver(to, answer));
       } else {
         port.send(data, to);

@@ -139,7 +139,9 @@ final class DatagramPort extends Waiters {
     for (HostNetwork other : host.all()) {
       boolean isMeant =
           address.isMulticastAddress() ? hearsGroup(other) : isBroadcast || other == addressee;
-      if (isMeant && (other == host || !sender.getAddress().isLoopbackAddress())) {
+      if (isMeant
+          && host.names().sees(other)
+          && (other == host || !sender.getAddress().isLoopbackAddress())) {
         host.to(other).sendDatagram(() -> arrive(other, sender, to, data));
       }
     }
@@ -171,7 +173,7 @@ final class DatagramPort extends Waiters {
     if (!isForMany && last != null) {
       last.put(sender, data);
     } else if (NameServer.isAt(to)) {
-      NameServer.answer(data, at::addressOf)
+      NameServer.answer(at, data)
           .filter(any -> accepts(to, sender.getAddress()))
           .ifPresent(answer -> put(to, answer));
     } else if (!isForMany && remote != null) {

@@ -7,13 +7,13 @@ import java.net.BindException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The network of one host, as its kernel has it: ports, connections and links to other hosts. */
@@ -32,7 +32,6 @@ public final class HostNetwork {
   /** Where resolvers other than the JDK's, such as Netty's, find hosts and name servers. */
   public static final List<String> NAME_FILES = List.of(HOSTS, RESOLVER);
 
-  private static final List<String> BROADCASTS = List.of("10.0.0.255", "255.255.255.255");
   private static final int FIRST_FREE_PORT = 40_000;
   private static final int LAST_PORT = 65_535;
 
@@ -45,7 +44,9 @@ public final class HostNetwork {
   private final Internet internet;
   private final String name;
   private final int index;
-  private final InetAddress address;
+  private final HostNames names = new HostNames(this);
+  private InetAddress address;
+  private int prefixBits = 24;
   private final List<Link> links = new ArrayList<>();
   private final List<Binding> bindings = new ArrayList<>();
   private final List<Listener> listeners = new ArrayList<>();
@@ -91,9 +92,25 @@ public final class HostNetwork {
     return address;
   }
 
+  /** Moves the host to another address and subnet, before it runs a program. */
+  public void setAddress(InetAddress other, int bitsOfSubnet) {
+    address = other;
+    prefixBits = bitsOfSubnet;
+  }
+
+  /** Returns the length of its subnet's prefix. */
+  public int prefixBits() {
+    return prefixBits;
+  }
+
+  /** Returns its names, and those that it can resolve. */
+  public HostNames names() {
+    return names;
+  }
+
   /** Returns the address of a host by its name; null if there is none. */
   public InetAddress lookup(String host) {
-    return internet.lookup(host);
+    return names.addressesOf(host).stream().findFirst().orElse(null);
   }
 
   /** Returns the name of the host with this address; null if there is none. */
@@ -104,6 +121,15 @@ public final class HostNetwork {
   /** Returns whether a program listens on the port. */
   public boolean listens(int port) {
     return listeners.stream().anyMatch(listener -> listener.port() == port);
+  }
+
+  /** Returns the TCP ports that other hosts can connect to, in ascending order. */
+  public List<Integer> openPorts() {
+    return listeners.stream()
+        .filter(listener -> listener.isAt(address))
+        .map(Listener::port)
+        .distinct()
+        .toList();
   }
 
   /** Returns the number of connections that are open or half open. */
@@ -190,13 +216,6 @@ public final class HostNetwork {
     return nameFile(HOSTS);
   }
 
-  Optional<InetAddress> addressOf(String name) {
-    return all().stream()
-        .filter(host -> host.name().equalsIgnoreCase(name))
-        .map(HostNetwork::address)
-        .findFirst();
-  }
-
   boolean backsOff() {
     return backsOff;
   }
@@ -275,7 +294,8 @@ public final class HostNetwork {
 
   /** Returns the host at this address as this one sees it; null if there is none. */
   HostNetwork find(InetAddress at) {
-    return at.isLoopbackAddress() || at.isAnyLocalAddress() ? this : internet.find(at);
+    HostNetwork found = at.isLoopbackAddress() || at.isAnyLocalAddress() ? this : internet.find(at);
+    return found != null && names.sees(found) ? found : null;
   }
 
   /** Returns whether an address is one of this host's, or the wildcard address. */
@@ -292,7 +312,9 @@ public final class HostNetwork {
   }
 
   boolean isBroadcast(InetAddress at) {
-    return at.getAddress()[3] == -1 && BROADCASTS.contains(at.getHostAddress());
+    int asked = ByteBuffer.wrap(at.getAddress()).getInt();
+    int ofSubnet = ByteBuffer.wrap(address.getAddress()).getInt() | (-1 >>> prefixBits);
+    return !(at instanceof Inet6Address) && (asked == -1 || asked == ofSubnet);
   }
 
   /** Returns all hosts of the network, this one too. */

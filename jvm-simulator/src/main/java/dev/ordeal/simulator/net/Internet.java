@@ -51,10 +51,12 @@ public final class Internet {
 
   /** Returns the host with this address; null if there is none. */
   HostNetwork find(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    int index = (bytes[bytes.length - 1] & 255) - 1;
-    boolean known = index >= 0 && index < hosts.size();
-    return known && hosts.get(index).address().equals(address) ? hosts.get(index) : null;
+    for (HostNetwork host : hosts) {
+      if (host.address().equals(address)) {
+        return host;
+      }
+    }
+    return null;
   }
 
   /** Returns the address of the host with this name; null if there is none. */

@@ -1,0 +1,71 @@
+package dev.ordeal.simulator.net;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The names of a host, and those that it can resolve. As in Docker, a container has names only
+ * while it runs.
+ */
+public final class HostNames {
+  private final HostNetwork host;
+  private Optional<Attachment> attachment = Optional.empty();
+  private BooleanSupplier runs = () -> true;
+
+  HostNames(HostNetwork host) {
+    this.host = host;
+  }
+
+  /** Makes the host a container. */
+  public void attach(Attachment place, BooleanSupplier isRunning) {
+    attachment = Optional.of(place);
+    runs = isRunning;
+  }
+
+  boolean sees(HostNetwork other) {
+    Optional<Attachment> theirs = other.names().attachment;
+    return other == host
+        || attachment.isEmpty()
+        || theirs.isEmpty()
+        || attachment.get().sharesNetworkWith(theirs.get());
+  }
+
+  /** Returns the addresses of a name: several for a service with replicas. */
+  List<InetAddress> addressesOf(String name) {
+    Optional<InetAddress> extra = attachment.map(own -> own.extraHosts().get(name));
+    if (extra.isPresent()) {
+      return List.of(extra.get());
+    }
+    List<HostNetwork> found =
+        host.all().stream()
+            .filter(other -> containerNames(other).anyMatch(name::equalsIgnoreCase))
+            .toList();
+    if (found.isEmpty()) {
+      found =
+          host.all().stream()
+              .filter(other -> !areContainers(other) && other.name().equalsIgnoreCase(name))
+              .toList();
+    }
+    return found.stream().map(HostNetwork::address).toList();
+  }
+
+  Optional<String> nameOf(InetAddress address) {
+    return host.all().stream()
+        .filter(other -> other.address().equals(address))
+        .flatMap(other -> areContainers(other) ? containerNames(other) : Stream.of(other.name()))
+        .findFirst();
+  }
+
+  private boolean areContainers(HostNetwork other) {
+    return attachment.isPresent() && other.names().attachment.isPresent();
+  }
+
+  private Stream<String> containerNames(HostNetwork other) {
+    return other.names().attachment.stream()
+        .filter(any -> attachment.isEmpty() || other.names().runs.getAsBoolean())
+        .flatMap(theirs -> theirs.namesFor(attachment));
+  }
+}
