@@ -13,6 +13,7 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Launch;
@@ -55,6 +56,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final Simulation simulation;
   private final SimulationLoop loop;
   private final Switcher switcher;
+  private final NodeCommands commands;
   private final ClientHost clients;
   private final Map<String, JvmMachine> machines = new LinkedHashMap<>();
   private final Map<String, Host> hosts = new LinkedHashMap<>();
@@ -83,6 +85,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     }
     try {
       this.loop = new SimulationLoop(simulation);
+      this.commands = new NodeCommands(simulation, world, new Volumes());
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
@@ -136,9 +139,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
               machines,
               clients,
               new ClusterActions(
-                  loop,
-                  target,
-                  new SimulatedNodes(simulation, world, directory, machines, clients)));
+                  loop, target, new SimulatedNodes(commands, directory, machines, clients)));
       start(target, nodes);
     } catch (EnvironmentException | IOException | RuntimeException e) {
       simulation.close();
@@ -163,9 +164,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     for (String node : nodes) {
       Path home = directory.nodeDirectory(node);
       SimulatedView view = new SimulatedView(node, addresses, target.ports(), home);
-      NodeCommand command =
-          simulation.outside(
-              () -> NodeCommand.of(target, view, NodeLaunch.of(target, view), world));
+      NodeCommand command = commands.of(target, view, hosts.get(node));
       directory.makeNode(node, command.launch().files());
       simulation.outside(
           () -> {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.jvm;
 import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.machine.Machine;
 import dev.ordeal.harness.environment.machine.MachineDisk;
 import dev.ordeal.harness.target.DeletedData;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
 final class JvmMachine implements Machine {
@@ -34,6 +36,8 @@ final class JvmMachine implements Machine {
   private final List<Port> clientPorts;
   private final ClientHost clients;
   private NodeCommand command;
+  private final Restarts restarts;
+  private Optional<HealthMonitor> health = Optional.empty();
   private final List<String> endings = new ArrayList<>();
 
   /** A log of process starts and unprompted exits, which the history does not record. */
@@ -66,6 +70,7 @@ final class JvmMachine implements Machine {
     this.clientPorts = clientPorts;
     this.clients = clients;
     this.command = command;
+    this.restarts = new Restarts(loop, this::start);
     command.prepare(host);
   }
 
@@ -102,7 +107,7 @@ final class JvmMachine implements Machine {
 
   @Override
   public boolean lives() {
-    return host.isRunning();
+    return host.isRunning() || restarts.isPending();
   }
 
   @Override
@@ -118,6 +123,16 @@ final class JvmMachine implements Machine {
   /** Returns whether its process has ended by itself with an error. */
   boolean hasCrashed() {
     return halted && exitCode != 0;
+  }
+
+  /** Returns the exit code of its last process; empty before the first one, and while one runs. */
+  OptionalInt exitCode() {
+    return starts == 0 || host.isRunning() ? OptionalInt.empty() : OptionalInt.of(exitCode);
+  }
+
+  /** Returns the health check of its present or last process, if its container has one. */
+  Optional<HealthMonitor> health() {
+    return health;
   }
 
   @Override
@@ -136,12 +151,19 @@ final class JvmMachine implements Machine {
     String state =
         isListening()
             ? " listens"
-            : lives() ? " does not listen on all its client ports" : " has ended";
+            : host.isRunning() ? " does not listen on all its client ports" : " has ended";
     String label =
         host.isLastExceptionOfSimulator()
             ? "its last exception, which the simulator threw: "
             : "its last exception: ";
     List<String> parts = new ArrayList<>(List.of(name() + state));
+    if (restarts.count() > 0) {
+      parts.add(
+          "its restart policy has started it again "
+              + restarts.count()
+              + " times, last after "
+              + lastWords);
+    }
     lastException().ifPresent(line -> parts.add(label + line));
     parts.addAll(failedCalls());
     if (clients.isBroken()) {
@@ -201,6 +223,7 @@ final class JvmMachine implements Machine {
     }
     int number = ++starts;
     noteLife("starts");
+    restarts.started();
     halted = false;
     ready = false;
     try {
@@ -212,6 +235,11 @@ final class JvmMachine implements Machine {
         host.disk().sync();
       }
       command.start(host, log(), code -> ended(number, code));
+      health =
+          command
+              .container()
+              .flatMap(ContainerSpec::healthCheck)
+              .map(check -> new HealthMonitor(loop, host, check));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start node " + name(), e);
     }
@@ -233,9 +261,13 @@ final class JvmMachine implements Machine {
       syncDisk();
     }
     noteLife(anew ? "is replaced" : "gets another version");
+    // Compose keeps a container, and with it its files, unless something about it has changed.
+    boolean keepsContainer = next.container().isPresent() && next.equals(command);
     command = next;
     launch = next.launch();
-    next.prepare(host);
+    if (!keepsContainer) {
+      next.prepare(host);
+    }
   }
 
   private void noteLife(String what) {
@@ -243,20 +275,30 @@ final class JvmMachine implements Machine {
   }
 
   private void ended(int number, int code) {
+    exitCode = code;
+    health.ifPresent(HealthMonitor::stop);
     if (killed == number) {
       return;
     }
-    halted = true;
     noteLife("exits by itself with code " + code);
-    exitCode = code;
     lastWords = "exit code " + code;
-    endings.add("process " + number + " of " + name() + " exited by itself with code " + code);
+    command.container().ifPresent(container -> restarts.ended(container.restart(), code));
+    if (!restarts.isPending()) {
+      halted = true;
+      endings.add("process " + number + " of " + name() + " exited by itself with code " + code);
+    }
+  }
+
+  /** Notes that the harness ends the process, which no restart policy undoes. */
+  private void endedBy(String why) {
+    killed = starts;
+    lastWords = why;
+    restarts.cancel();
   }
 
   @Override
   public String kill(String why) {
-    killed = starts;
-    lastWords = why;
+    endedBy(why);
     host.kill();
     return "its files stay as they are";
   }
@@ -267,8 +309,7 @@ final class JvmMachine implements Machine {
       vanish();
       return "its disk keeps all writes";
     }
-    killed = starts;
-    lastWords = "the power fails";
+    endedBy("the power fails");
     keepLogFiles();
     List<String> lost = host.powerOff();
     return lost.isEmpty()
@@ -292,14 +333,12 @@ final class JvmMachine implements Machine {
   }
 
   void vanish() {
-    killed = starts;
-    lastWords = "its machine vanishes";
+    endedBy("its machine vanishes");
     host.vanish();
   }
 
   void terminate() {
-    killed = starts;
-    lastWords = "it is shut down";
+    endedBy("it is shut down");
     host.terminate();
   }
 
@@ -312,12 +351,7 @@ final class JvmMachine implements Machine {
     erased++;
     host.disk().commit();
     try {
-      Path data = directory.resolve(WorkDirectory.DATA);
-      if (Files.isSymbolicLink(data)) {
-        throw new IOException("the program has replaced its data folder by a link");
-      }
-      host.copyPreparedFiles();
-      return WorkDirectory.eraseData(data);
+      return command.erase(host, directory.resolve(WorkDirectory.DATA));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot delete the data of " + name(), e);
     }
@@ -325,12 +359,16 @@ final class JvmMachine implements Machine {
 
   @Override
   public void pause() {
+    restarts.hold();
     host.pause();
   }
 
   @Override
   public void resume() {
     host.resume();
+    if (restarts.isPending()) {
+      start();
+    }
   }
 
   @Override

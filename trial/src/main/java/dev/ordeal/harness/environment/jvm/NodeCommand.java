@@ -1,12 +1,16 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Program;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /**
@@ -31,6 +35,20 @@ interface NodeCommand {
 
   /** Returns where a file of the node is on this machine. */
   Path realFile(String path);
+
+  /** Deletes the node's data, and returns the number of files. */
+  default int erase(Host host, Path data) throws IOException {
+    if (Files.isSymbolicLink(data)) {
+      throw new IOException("the program has replaced its data folder by a link");
+    }
+    host.copyPreparedFiles();
+    return WorkDirectory.eraseData(data);
+  }
+
+  /** Returns the node's container, if it runs an image. */
+  default Optional<ContainerSpec> container() {
+    return Optional.empty();
+  }
 
   /** Returns whether such a path is safe to follow. */
   default boolean owns(Path realFile) {

@@ -2,11 +2,9 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.EnvironmentException;
-import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Evidence;
-import dev.ordeal.simulator.Simulation;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +14,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Simulated programs as actions need them. */
 record SimulatedNodes(
-    Simulation simulation,
-    ProgramWorld world,
+    NodeCommands commands,
     WorkDirectory directory,
     Map<String, JvmMachine> machines,
     ClientHost clients)
@@ -47,12 +44,8 @@ record SimulatedNodes(
         new SimulatedView(
             node, addresses, target.ports(), directory.nodeDirectory(node), setup.joinsAt());
     try {
-      machines
-          .get(node)
-          .install(
-              simulation.outside(
-                  () -> NodeCommand.of(target, view, NodeLaunch.of(target, view), world)),
-              anew);
+      JvmMachine machine = machines.get(node);
+      machine.install(commands.of(target, view, machine.host()), anew);
     } catch (EnvironmentException | IOException e) {
       throw new IllegalStateException("cannot set " + node + " up again: " + e.getMessage(), e);
     }

@@ -1,0 +1,21 @@
+package dev.ordeal.harness.environment.container;
+
+import dev.ordeal.simulator.linux.Volume;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The volumes of one simulation. Containers that ask for the same one share it. */
+public final class Volumes {
+  private final Map<String, Volume> byName = new HashMap<>();
+  private final Map<Path, Volume> bySource = new HashMap<>();
+
+  public Volume named(String name) {
+    return byName.computeIfAbsent(name, Volume::named);
+  }
+
+  /** Returns the volume that stands for a real file or folder, which is never changed. */
+  public Volume copyOf(Path source) {
+    return bySource.computeIfAbsent(source, Volume::copyOf);
+  }
+}

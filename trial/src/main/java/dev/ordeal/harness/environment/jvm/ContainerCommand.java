@@ -1,0 +1,76 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxHost;
+import dev.ordeal.simulator.LinuxProgram;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+
+/** Starts a node as a container. */
+record ContainerCommand(ContainerSpec spec, Host host) implements NodeCommand {
+  private static final int READ_ONLY = 0444;
+
+  @Override
+  public Launch launch() {
+    return new Launch(spec.command(), spec.environment(), Map.of(), List.of());
+  }
+
+  @Override
+  public Path seenHome() {
+    return Path.of(spec.container().folder());
+  }
+
+  @Override
+  public void prepare(Host same) {
+    host.network().names().attach(spec.network(), host::isRunning);
+    try {
+      new LinuxHost(host).setContainer(spec.container());
+      writeFiles();
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot create the container of " + host + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void writeFiles() throws IOException {
+    for (Map.Entry<String, String> file : new TreeMap<>(spec.files()).entrySet()) {
+      new LinuxHost(host)
+          .write(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8), READ_ONLY);
+    }
+  }
+
+  @Override
+  public void start(Host same, Path log, IntConsumer whenEnded) throws IOException {
+    host.start(new LinuxProgram(spec.command(), spec.environment(), log), whenEnded);
+  }
+
+  @Override
+  public Path realFile(String path) {
+    try {
+      return new LinuxHost(host).realPath(path);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public int erase(Host same, Path data) throws IOException {
+    int files = new LinuxHost(host).erase();
+    writeFiles();
+    return files;
+  }
+
+  @Override
+  public Optional<ContainerSpec> container() {
+    return Optional.of(spec);
+  }
+}

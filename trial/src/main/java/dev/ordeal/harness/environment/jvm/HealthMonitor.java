@@ -1,0 +1,96 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxHost;
+import dev.ordeal.simulator.linux.Exec;
+import dev.ordeal.simulator.linux.Execution;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs a container's health check by Docker's rules, from one start of the container until its end.
+ */
+final class HealthMonitor {
+  enum Health {
+    STARTING,
+    HEALTHY,
+    UNHEALTHY
+  }
+
+  private final SimulationLoop loop;
+  private final Host host;
+  private final ImageConfig.HealthCheck check;
+  private final long endOfStart;
+  private Optional<Execution> last = Optional.empty();
+  private Health health = Health.STARTING;
+  private int failures;
+  private boolean stopped;
+
+  HealthMonitor(SimulationLoop loop, Host host, ImageConfig.HealthCheck check) {
+    this.loop = loop;
+    this.host = host;
+    this.check = check;
+    endOfStart = loop.now() + check.startPeriod().toNanos();
+    scheduleNext();
+  }
+
+  Health health() {
+    return health;
+  }
+
+  /** Returns the last line that the last check has printed. */
+  Optional<String> lastLine() {
+    return last.stream()
+        .flatMap(run -> Stream.of(run.output(), run.errors()))
+        .flatMap(bytes -> new String(bytes, StandardCharsets.UTF_8).strip().lines())
+        .reduce((earlier, later) -> later);
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  private boolean isInStartPeriod() {
+    return health == Health.STARTING && loop.now() < endOfStart;
+  }
+
+  private void scheduleNext() {
+    loop.after((isInStartPeriod() ? check.startInterval() : check.interval()).toNanos(), this::run);
+  }
+
+  private void run() {
+    if (stopped) {
+      return;
+    }
+    if (host.isPaused()) {
+      scheduleNext();
+      return;
+    }
+    boolean counts = !isInStartPeriod();
+    Execution execution =
+        new LinuxHost(host).exec(new Exec(check.command()), code -> ended(code, counts));
+    last = Optional.of(execution);
+    loop.after(
+        check.timeout().toNanos(),
+        () -> {
+          if (!stopped && execution.exitCode().isEmpty()) {
+            execution.kill();
+          }
+        });
+  }
+
+  private void ended(int code, boolean counts) {
+    if (stopped) {
+      return;
+    }
+    if (code == 0) {
+      failures = 0;
+      health = Health.HEALTHY;
+    } else if (counts && ++failures >= check.retries()) {
+      health = Health.UNHEALTHY;
+    }
+    scheduleNext();
+  }
+}

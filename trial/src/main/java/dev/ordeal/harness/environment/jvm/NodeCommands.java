@@ -1,0 +1,38 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeLaunch;
+import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.ContainerTarget;
+import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.target.Role;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.Simulation;
+import java.util.Optional;
+
+/** Asks targets how their nodes start in one simulation. */
+record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes) {
+  NodeCommand of(Target target, SimulatedView view, Host host) throws EnvironmentException {
+    Target own =
+        TargetAbilities.of(target).roles().stream()
+            .filter(role -> role.nodeNames().contains(view.node()))
+            .map(Role::target)
+            .findFirst()
+            .orElse(target);
+    Optional<ContainerTarget> images = TargetAbilities.of(own).find(ContainerTarget.class);
+    return simulation.outside(
+        () -> {
+          if (images.isEmpty()) {
+            return NodeCommand.of(target, view, NodeLaunch.of(target, view), world);
+          }
+          LinuxCommand.checkMachine(own);
+          ContainerSpec spec = images.get().container(view, volumes);
+          Secrets.learn(spec.command());
+          Secrets.learn(spec.environment());
+          return new ContainerCommand(spec, host);
+        });
+  }
+}

@@ -1,0 +1,71 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.container.RestartPolicy;
+import dev.ordeal.nemesis.Scheduler;
+import java.util.Optional;
+
+/** Applies a container's restart policy, with Docker's waits. */
+final class Restarts {
+  private static final long FIRST_WAIT_NANOS = 100_000_000L;
+  private static final long LONGEST_WAIT_NANOS = 60_000_000_000L;
+
+  /** After a run of this length, the wait is the first one again. */
+  private static final long STABLE_NANOS = 10_000_000_000L;
+
+  private final SimulationLoop loop;
+  private final Runnable start;
+  private Optional<Scheduler.Timer> pending = Optional.empty();
+  private long startedAt;
+  private long waitNanos;
+  private int count;
+
+  Restarts(SimulationLoop loop, Runnable start) {
+    this.loop = loop;
+    this.start = start;
+  }
+
+  /**
+   * Called at each start. One that the policy has not caused resets the count, as {@code docker
+   * start} does.
+   */
+  void started() {
+    if (pending.isEmpty()) {
+      count = 0;
+      waitNanos = 0;
+    }
+    cancel();
+    startedAt = loop.now();
+  }
+
+  /** Called when the container has ended by itself. */
+  void ended(RestartPolicy policy, int exitCode) {
+    if (policy.restarts(exitCode, count)) {
+      count++;
+      boolean wasStable = loop.now() - startedAt >= STABLE_NANOS;
+      waitNanos =
+          wasStable
+              ? FIRST_WAIT_NANOS
+              : Math.min(LONGEST_WAIT_NANOS, Math.max(FIRST_WAIT_NANOS, 2 * waitNanos));
+      pending = Optional.of(loop.schedule(loop.now() + waitNanos, start));
+    }
+  }
+
+  boolean isPending() {
+    return pending.isPresent();
+  }
+
+  /** Returns how often the policy has restarted the container since its last other start. */
+  int count() {
+    return count;
+  }
+
+  /** Holds a pending restart back until the next call of {@link #started}. */
+  void hold() {
+    pending.ifPresent(Scheduler.Timer::cancel);
+  }
+
+  void cancel() {
+    hold();
+    pending = Optional.empty();
+  }
+}
