@@ -5,6 +5,7 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -30,8 +32,36 @@ final class JunitFeatures {
         || takesMore(body)
         || isTemplate(body)
         || isExtended(body)
-        || Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getEnclosingClass)
-            .anyMatch(JunitFeatures::areUsedIn);
+        || withEnclosing(type).anyMatch(JunitFeatures::areUsedIn);
+  }
+
+  static Stream<Class<?>> withEnclosing(Class<?> type) {
+    return Stream.iterate(type, Objects::nonNull, Class::getEnclosingClass);
+  }
+
+  /** Returns whether JUnit may start servers when it sets a class up. */
+  static boolean hasFixture(Class<?> test) {
+    return withEnclosing(test)
+        .anyMatch(
+            type ->
+                extensions(type).anyMatch(each -> !each.getName().startsWith("org.junit."))
+                    || methods(type, BeforeAll.class).findAny().isPresent()
+                    || Stream.of(type.getDeclaredConstructors())
+                        .anyMatch(each -> List.of(each.getParameterTypes()).contains(World.class))
+                    || !ReflectionSupport.findFields(
+                            type, JunitFeatures::isFixture, HierarchyTraversalMode.TOP_DOWN)
+                        .isEmpty());
+  }
+
+  private static boolean isFixture(Field field) {
+    return AnnotationSupport.isAnnotated(field, RegisterExtension.class)
+        || Stream.<Class<?>>iterate(field.getType(), Objects::nonNull, Class::getSuperclass)
+            .anyMatch(type -> type.getName().startsWith("org.testcontainers."));
+  }
+
+  static Stream<Class<?>> extensions(AnnotatedElement element) {
+    return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
+        .flatMap(each -> Stream.of(each.value()));
   }
 
   static boolean isTemplate(Method body) {
@@ -65,8 +95,7 @@ final class JunitFeatures {
   }
 
   private static boolean isExtended(AnnotatedElement element) {
-    return AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
-        .flatMap(each -> Stream.of(each.value()))
+    return extensions(element)
         .anyMatch(each -> !each.getName().equals(SimulationExtension.class.getName()));
   }
 }

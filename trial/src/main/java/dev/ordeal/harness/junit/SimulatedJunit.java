@@ -3,8 +3,10 @@ package dev.ordeal.harness.junit;
 import dev.ordeal.harness.world.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -34,6 +36,7 @@ final class SimulatedJunit implements BiFunction<String, World, Optional<Throwab
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectUniqueId(id))
+                .configurationParameters(detectingResolver())
                 // Conditions and time-outs apply outside, to the whole search.
                 .configurationParameter("junit.jupiter.conditions.deactivate", "*")
                 .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
@@ -54,5 +57,18 @@ final class SimulatedJunit implements BiFunction<String, World, Optional<Throwab
                   + " in the simulation: its arguments must not depend on the environment"));
     }
     return thrown.stream().findFirst();
+  }
+
+  /** Adds the {@link WorldResolver} to the extensions that the project lets JUnit detect. */
+  private static Map<String, String> detectingResolver() {
+    String prefix = "junit.jupiter.extensions.autodetection.";
+    ConfigurationParameters project =
+        LauncherDiscoveryRequestBuilder.request().build().getConfigurationParameters();
+    String own = WorldResolver.class.getName();
+    String included =
+        project.getBoolean(prefix + "enabled").orElse(false)
+            ? project.get(prefix + "include").map(others -> others + "," + own).orElse("*")
+            : own;
+    return Map.of(prefix + "enabled", "true", prefix + "include", included);
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.harness.world.World;
+import dev.ordeal.harness.world.run.TestMethod;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -15,7 +16,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Starts the search of a {@link SimulationTest}, in place of JUnit's own call. A copy of this class
- * inside the simulation gives the test its world.
+ * inside the simulation lets the test run.
  */
 final class SimulationExtension
     implements InvocationInterceptor, ParameterResolver, ExecutionCondition {
@@ -24,6 +25,10 @@ final class SimulationExtension
 
   static void enter(World world) {
     inside = Optional.of(world);
+  }
+
+  static Optional<World> world() {
+    return inside;
   }
 
   static boolean hasRunBody() {
@@ -41,13 +46,13 @@ final class SimulationExtension
 
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
-    return parameter.getParameter().getType() == World.class;
+    return inside.isEmpty() && parameter.getParameter().getType() == World.class;
   }
 
   /** Returns null outside the simulation, where no method that takes a world runs. */
   @Override
   public World resolveParameter(ParameterContext parameter, ExtensionContext test) {
-    return inside.orElse(null);
+    return null;
   }
 
   @Override
@@ -78,6 +83,7 @@ final class SimulationExtension
     onlyInside(call);
     if (inside.isPresent()) {
       hasRunBody = true;
+      TestMethod.endBody(inside.get());
     } else {
       search(test);
     }
@@ -92,7 +98,7 @@ final class SimulationExtension
   }
 
   @SuppressWarnings("unchecked") // Another loader's copy shares only this interface.
-  private static void search(ExtensionContext test) throws ReflectiveOperationException {
+  static void search(ExtensionContext test) throws ReflectiveOperationException {
     ClassLoader usual = Thread.currentThread().getContextClassLoader();
     ClassLoader loader = OwnLibraries.loader();
     Thread.currentThread().setContextClassLoader(loader instanceof OwnLibraries ? loader : usual);

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test that takes a {@link World} and runs in the simulation, with many seeds.
+ * Marks a test that runs in the simulation, with many seeds. The containers that it starts with
+ * Testcontainers are simulated too. It may take a {@link World}, to start servers and allow faults.
  *
  * <pre>{@code
  * @SimulationTest
@@ -24,9 +25,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>Each run has a new instance and new static state, in another JVM. {@code @BeforeEach} and
- * {@code @AfterEach} run there too and may take the world. {@code @BeforeAll} and extensions run
- * there for each run, and once outside.
+ * <p>Each run has a new instance and new static state, in another JVM. The class's set-up,
+ * tear-down and extensions run there for each run, and its methods may take the world.
  *
  * <p>Configuration parameters (of {@code junit-platform.properties}, or system properties):
  *

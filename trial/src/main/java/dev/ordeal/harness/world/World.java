@@ -42,7 +42,8 @@ public interface World {
   /**
    * Lets the search hit these nodes from now until {@link #heal}: it kills, shuts down, pauses and
    * cuts them, lets their machines vanish, delays their messages and resets their connections. It
-   * returns at once.
+   * returns at once. Without a service, it aims at all servers and containers that the test has
+   * started, and the end of the test's body heals.
    */
   default void faults(Service... victims) {
     faults("kill,pause,cut,reset,delay,vanish,shutdown", victims);

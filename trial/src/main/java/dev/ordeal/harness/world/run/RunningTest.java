@@ -46,6 +46,7 @@ final class RunningTest {
       new Sends(node -> roles.containsKey(node) ? roles.get(node).name() : node);
   private boolean awaitsNodes;
   private boolean over;
+  private boolean aimsAtAll;
 
   RunningTest(TestTarget trial, TestStage stage, Runnable done) {
     this.trial = trial;
@@ -179,11 +180,30 @@ final class RunningTest {
     fail(TestFailure.ofNode(what, node));
   }
 
+  boolean hasLinksBetweenNodes() {
+    return roles.size() > 1;
+  }
+
+  /** Returns the nodes of each server that the test has started. */
+  List<List<String>> aimAtAll() {
+    if (roles.isEmpty()) {
+      throw new IllegalStateException(
+          "faults() has nothing to hit: call it after the test has started a server or a container");
+    }
+    aimsAtAll = true;
+    return roles.values().stream().map(Role::nodeNames).distinct().toList();
+  }
+
+  boolean aimsAtAll() {
+    return aimsAtAll;
+  }
+
   void allowFaults(List<TestFault> harms, List<List<String>> services) {
     incidents.allow(harms, services);
   }
 
   void heal(Runnable then) {
+    aimsAtAll = false;
     List<String> nodes = List.copyOf(roles.keySet());
     incidents.heal(
         () -> {

@@ -47,16 +47,23 @@ record SimulatedWorld(RunningTest test) implements World {
   }
 
   @Override
-  public void faults(String faults, Service... victims) {
-    if (victims.length == 0) {
-      throw new IllegalArgumentException("name the services that faults may hit: faults(shop, db)");
+  public void faults(Service... victims) {
+    if (victims.length == 0 && !test.hasLinksBetweenNodes()) {
+      faults("kill,pause,reset,vanish,shutdown"); // A cut or a delay spares the links to the test.
+    } else {
+      World.super.faults(victims);
     }
+  }
+
+  @Override
+  public void faults(String faults, Service... victims) {
+
     List<TestFault> harms =
         Stream.of(faults.split(",", -1)).map(String::strip).map(TestFault::named).toList();
     List<List<String>> services = Stream.of(victims).map(SimulatedWorld::names).toList();
     await(
         then -> {
-          test.allowFaults(harms, services);
+          test.allowFaults(harms, services.isEmpty() ? test.aimAtAll() : services);
           then.run();
         });
   }

@@ -31,12 +31,13 @@ import java.util.stream.Stream;
 public record TestMethod(
     String type, String method, SortedMap<String, String> properties, List<String> junitId) {
   /**
-   * Properties of the JDK and of test runners. They are withheld, so that a replay sees the same
-   * ones.
+   * Properties of the JDK and of test runners, and those that libraries leave behind in a plain
+   * test. They are withheld, so that a replay sees the same ones.
    */
   private static final Pattern OF_TOOLS =
       Pattern.compile(
-          "(test|basedir|localRepository)|(ordeal|java|jdk|sun|os|user|file|path|line|native|stdout"
+          "(test|basedir|localRepository|PID|(LOGGED_)?APPLICATION_NAME|(CONSOLE|FILE)_LOG_\\w+|com\\.zaxxer\\.hikari\\.pool_number)"
+              + "|(catalina|jna|jnidispatch|ordeal|java|jdk|sun|os|user|file|path|line|native|stdout"
               + "|stderr|env|maven|surefire|junit|idea|org\\.gradle)\\..*");
 
   private static final String BEFORE = "org.junit.jupiter.api.BeforeEach";
@@ -138,6 +139,7 @@ public record TestMethod(
         before.run(world);
       }
       new Call(own, body).run(world);
+      endBody(world);
       List<Call> afterwards = new ArrayList<>(calls(instances, AFTER));
       Collections.reverse(afterwards);
       for (Call after : afterwards) {
@@ -153,6 +155,15 @@ public record TestMethod(
                   + " most a World : "
                   + e,
               e));
+    }
+  }
+
+  /**
+   * Ends the faults that a body has aimed at all servers, so that they do not hit its tear-down.
+   */
+  public static void endBody(World world) {
+    if (((SimulatedWorld) world).test().aimsAtAll()) {
+      world.heal();
     }
   }
 

@@ -1,0 +1,147 @@
+package dev.ordeal.harness.junit;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
+import org.junit.platform.engine.support.hierarchical.Node;
+
+/** A simulation test that JUnit runs without an instance, set-up or extensions of its class. */
+final class DetachedTest extends AbstractTestDescriptor implements Node<EngineExecutionContext> {
+  /** Build tools report a test below a node for its class. */
+  private static final class OfClass extends AbstractTestDescriptor
+      implements Node<EngineExecutionContext> {
+    OfClass(UniqueId id, TestDescriptor original) {
+      super(id, original.getDisplayName(), original.getSource().orElseThrow());
+    }
+
+    @Override
+    public Type getType() {
+      return Type.CONTAINER;
+    }
+
+    @Override
+    public ExecutionMode getExecutionMode() {
+      return ExecutionMode.SAME_THREAD;
+    }
+  }
+
+  private final MethodSource method;
+  private final Set<TestTag> tags;
+  private final String reportingName;
+
+  private DetachedTest(TestDescriptor original) {
+    super(original.getUniqueId(), original.getDisplayName(), original.getSource().orElseThrow());
+    this.method = (MethodSource) original.getSource().orElseThrow();
+    this.tags = original.getTags();
+    this.reportingName = original.getLegacyReportingName();
+  }
+
+  /** Replaces a test of Jupiter. JUnit drops a class that has no tests left. */
+  static void move(TestDescriptor test, TestDescriptor engine) {
+    TestDescriptor type = test.getParent().orElseThrow();
+    UniqueId id = type.getUniqueId().append("ordeal", "simulated");
+    if (engine.findByUniqueId(id).isEmpty()) {
+      engine.addChild(new OfClass(id, type));
+    }
+    engine.findByUniqueId(id).orElseThrow().addChild(new DetachedTest(test));
+    test.removeFromHierarchy();
+  }
+
+  @Override
+  public Type getType() {
+    return Type.TEST;
+  }
+
+  @Override
+  public Set<TestTag> getTags() {
+    return tags;
+  }
+
+  @Override
+  public String getLegacyReportingName() {
+    return reportingName;
+  }
+
+  @Override
+  public ExecutionMode getExecutionMode() {
+    return ExecutionMode.SAME_THREAD;
+  }
+
+  @Override
+  public SkipResult shouldBeSkipped(EngineExecutionContext engine) {
+    return Stream.<AnnotatedElement>concat(
+            JunitFeatures.withEnclosing(method.getJavaClass()), Stream.of(method.getJavaMethod()))
+        .flatMap(element -> whyDisabled(element, engine).stream())
+        .findFirst()
+        .map(SkipResult::skip)
+        .orElse(SkipResult.doNotSkip());
+  }
+
+  /** The extension of Testcontainers is a condition too, but one that starts a real container. */
+  private Optional<String> whyDisabled(AnnotatedElement element, EngineExecutionContext engine) {
+    return AnnotationSupport.findAnnotation(element, Disabled.class)
+        .map(Disabled::value)
+        .or(
+            () ->
+                JunitFeatures.extensions(element)
+                    .filter(ExecutionCondition.class::isAssignableFrom)
+                    .filter(each -> !BeforeAllCallback.class.isAssignableFrom(each))
+                    .map(each -> (ExecutionCondition) ReflectionSupport.newInstance(each))
+                    .map(each -> each.evaluateExecutionCondition(context(element, engine)))
+                    .filter(ConditionEvaluationResult::isDisabled)
+                    .map(result -> result.getReason().orElse(""))
+                    .findFirst());
+  }
+
+  @Override
+  public EngineExecutionContext execute(EngineExecutionContext engine, DynamicTestExecutor unused)
+      throws ReflectiveOperationException {
+    SimulationExtension.search(context(method.getJavaMethod(), engine));
+    return engine;
+  }
+
+  /**
+   * Returns the engine's context, told of this test. A proxy fits each version of the interface.
+   */
+  private ExtensionContext context(AnnotatedElement element, EngineExecutionContext engine) {
+    Object root =
+        ReflectionSupport.invokeMethod(
+            ReflectionSupport.findMethod(engine.getClass(), "getExtensionContext").orElseThrow(),
+            engine);
+    InvocationHandler answers =
+        (proxy, called, arguments) ->
+            switch (called.getName()) {
+              case "getUniqueId" -> getUniqueId().toString();
+              case "getDisplayName" -> getDisplayName();
+              case "getElement" -> Optional.of(element);
+              case "getTestClass" ->
+                  Optional.of(element instanceof Class<?> ? element : method.getJavaClass());
+              case "getTestMethod" -> Optional.of(method.getJavaMethod());
+              default ->
+                  called.isDefault()
+                      ? InvocationHandler.invokeDefault(proxy, called, arguments)
+                      : ReflectionSupport.invokeMethod(called, root, arguments);
+            };
+    return (ExtensionContext)
+        Proxy.newProxyInstance(
+            ExtensionContext.class.getClassLoader(),
+            new Class<?>[] {ExtensionContext.class},
+            answers);
+  }
+}
