@@ -44,6 +44,11 @@ final class Endpoint extends Waiters implements Awaited {
   private KeepAlive keepAlive;
   private Window window;
 
+  /** Where its packets go, which differs from the remote address at a mapped port. */
+  private InetSocketAddress destination;
+
+  private Optional<RequestLog> requests = Optional.empty();
+
   /** Why it could not connect. */
   private String failure;
 
@@ -100,6 +105,14 @@ final class Endpoint extends Waiters implements Awaited {
     return remote;
   }
 
+  InetSocketAddress destination() {
+    return destination;
+  }
+
+  Optional<RequestLog> requests() {
+    return requests;
+  }
+
   int available() {
     return received.available();
   }
@@ -154,15 +167,24 @@ final class Endpoint extends Waiters implements Awaited {
       throw new NoRouteToHostException(
           "No route to host: the simulated network has no " + to.getAddress().getHostAddress());
     }
-    Events.before(ProgramEvent.Kind.CONNECT, remoteHost.name());
-    if (local == null || local.getAddress().isAnyLocalAddress()) {
-      int port = local == null ? host.freePort() : local.getPort();
-      local = new InetSocketAddress(host.addressTowards(to.getAddress()), port);
-    }
     remote =
         to.getAddress().isLoopbackAddress()
             ? to
             : new InetSocketAddress(remoteHost.address(), to.getPort());
+    destination = remote;
+    Optional<HostPorts.Destination> mapped = remoteHost.ports().destination(to.getPort());
+    if (mapped.isPresent()) {
+      remoteHost = mapped.get().host();
+      destination = new InetSocketAddress(remoteHost.address(), mapped.get().port());
+    }
+    if (host.ports().logsRequests()) {
+      requests = Optional.of(new RequestLog(host.name(), remoteHost.name()));
+    }
+    Events.before(ProgramEvent.Kind.CONNECT, remoteHost.name());
+    if (local == null || local.getAddress().isAnyLocalAddress()) {
+      int port = local == null ? host.freePort() : local.getPort();
+      local = new InetSocketAddress(host.addressTowards(destination.getAddress()), port);
+    }
     state = State.CONNECTING;
     unfinished = true;
     host.opened(this);
@@ -189,7 +211,8 @@ final class Endpoint extends Waiters implements Awaited {
     Endpoint other = new Endpoint(accepted);
     other.host = remoteHost;
     other.remoteHost = host;
-    other.local = remote;
+    other.local = destination;
+    other.requests = requests;
     other.remote = local;
     other.pairWith(this);
     pairWith(other);
@@ -325,6 +348,10 @@ final class Endpoint extends Waiters implements Awaited {
       return 0;
     }
     checkWritable();
+    if (handshake != null && requests.isPresent()) {
+      requests.get().writing(data, from, length);
+    }
+    host.ports().writing(requests);
     boolean watched = (block || !window.isFull()) && Events.areWatched();
     if (watched) {
       Events.send(false, threadName(), remoteHost.toString());
@@ -332,6 +359,7 @@ final class Endpoint extends Waiters implements Awaited {
     sender.writing(length);
     int written = block ? writeAlone(data, from, length) : put(data, from, length, false);
     if (watched && written > 0) {
+      host.ports().writing(requests);
       Events.send(true, threadName(), remoteHost.toString());
     }
     return written;
@@ -452,6 +480,9 @@ final class Endpoint extends Waiters implements Awaited {
     keepAlive.heard();
     peer.keepAlive.heard();
     received.add(packet);
+    if (handshake != null) {
+      requests.ifPresent(RequestLog::answered);
+    }
     changed();
   }
 

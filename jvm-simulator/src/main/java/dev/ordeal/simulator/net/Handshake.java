@@ -53,7 +53,7 @@ final class Handshake {
 
   /** Runs at the server. Linux ignores a request while the backlog is full. */
   private void requested() {
-    Listener listener = server.listener(client.remote(), client.local().getPort());
+    Listener listener = server.listener(client.destination(), client.local().getPort());
     if (listener == null) {
       send(back, () -> fail(REFUSED));
     } else if (!over && !listener.isFull()) {

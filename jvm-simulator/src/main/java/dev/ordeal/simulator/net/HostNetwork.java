@@ -52,6 +52,7 @@ public final class HostNetwork {
   private final List<Listener> listeners = new ArrayList<>();
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<DatagramPort> datagramPorts = new ArrayList<>();
+  private final HostPorts ports = new HostPorts(endpoints);
   private int nextPort = FIRST_FREE_PORT;
   private boolean down;
   private int window = USUAL_WINDOW;
@@ -140,6 +141,10 @@ public final class HostNetwork {
   /** Sets how many unread bytes a new connection takes at first, unless its buffers are set. */
   public void setWindow(int bytes) {
     window = bytes;
+  }
+
+  HostPorts ports() {
+    return ports;
   }
 
   int window() {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.net.HostPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
@@ -34,6 +35,7 @@ public final class TestBed {
     this.deployment = deployment;
     this.roles = roles;
     this.own = own;
+    HostPorts.of(own.network()).logRequests();
   }
 
   /** Returns the faults that a test can inject. */
@@ -78,6 +80,7 @@ public final class TestBed {
     roles.roles().add(role);
     try {
       deployment.grow(roles, role.nodeNames());
+      role.nodeNames().forEach(node -> ports(node).logRequests());
       Optional<Server> server = TargetAbilities.of(role.target()).find(Server.class);
       if (server.filter(Server::keepsWrites).isPresent()) {
         role.nodeNames().forEach(node -> deployment.machine(node).keepWrites());
@@ -136,6 +139,11 @@ public final class TestBed {
     return deployment.exited().stream()
         .filter(node -> deployment.machine(node).hasCrashed())
         .toList();
+  }
+
+  /** Returns the mapped ports and the requests of a node, or of the test. */
+  public HostPorts ports(String host) {
+    return HostPorts.of((host.equals(HOST) ? own : deployment.host(host)).network());
   }
 
   /** Resets all connections of a node, and returns how many there were. */

@@ -9,6 +9,7 @@ import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.WalkStep.Scheduled;
 import dev.ordeal.history.Operation;
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.net.RequestLog;
 import dev.ordeal.workload.Completion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
  * while a role starts for the first time.
  */
 final class SearchFaults {
+  private static final int REQUESTS_MAX = 3;
+
   private final TestDraw wanted;
   private final TestStage stage;
   private final Sends sends;
@@ -94,7 +98,42 @@ final class SearchFaults {
       stage.deployment().cluster().nodes().forEach(node -> places.addAll(threads.lines(node)));
       places.addAll(threads.lines(TestBed.HOST));
     }
+    places.addAll(requests(line));
     stage.record(new Operation(TestOutcome.FAULT, StepText.of(line), null), Completion.ok(places));
+  }
+
+  /**
+   * Names the request at whose send a fault lands, or else those of its victims that are under way.
+   */
+  private List<String> requests(Scheduled line) {
+    TestBed bed = stage.deployment().testBed();
+    if (line.trigger().orElse(null) instanceof Trigger.AtEvent at
+        && at.kind().action() == ProgramEvent.Kind.SEND) {
+      Optional<String> sent =
+          bed.ports(at.node()).lastWritten().flatMap(log -> request(log, sending(at, log)));
+      if (sent.isPresent()) {
+        return List.of(sent.get());
+      }
+    }
+    return ScheduledFaults.victims(line.action()).stream()
+        .flatMap(node -> bed.ports(node).unanswered().stream())
+        .flatMap(
+            log ->
+                request(log, log.client() + " waited for " + log.server() + " to answer").stream())
+        .distinct()
+        .limit(REQUESTS_MAX)
+        .toList();
+  }
+
+  private static String sending(Trigger.AtEvent at, RequestLog log) {
+    boolean isDone = at.kind().after();
+    return at.node().equals(log.client())
+        ? log.client() + (isDone ? " had sent to " : " was about to send to ") + log.server()
+        : log.server() + (isDone ? " had answered " : " was about to answer ") + log.client();
+  }
+
+  private static Optional<String> request(RequestLog log, String who) {
+    return RequestText.ofLast(log.requests()).map(text -> who + ": " + text);
   }
 
   void beginStart(List<String> nodes) {
