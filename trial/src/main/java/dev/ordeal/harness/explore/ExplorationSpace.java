@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
@@ -297,7 +298,9 @@ public record ExplorationSpace(
     return SimEnvironment.runsJavaPrograms(target);
   }
 
-  /** Returns whether its nodes speak over standard input and output. */
+  boolean hasTestCommands() { return TestCommandsTarget.isIn(target); }
+
+/** Returns whether its nodes speak over standard input and output. */
   boolean isOfMessagePrograms() {
     return target.messageProgram().isPresent();
   }
@@ -360,6 +363,8 @@ public record ExplorationSpace(
     return isGeneral()
         && isOfJavaPrograms()
         && fault.startsWith("disk:")
+// A test command in a node would fail with that node's disk.
+&& !hasTestCommands()
         && promises(target, known, fault)
         // A node whose disk has failed is killed before it comes back.
         && (fault.equals("disk:slow") || promises(target, known, "kill"));
@@ -371,7 +376,7 @@ public record ExplorationSpace(
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()
-        || (!walkFaults().isEmpty() && isOfJavaPrograms() && number % SCHEDULE_EVERY != 0);
+        || (!walkFaults().isEmpty() && isOfJavaPrograms() && (number % SCHEDULE_EVERY != 0 || hasTestCommands()));
   }
 
   /** Returns how fast things happen in its trials. */

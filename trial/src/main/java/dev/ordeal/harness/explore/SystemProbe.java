@@ -38,7 +38,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
 
   /** Returns whether a search in this space begins with a probe. */
   public static boolean fits(ExplorationSpace space) {
-    return space.isOfJavaPrograms() && !space.walkFaults().isEmpty();
+    return space.isOfJavaPrograms() && !space.walkFaults().isEmpty() && !space.hasTestCommands();
   }
 
   /** Runs it. All searches of a space use the same seeds, so that they agree on what they learn. */

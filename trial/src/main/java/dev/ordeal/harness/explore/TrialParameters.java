@@ -114,7 +114,7 @@ record TrialParameters(
    */
   private static Heal heal(SplittableRandom random, ExplorationSpace space) {
     boolean core = random.nextInt(3) == 0;
-    return core && !space.isOfMessagePrograms() ? Heal.CORE : Heal.ALL;
+    return core && !space.isOfMessagePrograms() && !space.hasTestCommands() ? Heal.CORE : Heal.ALL;
   }
 
   private static Environment world(SplittableRandom random, ExplorationSpace space) {

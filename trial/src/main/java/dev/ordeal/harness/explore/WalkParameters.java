@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
@@ -123,7 +124,10 @@ record WalkParameters(
     return faults;
   }
 
-  private static SimEnvironment world(ExplorationSpace space, SplittableRandom random) {
+  private static Environment world(ExplorationSpace space, SplittableRandom random) {
+if (space.hasTestCommands()) { // No probe has measured what they cost.
+return SimEnvironment.drawnForPrograms(random).with(Map.of(WorldSettings.STEPS, ProgramWorld.DEFAULT.steps()));
+}
     return space.isOfJavaPrograms()
         ? SimEnvironment.drawnForPrograms(random)
         : new SimEnvironment();

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.runner;
 
+import java.util.function.Consumer;
+import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.simulator.event.ProgramEvent;
@@ -25,7 +27,10 @@ interface Driver {
     }
   }
 
-  /**
+  /** Waits for what the system must do before its nodes are asked whether they are ready. */
+default void awaitSetup(Scheduler scheduler, Consumer<String> notice, Runnable then) { then.run(); }
+
+/**
    * Starts driving. When it is done, the driver runs one of the two callbacks.
    *
    * @param heal goes on with the final phase
@@ -36,7 +41,10 @@ interface Driver {
   /** Stops driving. It may be called more than once, and without a start. */
   default void stop() {}
 
-  /** Returns what it has seen so far. */
+  /** Ends the trial after the final phase. */
+default void conclude(RunningTrial trial, Runnable end) { end.run(); }
+
+/** Returns what it has seen so far. */
   default Result result() {
     return Result.NONE;
   }

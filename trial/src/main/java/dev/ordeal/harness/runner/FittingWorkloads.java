@@ -1,5 +1,7 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.KafkaWorkload;
@@ -87,6 +89,7 @@ public final class FittingWorkloads {
 
   /** Returns the workload of a trial that names none: register, unless only another one fits. */
   public static WorkloadPlan usual(Target target) {
+if (TestCommandsTarget.isIn(target)) { return new CommandWorkload(); }
     WorkloadPlan register = new RegisterWorkload();
     if (WorkloadClients.fits(target, register.draw(0))) {
       return register;

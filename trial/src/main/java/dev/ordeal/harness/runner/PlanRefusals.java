@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
@@ -95,7 +96,8 @@ final class PlanRefusals {
         }
       }
     }
-    if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
+    if (!plan.heal().isOfAll() && TestCommandsTarget.isIn(plan.target())) { return Optional.of("test commands end with all nodes back: use --heal all"); }
+if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
       return Optional.of(
           "--heal %s needs '%s', which the environment '%s' cannot do: only sim can"
               .formatted(
@@ -177,7 +179,7 @@ final class PlanRefusals {
       return Optional.of("a walk ends with all nodes back: use --heal all");
     }
     int needed = RoleTarget.servingClients(plan.target(), plan.nodeNames()).size();
-    if (walk.drivesClients() && plan.clients() < needed) {
+    if (walk.drivesClients() && plan.clients() < needed && !TestCommandsTarget.isIn(plan.target())) {
       return Optional.of("a walk needs a client at each node: use --clients " + needed);
     }
 

@@ -84,7 +84,7 @@ final class TrialRunner {
     this.startup =
         new ClusterStartup(
             scheduler, deployment, readiness, stalls, startNanos, listener::said, this::finish);
-    this.driver = script.driver(plan, deployment.cluster().nodes());
+    this.driver = script.driver(plan, deployment);
   }
 
   /** Begins; call in the scheduler's thread. */
@@ -95,7 +95,7 @@ final class TrialRunner {
     }
     tick();
     if (!over) {
-      startup.begin(plan.target(), script.workload(), this::drive);
+      driver.awaitSetup(scheduler, listener::said, () -> startup.begin(plan.target(), script.workload(), this::drive));
     }
   }
 
@@ -149,7 +149,7 @@ final class TrialRunner {
       Liveness.Serving serving = driver.result().serving().orElse(trial.liveness().serving());
       finalPhase =
           Optional.of(
-              new FinalPhase(trial, script.heal(), serving, listener::said, () -> finish(null)));
+              new FinalPhase(trial, script.heal(), serving, listener::said, () -> driver.conclude(trial, () -> finish(null))));
       finalPhase.get().begin();
     }
   }

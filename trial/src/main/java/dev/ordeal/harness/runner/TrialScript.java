@@ -1,5 +1,7 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Liveness;
@@ -57,8 +59,9 @@ public record TrialScript(
     return new TrialScript(workload, schedule, heal, walk, other, director);
   }
 
-  /** Returns a new driver for one run on a cluster with these nodes. */
-  Driver driver(TrialPlan plan, List<String> nodes) {
+  /** Returns a new driver for one run on this cluster. */
+  Driver driver(TrialPlan plan, Deployment deployment) {
+if (TestCommandsTarget.isIn(plan.target())) { return new CommandDriver(plan, this, deployment); }
     Optional<SelfDriven> test = SelfDriven.of(plan);
     if (test.isPresent()) {
       return new TestDriver(
@@ -67,7 +70,7 @@ public record TrialScript(
     if (director.isPresent()) {
       return new DirectedDriver(director.get());
     }
-    return walk.isPresent() ? new WalkDriver(walk.get(), nodes) : new ScheduleDriver(schedule);
+    return walk.isPresent() ? new WalkDriver(walk.get(), deployment.cluster().nodes()) : new ScheduleDriver(schedule);
   }
 
   /** Draws the script from the plan's seed. */
@@ -103,7 +106,7 @@ public record TrialScript(
               injected,
               new OfferedActions(plan.target(), nodes).named(plan.nemesis().faults()));
       Walk walk =
-          switch (text.get().kind()) {
+          switch (TestCommandsTarget.isIn(plan.target()) ? WalkText.Kind.ROUNDS : text.get().kind()) {
             case ROUNDS -> random;
             case PROBE ->
                 new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.walk.TakenStep;
 import dev.ordeal.harness.drive.walk.Traps;
@@ -24,9 +25,14 @@ final class WalkDriver implements Driver {
 
   @Override
   public void start(RunningTrial trial, Runnable heal, Runnable end) {
-    Walker started = new Walker(trial, traps, walk);
+    start(trial, walk, Optional.empty(), heal, end);
+}
+
+/** Starts a form of the walk that may run test commands. */
+void start(RunningTrial trial, Walk taken, Optional<CommandRunner> commands, Runnable heal, Runnable end) {
+Walker started = new Walker(trial, traps, taken, commands);
     walker = Optional.of(started);
-    if (!walk.drivesClients()) {
+    if (!taken.drivesClients()) {
       trial.clients().begin(() -> {});
     }
     // If the cluster has stopped for good or lacks a member, the final phase would only wait again.

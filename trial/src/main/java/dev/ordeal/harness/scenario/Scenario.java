@@ -1,5 +1,6 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.LivenessFailure;
@@ -181,6 +182,9 @@ public record Scenario(
   }
 
   private static List<TimedOperation> operationsOf(TrialPlan plan, History history) {
+if (TestCommandsTarget.isIn(plan.target())) {
+return List.of(); // Beside timed faults, the seed draws the commands.
+}
     long healed = healed(history, plan.timeLimit().toNanos());
     return history.events().stream()
         .filter(

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.scenario;
 
+import dev.ordeal.harness.walk.CommandLines;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import static dev.ordeal.history.text.Json.LIMITED_JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -211,7 +213,9 @@ public final class ScenarioReader {
       }
       SelfDriven.of(timed.plan()).ifPresent(test -> test.check(step));
       ChangeText.check(step, timed.plan().workload());
-      read.add(step);
+      Optional<String> refusal = CommandLines.refusal(timed.plan().target(), read, step);
+if (refusal.isPresent()) { throw new IllegalArgumentException(refusal.get()); }
+read.add(step);
     }
     number = 0;
     return read;
@@ -275,7 +279,7 @@ public final class ScenarioReader {
         Trial.named("scenario")
             .nemesis(NemesisPlan.random("none", List.of()))
             .target(target.with(settings(system.substring(name.length()))));
-    String[] clients = optional("workload", "register").split(" +", 2);
+    String[] clients = optional("workload", TestCommandsTarget.isIn(target) ? TestCommandsTarget.NAME : "register").split(" +", 2);
     WorkloadPlan workload = registry.workload(clients[0]);
     trial =
         trial.workload(
@@ -461,6 +465,7 @@ public final class ScenarioReader {
   }
 
   private static Operation operation(String text, TrialPlan plan) {
+if (TestCommandsTarget.isIn(plan.target())) { throw new IllegalArgumentException("a test command has no time: write it as a step, with 'run' or 'start'"); }
     String[] words = text.split(" +", 4);
     Set<String> functions = new TreeSet<>(plan.target().functions());
     functions.addAll(plan.workload().draw(0).functions());

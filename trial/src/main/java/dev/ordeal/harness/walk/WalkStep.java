@@ -150,7 +150,14 @@ public sealed interface WalkStep {
     }
   }
 
-  /** Makes each fsync of these nodes, or each of their messages, take this long. */
+  /** Starts a test command, and may wait for its end. */
+record Run(TestCommand command, boolean waits) implements WalkStep {
+@Override public List<String> nodes() { return List.of(); }
+
+@Override public Run with(List<String> others) { return this; }
+}
+
+/** Makes each fsync of these nodes, or each of their messages, take this long. */
   record Slow(Part part, List<String> nodes, long nanos) implements WalkStep {
     @Override
     public Slow with(List<String> others) {

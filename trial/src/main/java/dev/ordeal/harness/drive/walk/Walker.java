@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
@@ -44,7 +45,8 @@ public final class Walker implements Walk.Position {
   private final Traps traps;
   private final FaultInjector faults;
   private final WalkClients clients;
-  private final Walk walk;
+  private final Optional<CommandRunner> commands;
+private final Walk walk;
   private final Walk.Steps steps;
   private final RequestRetrier retrier;
   private final WalkRouting routing;
@@ -67,7 +69,9 @@ public final class Walker implements Walk.Position {
   /** The number of the current step; callbacks of earlier steps are ignored. */
   private int turn;
 
-  public Walker(RunningTrial trial, Traps traps, Walk walk) {
+  /** Prepares a walk; with {@code commands}, these take the place of its clients. */
+public Walker(RunningTrial trial, Traps traps, Walk walk, Optional<CommandRunner> commands) {
+this.commands = commands;
     this.trial = trial;
     this.traps = traps;
     // If the workload's generator drives the clients, faults go on until the time limit.
@@ -99,7 +103,7 @@ public final class Walker implements Walk.Position {
     traps.alsoTell(scheduled::hear);
     scheduled.onLanding(this::stopAsking);
 
-    if (!walk.drivesClients()) {
+    if (!asksClients()) {
       next();
       return;
     }
@@ -118,7 +122,9 @@ public final class Walker implements Walk.Position {
         });
   }
 
-  public Liveness.Serving serving() {
+  private boolean asksClients() { return walk.drivesClients() && commands.isEmpty(); }
+
+public Liveness.Serving serving() {
     return routing.serving();
   }
 
@@ -208,7 +214,9 @@ public final class Walker implements Walk.Position {
       long until = trial.recorder().schedulerTime(later(pause.nanos()));
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
       trial.scheduler().schedule(until, then);
-    } else if (step instanceof WalkStep.Write) {
+    } else if (step instanceof WalkStep.Run run) {
+commands.orElseThrow().take(run, then);
+} else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Change given) {
       ask(step.nodes(), clients.change(given.operation()), "write", served -> then.run());
@@ -402,8 +410,7 @@ public final class Walker implements Walk.Position {
                 routing.finalReaders(),
                 (node, rest) -> read(node, clients.allReads(), rest),
                 this::askAgain);
-    Runnable check =
-        walk.drivesClients()
+    Runnable check = asksClients()
             ? () -> ask(trial.withClients(), clients.change(), "write", served -> readAll.run())
             : done;
     faults.fast(() -> faults.back(nodes, () -> actions.finish(own, check)));

@@ -56,7 +56,8 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
     }
   }
 
-  private void add(String node, JsonNode line) {
+  /** Adds the content of one {@code antithesis_assert}. */
+public void add(String node, JsonNode line) {
     String message = line.path("message").asText();
     String type = line.path("assert_type").asText();
     boolean hit = line.path("hit").asBoolean();
@@ -80,7 +81,14 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
     }
   }
 
-  /** Returns a line for each assertion that must hold at least once, saying whether it did. */
+  /** Returns a line for each assertion that must hold at least once, and did not. */
+public static List<String> neverReached(SortedMap<String, Boolean> reached) {
+SortedMap<String, Boolean> missed = new TreeMap<>(reached);
+missed.values().removeIf(held -> held);
+return inWords(missed);
+}
+
+/** Returns a line for each assertion that must hold at least once, saying whether it did. */
   public static List<String> inWords(SortedMap<String, Boolean> reached) {
     return reached.entrySet().stream()
         .map(each -> (each.getValue() ? "reached: " : "never reached: ") + each.getKey())

@@ -1,0 +1,78 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.history.EventType;
+import dev.ordeal.harness.walk.TestCommand;
+import dev.ordeal.harness.drive.Recorder;
+import java.util.BitSet;
+import dev.ordeal.history.Operation;
+import java.util.SortedMap;
+import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.harness.target.Violation;
+/** Writes the history that a {@link CommandChecker} reads. */
+final class CommandHistory {
+  private static final int OUTPUT_CHARS = 4_000;
+
+  /** A command that has begun. */
+  record Begun(TestCommand command, int process) {}
+
+  private final Recorder recorder;
+
+  /** The processes that are busy, or have had an unknown outcome. */
+  private final BitSet used = new BitSet();
+
+  CommandHistory(Recorder recorder) {
+    this.recorder = recorder;
+  }
+
+  Begun begin(TestCommand command) {
+    Operation run = new Operation(TestCommandsTarget.RUN, command.name(), null);
+    return new Begun(command, invoke(run, command.container()));
+  }
+
+  void exited(Begun begun, int code, String output) {
+    String shown = Secrets.masked(output).strip();
+    String error =
+        "%s in %s exited with code %s%.300s".formatted(begun.command.name(), begun.command.container(), code,
+            shown.isEmpty() ? "." : ": " + shown.substring(shown.lastIndexOf('\n') + 1));
+    end(begun, code == 0 ? EventType.OK : EventType.FAIL,
+        shown.substring(Math.max(0, shown.length() - OUTPUT_CHARS)), code == 0 ? null : error);
+  }
+
+  void killed(Begun begun, String why) {
+    end(begun, EventType.INFO, null, why);
+  }
+
+  private void end(Begun begun, EventType type, String output, String error) {
+    Operation run = new Operation(TestCommandsTarget.RUN, begun.command.name(), output);
+    complete(begun.process, type, run, begun.command.container(), error);
+  }
+
+  void violated(Violation assertion) {
+    note(new Operation(CommandChecker.ASSERT, Secrets.masked(assertion.rule()), null), EventType.FAIL, assertion.observed() + ".");
+  }
+
+  void doubt(String sentence) {
+    note(new Operation(CommandChecker.DOUBT, null, null), EventType.INFO, sentence);
+  }
+
+  void reached(SortedMap<String, Boolean> reached) {
+    note(new Operation(CommandChecker.SOMETIMES, null, reached), EventType.OK, null);
+  }
+
+  private void note(Operation operation, EventType type, String error) {
+    complete(invoke(operation, null), type, operation, null, error);
+  }
+
+  private int invoke(Operation operation, String container) {
+    int process = used.nextClearBit(0);
+    used.set(process);
+    recorder.record(process, EventType.INVOKE, operation, container, null);
+    return process;
+  }
+
+  private void complete(int process, EventType type, Operation operation, String container, String error) {
+    used.set(process, type == EventType.INFO);
+    recorder.record(process, type, operation, container, error);
+  }
+}

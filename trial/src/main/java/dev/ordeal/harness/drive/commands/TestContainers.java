@@ -1,0 +1,55 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.target.TestCommandsTarget;
+import java.util.TreeMap;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import dev.ordeal.harness.walk.TestCommand;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.Containers.Container;
+/** The containers of a trial by their names in a scenario, and the test commands in them. */
+public final class TestContainers {
+  private static final String HELPER = "helper_";
+
+  /** The SDKs prefer this library of Antithesis to a file, also if it is only a stub. */
+  private static final String LIBRARY = "/usr/lib/libvoidstar.so";
+
+  private final Map<String, Container> byName = new TreeMap<>();
+
+  public TestContainers(Containers deployment) {
+    Map<String, Integer> replicas = new TreeMap<>();
+    for (Container each : deployment.containers()) {
+      int number = replicas.merge(each.service(), 1, Integer::sum);
+      byName.put(each.service() + (number == 1 ? "" : "#" + number), each);
+    }
+  }
+
+  Map<String, Container> byName() {
+    return byName;
+  }
+
+  Container of(TestCommand command) {
+    return byName.get(command.container());
+  }
+
+  /** Looks for the commands of all templates. */
+  List<TestCommand> commands() {
+    List<TestCommand> commands = new ArrayList<>();
+    byName.forEach((name, container) ->
+        container.executables(TestCommandsTarget.TEMPLATES).stream()
+            .sorted()
+            .map(path -> path.split("/", 2))
+            .filter(path -> !path[0].startsWith(HELPER) && TestCommand.Kind.of(path[1]).isPresent())
+            .forEach(path -> commands.add(new TestCommand(name, path[0], path[1]))));
+    return commands;
+  }
+
+  /** Returns a sentence for each container whose assertions cannot be read. */
+  List<String> doubts() {
+    return byName.keySet().stream()
+        .filter(name -> byName.get(name).hasFile(LIBRARY))
+        .map(name -> "The SDKs in %s report to %s, where Ordeal cannot see their assertions: remove that file from the image.".formatted(name, LIBRARY))
+        .toList();
+  }
+}

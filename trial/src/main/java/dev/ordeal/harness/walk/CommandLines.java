@@ -1,0 +1,84 @@
+package dev.ordeal.harness.walk;
+
+import dev.ordeal.harness.target.TestCommandsTarget;
+import java.util.Optional;
+import java.util.List;
+import java.util.regex.Pattern;
+import dev.ordeal.harness.target.Target;
+import java.util.ArrayList;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import dev.ordeal.harness.walk.TestCommand.Kind;
+/** The lines of a scenario that run test commands, and the rules for their order. */
+public final class CommandLines {
+  static final String RUN = "run";
+  static final String START = "start";
+
+  private static final Pattern FORM = Pattern.compile("(\\w+) +([^ /]+) +([^/]+)/([^/]+)");
+
+  private CommandLines() {}
+
+  static String of(WalkStep.Run step) {
+    return String.join(" ", step.waits() ? RUN : START, step.command().container(), step.command().name());
+  }
+
+  static WalkStep.Run read(String line) {
+    Matcher form = FORM.matcher(line);
+    if (!form.matches()) {
+      throw new IllegalArgumentException(
+          "expected a service and a test command, as in 'run client main/parallel_driver_add', found '%s'".formatted(line));
+    }
+    return new WalkStep.Run(new TestCommand(form.group(2), form.group(3), form.group(4)), form.group(1).equals(RUN));
+  }
+
+  /** Returns the commands of these steps, in order. */
+  public static List<TestCommand> commands(List<WalkStep> steps) {
+    return steps.stream()
+        .flatMap(step -> step instanceof WalkStep.Run run ? Stream.of(run.command()) : Stream.empty())
+        .toList();
+  }
+
+  /** Returns why a step cannot follow these, in a scenario of this target. */
+  public static Optional<String> refusal(Target target, List<WalkStep> before, WalkStep step) {
+    if (!TestCommandsTarget.isIn(target)) {
+      return step instanceof WalkStep.Run
+          ? Optional.of("this step needs the target " + TestCommandsTarget.NAME)
+          : Optional.empty();
+    }
+    if (step.isOfClients() || step instanceof WalkStep.PauseClients) {
+      return Optional.of("test commands take the place of clients: use 'run' or 'start'");
+    }
+    return commands(before).stream().flatMap(earlier -> conflict(earlier, step).stream()).findFirst();
+  }
+
+  private static Optional<String> conflict(TestCommand earlier, WalkStep step) {
+    if (earlier.kind().isLast()) {
+      return Optional.of(earlier.name() + " ends the trial, so it must be the last step");
+    }
+    if (!(step instanceof WalkStep.Run run)) {
+      return Optional.empty();
+    }
+    List<Kind> both = List.of(earlier.kind(), run.command().kind());
+    if (!run.command().template().equals(earlier.template())) {
+      return Optional.of("all commands must be of one template, here '%s'".formatted(earlier.template()));
+    }
+    if (run.command().kind() == Kind.FIRST) {
+      return Optional.of("a first_ command must come before all others");
+    }
+    return both.contains(Kind.SINGLETON_DRIVER) && both.stream().allMatch(Kind::isDriver)
+        ? Optional.of("a singleton_driver_ command must be the only driver")
+        : Optional.empty();
+  }
+
+  /** Returns some steps of a walk, between the commands that set that walk up and check it. */
+  public static List<WalkStep> withFirstAndLast(List<WalkStep> some, List<WalkStep> walk) {
+    List<WalkStep> steps = new ArrayList<>(some);
+    for (WalkStep step : walk) {
+      if (step instanceof WalkStep.Run run && !run.command().kind().runsUnderFaults()) {
+        steps.remove(step);
+        steps.add(run.command().kind().isLast() ? steps.size() : 0, step);
+      }
+    }
+    return steps;
+  }
+}
