@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.RealTimeLoop;
@@ -27,14 +28,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /** A trial's view of containers that Ordeal did not create. */
-final class BorrowedDeployment implements Deployment {
+final class BorrowedDeployment implements Deployment, Containers {
   private static final Duration READY_LIMIT = Duration.ofSeconds(5);
 
   private final Target target;
   private final Map<String, ClientView> views;
   private final Map<String, NodeContainer> processes;
   private final BorrowedContainers borrowed;
-  private final RealCluster cluster;
+  private final List<CommandContainer> containers;
+private final Runnable afterClose;
+private final RealCluster cluster;
   private final ExitWatcher exits;
   private final RealTimeLoop loop = new RealTimeLoop();
 
@@ -52,7 +55,8 @@ final class BorrowedDeployment implements Deployment {
       Map<String, ClientView> views,
       Map<String, NodeContainer> processes,
       BorrowedContainers borrowed,
-      RealCluster cluster) {
+      List<CommandContainer> containers, Runnable afterClose, RealCluster cluster) {
+this.containers = containers;this.afterClose = afterClose;
     this.target = target;
     this.views = views;
     this.processes = processes;
@@ -91,7 +95,9 @@ final class BorrowedDeployment implements Deployment {
     return loop;
   }
 
-  @Override
+  @Override public List<Container> containers() { return List.copyOf(containers); }
+
+@Override
   public Cluster cluster() {
     return cluster;
   }
@@ -162,6 +168,6 @@ final class BorrowedDeployment implements Deployment {
   public void close() throws EnvironmentException {
     exits.close();
     cluster.close();
-    borrowed.close();
+    try { borrowed.close(); } finally { afterClose.run(); }
   }
 }

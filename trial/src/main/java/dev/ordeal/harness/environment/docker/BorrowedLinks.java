@@ -59,7 +59,10 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   /** The services that are not nodes, and that some partition has cut from a node. */
   private final Set<String> cutServices = new TreeSet<>();
 
-  private boolean isClosed;
+  /** The services that reach all nodes in a partition, as clients do, unless they are nodes. */
+private final List<String> uncut;
+
+private boolean isClosed;
 
   /** Starts a helper for each container. */
   BorrowedLinks(
@@ -67,7 +70,8 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
       Probing probing,
       HelperContainers helpers,
       Executor workers,
-      Optional<ClientRelays> clients) {
+      Optional<ClientRelays> clients, List<String> uncut) {
+this.uncut = uncut;
     this.loans = loans;
     this.probing = probing;
     this.helpers = helpers;
@@ -168,7 +172,7 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   }
 
   private Evidence cutWithServices(Grudge grudge) {
-    List<OtherServices.Cut> others = OtherServices.cuts(loans, grudge);
+    List<OtherServices.Cut> others = OtherServices.cuts(loans, grudge).stream().filter(cut -> !uncut.contains(cut.service())).toList();
     others.forEach(cut -> cutServices.add(cut.service()));
     rules.alsoCut(others);
     Map<String, Effect> effects = new LinkedHashMap<>(cuts.cut(grudge).effects());

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
@@ -38,9 +39,10 @@ import org.testcontainers.containers.ContainerState;
  * killed container starts again.
  *
  * @param hint appended to the error message if a container cannot be a node
+ * @param commands empty unless test commands take the place of clients
  */
 record Borrower(
-    Engine engine, Target target, ClusterPlan plan, LaunchProgress progress, String hint) {
+    Engine engine, Target target, ClusterPlan plan, LaunchProgress progress, String hint, Optional<CommandContainers> commands) {
   private static final int CONNECT_MILLIS = 500;
   private static final int RETRY_MILLIS = 20;
   private static final List<Capability> OF_LINKS =
@@ -236,13 +238,13 @@ record Borrower(
         plan.faults().contains(Capability.PARTITION_CLIENTS)
             ? Optional.of(ClientRelays.open(plan, direct))
             : Optional.empty();
-    Optional<RealLinks> links = Optional.empty();
+    List<CommandContainer> all = commands.map(each -> each.find(borrowed.loans())).orElse(List.of());
+Optional<RealLinks> links = Optional.empty();
     if (network.isPresent()) {
       BorrowedLinks between =
           borrowed.link(
               new BorrowedLinks.Probing(
-                  plan.cluster(), network.get(), ContainerFactory.probePort(target)),
-              clients);
+                  plan.cluster(), network.get(), ContainerFactory.probePort(target)), clients, withTestCommands(all));
       KernelCheck.require(plan.faults(), engine, between.any());
       links = Optional.of(new RealLinks(between, between, clients.isPresent()));
     }
@@ -257,7 +259,7 @@ record Borrower(
               loan.node(),
               (port, limit) -> accepts(new HostPort(hosts.get(loan.node()), port), limit),
               loan.container(),
-              ports.of(loan.node()).get(0),
+              ports.of(loan.node()).stream().mapToInt(port -> port).findFirst(),
               limit -> NodeQuery.unready(limit, () -> target.ready(view)).join().isEmpty(),
               () -> borrowed.start(loan),
               () -> false,
@@ -268,9 +270,7 @@ record Borrower(
     return new BorrowedDeployment(
         target,
         views,
-        processes,
-        borrowed,
-        new RealCluster(
+        processes, borrowed, all, () -> commands.ifPresent(CommandContainers::close), new RealCluster(
             target,
             nodes,
             List.of(plan.nodes()),
@@ -279,7 +279,11 @@ record Borrower(
             EngineError::of));
   }
 
-  private static boolean accepts(HostPort address, Duration limit) {
+  private static List<String> withTestCommands(List<CommandContainer> all) {
+return all.stream().filter(each -> !each.executables(TestCommandsTarget.TEMPLATES).isEmpty()).map(CommandContainer::service).toList();
+}
+
+private static boolean accepts(HostPort address, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     do {
       try (Socket socket = new Socket()) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import java.util.OptionalInt;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -168,8 +169,7 @@ final class ClusterLauncher {
         client,
         network.node(),
         network::awaitAccepts,
-        container,
-        clientPort,
+        container, OptionalInt.of(clientPort),
         limit -> isReady(view, limit),
         () -> {
           client.startContainerCmd(container).exec();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -146,24 +147,26 @@ final class ComposeServices {
           "the trial has %d nodes, but the services have %d containers: leave out --nodes, or choose with --services"
               .formatted(plan.nodes().size(), count()));
     }
-    Borrower borrower =
-        new Borrower(engine, target, plan, progress, services.isEmpty() ? WHICH : "");
+    String hint = services.isEmpty() ? WHICH : "";
     if (file.isEmpty()) {
       List<ContainerState> containers = joined();
       refuseToEmptyTmpfs(engine, plan, containers);
-      return borrower.borrow(containers, Optional.empty(), List.of());
+      return new Borrower(engine, target, plan, progress, hint, Optional.empty()).borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
+Optional<CommandContainers> commands = Optional.empty();
     try {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
-      List<String> notes =
-          start(file.get(), engine.endpoint().orElseThrow(), own, helpers, progress);
-      return borrower.borrow(
+      if (TestCommandsTarget.isIn(target)) { commands = Optional.of(new CommandContainers(own, helpers)); }
+List<String> notes =
+          start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
+      return new Borrower(engine, target, plan, progress, hint, commands).borrow(
           ComposeProject.created(engine.client(), own.name(), services), Optional.of(own), notes);
     } catch (EnvironmentException | RuntimeException e) {
       own.logOutput();
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
+commands.ifPresent(CommandContainers::close);
       throw why.ofTrial().kind() == TrialException.Kind.REFUSED
           ? why
           : new EnvironmentException(
@@ -191,8 +194,7 @@ final class ComposeServices {
       ComposeFile compose,
       EngineEndpoint engine,
       OwnProject own,
-      HelperContainers helpers,
-      LaunchProgress progress)
+      HelperContainers helpers, Optional<CommandContainers> commands, LaunchProgress progress)
       throws EnvironmentException {
     ComposeConfig config = compose.resolved(own.name(), active);
     Sharing sharing = new Sharing(shared);
@@ -207,7 +209,8 @@ final class ComposeServices {
     sharing.checkNames();
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
     mounts.copy(copies, compose.folder());
-    compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
+    if (commands.isPresent()) { commands.get().addOutputTo(config); }
+compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
     return Stream.concat(compose.unreadOverride().stream(), copies.note().stream()).toList();
   }
 }

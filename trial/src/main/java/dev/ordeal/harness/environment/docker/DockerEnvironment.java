@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
@@ -149,11 +150,15 @@ public final class DockerEnvironment implements Environment {
   @Override
   public void check(Target target) throws EnvironmentException {
     DockerLibrary.require();
-    if (compose.isEmpty() && !target.worlds().contains(NodeView.World.CONTAINER)) {
+    boolean runsCommands = TestCommandsTarget.isIn(target);
+if (runsCommands && !settings().containsKey(COMPOSE)) {
+throw EnvironmentException.refusal("test commands need services that Ordeal starts: use --compose");
+}
+if (compose.isEmpty() && !target.worlds().contains(NodeView.World.CONTAINER)) {
       throw EnvironmentException.refusal(
           "%s cannot run in containers: use --on local".formatted(target.name()));
     }
-    if (ContainerFactory.clientPorts(target).isEmpty()) {
+    if (ContainerFactory.clientPorts(target).isEmpty() && !runsCommands) {
       throw new EnvironmentException(
           "%s has no client port, which every target needs".formatted(target.name()));
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import java.util.OptionalInt;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -37,7 +38,7 @@ final class NodeContainer implements RealNode {
   private final String node;
   private final PortCheck ports;
   private final String container;
-  private final int clientPort;
+  private final OptionalInt clientPort;
   private final Readiness readiness;
   private final Starter starter;
   private final BooleanSupplier isHeld;
@@ -46,7 +47,7 @@ final class NodeContainer implements RealNode {
   private volatile boolean tearingDown;
 
   /**
-   * Wraps a created container; a started process must answer on the client port.
+   * Wraps a created container; a started process must answer on the client port, if it has one.
    *
    * @param isHeld whether the process is held at an event where a fault is about to land; a start
    *     then returns without waiting for the port
@@ -56,7 +57,7 @@ final class NodeContainer implements RealNode {
       String node,
       PortCheck ports,
       String container,
-      int clientPort,
+      OptionalInt clientPort,
       Readiness readiness,
       Starter starter,
       BooleanSupplier isHeld,
@@ -260,19 +261,18 @@ final class NodeContainer implements RealNode {
       if (!isTrue(state.getRunning())) {
         return new Effect(Status.REFUSED, did + ", but exited by itself: " + exit(state));
       }
-      if (isHeld.getAsBoolean()) {
-        return new Effect(Status.INSTALLED, did + "; its process has begun");
+      if (isHeld.getAsBoolean() || clientPort.isEmpty()) { return new Effect(Status.INSTALLED, did + "; its process has begun");
       }
-      if (ports.accepts(clientPort, Duration.ofSeconds(2))) {
+      if (ports.accepts(clientPort.getAsInt(), Duration.ofSeconds(2))) {
         String ready = readiness.within(SILENCE) ? "; ready" : "; not ready yet";
         return new Effect(
-            Status.INSTALLED, "%s; accepts connections on %s%s".formatted(did, clientPort, ready));
+            Status.INSTALLED, "%s; accepts connections on %s%s".formatted(did, clientPort.getAsInt(), ready));
       }
     }
     return new Effect(
         Status.PARTLY,
         "%s, but does not accept connections on %s after %s s"
-            .formatted(did, clientPort, START_LIMIT.toSeconds()));
+            .formatted(did, clientPort.getAsInt(), START_LIMIT.toSeconds()));
   }
 
   /** Freezes the process, and checks that it does not answer. */
@@ -286,7 +286,8 @@ final class NodeContainer implements RealNode {
           Status.REFUSED,
           "the engine accepted the pause, but reports that the process is not paused");
     }
-    return readiness.within(SILENCE)
+    if (clientPort.isEmpty()) { return new Effect(Status.INSTALLED, "the engine reports it as paused"); }
+return readiness.within(SILENCE)
         ? new Effect(Status.PARTLY, "the engine reports it as paused, but it answered")
         : new Effect(
             Status.INSTALLED, "paused; no answer within %s ms".formatted(SILENCE.toMillis()));
@@ -322,7 +323,8 @@ final class NodeContainer implements RealNode {
     if (!isTrue(state.getRunning())) {
       return new Effect(Status.PARTLY, "resumed, but exited by itself: " + exit(state));
     }
-    String ready =
+    if (clientPort.isEmpty()) { return new Effect(Status.INSTALLED, "running again"); }
+String ready =
         readiness.within(RESUME_LIMIT)
             ? "ready"
             : "not ready within %s s".formatted(RESUME_LIMIT.toSeconds());

@@ -77,7 +77,7 @@ public final class RunningContainers implements Environment {
   public Deployment launch(Target target, ClusterPlan plan, LaunchProgress progress)
       throws EnvironmentException {
     check(target);
-    return new Borrower(engine(), target, plan, progress, "")
+    return new Borrower(engine(), target, plan, progress, "", Optional.empty())
         .borrow(containers, Optional.empty(), List.of());
   }
 

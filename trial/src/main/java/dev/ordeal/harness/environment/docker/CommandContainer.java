@@ -1,0 +1,62 @@
+package dev.ordeal.harness.environment.docker;
+
+import java.util.concurrent.Executor;
+import dev.ordeal.harness.environment.Containers;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import java.util.Optional;
+import com.github.dockerjava.api.exception.NotFoundException;
+import java.util.ArrayList;
+import java.util.List;
+import com.github.dockerjava.api.DockerClient;
+import java.io.InputStream;
+import java.io.IOException;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+/** A container in which test commands can run. It needs no shell or other tools. */
+record CommandContainer(DockerClient client, String id, String service, Optional<String> node,
+    SdkFolders folders, HelperContainers helpers, Executor workers) implements Containers.Container {
+  private static final int EXECUTABLE = 0111;
+
+  @Override
+  public List<String> executables(String folder) {
+    List<String> found = new ArrayList<>();
+    try (TarArchiveInputStream tar = new TarArchiveInputStream(client.copyArchiveFromContainerCmd(id, folder + "/").exec())) {
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        String[] names = entry.getName().split("/", -1);
+        if (names.length == 3 && !entry.isDirectory() && (entry.getMode() & EXECUTABLE) != 0) {
+          found.add(names[1] + "/" + names[2]);
+        }
+      }
+      return found;
+    } catch (NotFoundException noFolder) {
+      return List.of();
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot list %s of %s: %s".formatted(folder, service, e), e);
+    }
+  }
+
+  @Override
+  public boolean hasFile(String path) {
+    try (InputStream archive = client.copyArchiveFromContainerCmd(id, path).exec()) {
+      return archive.read() >= 0;
+    } catch (NotFoundException noFile) {
+      return false;
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot read %s of %s: %s".formatted(path, service, e), e);
+    }
+  }
+
+  @Override
+  public Containers.Execution run(String program) {
+    return new CommandExecution(this, program);
+  }
+
+  /** The replicas of a service share its folder, so the first that is asked gets all lines. */
+  @Override
+  public List<String> newSdkLines() {
+    try {
+      return folders.newLines(service);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot read the SDK output of %s: %s".formatted(service, e), e);
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package dev.ordeal.harness.environment.docker;
+
+import java.util.concurrent.CompletionStage;
+import java.util.Optional;
+import com.github.dockerjava.api.model.Frame;
+import java.util.Map;
+import java.util.List;
+import java.io.IOException;
+import dev.ordeal.harness.environment.Containers;
+import java.util.UUID;
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.async.ResultCallback;
+import java.util.concurrent.CompletableFuture;
+import java.util.OptionalInt;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import com.github.dockerjava.api.exception.ConflictException;
+import dev.ordeal.harness.environment.Containers.Exit;
+/** One run of a test command in a container. */
+final class CommandExecution implements Containers.Execution {
+  private static final int OUTPUT_CHARS = 65_536;
+  private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
+
+  /** The engine reports the end of a container later than that of the commands in it. */
+  private static final Duration STOP_DELAY = Duration.ofSeconds(5);
+
+  private static final int POLL_MILLIS = 100;
+
+  /** From here on, an exit code may come from the engine or from a signal. */
+  private static final int FIRST_FOREIGN_CODE = 126;
+
+  private static final String KILL =
+      """
+      while found=$(grep -lsF "$0" /proc/[0-9]*/environ | cut -d/ -f3); [ -n "$found" ]; do
+        kill -9 $found || true
+      done""";
+
+  private final CommandContainer container;
+
+  /** The name of its SDK folder. All its processes inherit it, so it also identifies them. */
+  private final String name = UUID.randomUUID().toString();
+
+  private final CompletableFuture<Exit> exit = new CompletableFuture<>();
+  private final StringBuilder output = new StringBuilder();
+  private volatile boolean isKilled;
+
+  CommandExecution(CommandContainer container, String program) {
+    this.container = container;
+    inBackground(() -> exit.complete(new Exit(run(program), output.toString())));
+  }
+
+  private interface Task {
+    void run() throws IOException, InterruptedException;
+  }
+
+  private void inBackground(Task task) {
+    container.workers().execute(() -> {
+      try {
+        task.run();
+      } catch (IOException | InterruptedException | RuntimeException e) {
+        exit.completeExceptionally(new IllegalStateException(EngineError.of(e), e));
+      }
+    });
+  }
+
+  private OptionalInt run(String program) throws IOException, InterruptedException {
+    String startedAt = state().getStartedAt();
+    container.folders().add(container.service(), name);
+    try {
+      int code = exec(program);
+      boolean mayBeFault = code >= FIRST_FOREIGN_CODE && !isKilled;
+      return mayBeFault && hasStopped(startedAt) ? OptionalInt.empty() : OptionalInt.of(code);
+    } catch (ConflictException stoppedOrPaused) {
+      return OptionalInt.empty();
+    } catch (RuntimeException e) {
+      if (hasStopped(startedAt)) {
+        return OptionalInt.empty();
+      }
+      throw e;
+    }
+  }
+
+  private int exec(String program) throws IOException, InterruptedException {
+    DockerClient client = container.client();
+    Map<String, String> variables = Containers.sdkVariables(Containers.SDK_FOLDER + "/" + name);
+    String exec = client.execCreateCmd(container.id()).withAttachStdout(true).withAttachStderr(true)
+        .withEnv(variables.entrySet().stream().map(Object::toString).toList()).withCmd(program).exec().getId();
+    try (Tail tail = new Tail()) {
+      client.execStartCmd(exec).exec(tail).awaitCompletion();
+    }
+    // A program may close its output long before it ends.
+    while (Boolean.TRUE.equals(client.inspectExecCmd(exec).exec().isRunning())) {
+      Thread.sleep(POLL_MILLIS);
+    }
+    return Optional.ofNullable(client.inspectExecCmd(exec).exec().getExitCodeLong())
+        .orElseThrow(() -> new IllegalStateException("the engine did not start it: " + output)).intValue();
+  }
+
+  private boolean hasStopped(String startedAt) throws InterruptedException {
+    for (long waited = 0; waited < STOP_DELAY.toMillis(); waited += POLL_MILLIS) {
+      InspectContainerResponse.ContainerState state = state();
+      // A pause can keep a program from starting, but only one that is in force already.
+      if (!startedAt.equals(state.getStartedAt()) || !("running".equals(state.getStatus()) || (waited > 0 && "paused".equals(state.getStatus())))) {
+        return true;
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+    return false;
+  }
+
+  private InspectContainerResponse.ContainerState state() {
+    return container.client().inspectContainerCmd(container.id()).exec().getState();
+  }
+
+  @Override
+  public CompletionStage<Exit> exit() {
+    return exit;
+  }
+
+  /** The engine cannot kill a command, so a helper that sees the container's processes does. */
+  @Override
+  public void kill() {
+    isKilled = true;
+    inBackground(() -> {
+      String helper = container.helpers().besideProcessesOf(container.id());
+      try {
+        while (!exit.isDone()) { // It may not have begun yet.
+          new Exec(container.client()).run(helper, KILL_LIMIT, List.of("sh", "-c", KILL, name));
+          Thread.sleep(POLL_MILLIS);
+        }
+      } finally {
+        container.helpers().remove(helper);
+      }
+    });
+  }
+
+  private final class Tail extends ResultCallback.Adapter<Frame> {
+    @Override
+    public void onNext(Frame frame) {
+      output.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
+      output.delete(0, Math.max(0, output.length() - OUTPUT_CHARS));
+    }
+  }
+}
