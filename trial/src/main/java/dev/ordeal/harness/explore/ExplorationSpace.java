@@ -1,6 +1,5 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
@@ -16,6 +15,7 @@ import dev.ordeal.harness.target.PlantedBug;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.WalkText;
@@ -298,9 +298,11 @@ public record ExplorationSpace(
     return SimEnvironment.runsJavaPrograms(target);
   }
 
-  boolean hasTestCommands() { return TestCommandsTarget.isIn(target); }
+  boolean hasTestCommands() {
+    return TestCommandsTarget.isIn(target);
+  }
 
-/** Returns whether its nodes speak over standard input and output. */
+  /** Returns whether its nodes speak over standard input and output. */
   boolean isOfMessagePrograms() {
     return target.messageProgram().isPresent();
   }
@@ -363,8 +365,8 @@ public record ExplorationSpace(
     return isGeneral()
         && isOfJavaPrograms()
         && fault.startsWith("disk:")
-// A test command in a node would fail with that node's disk.
-&& !hasTestCommands()
+        // A test command in a node would fail with that node's disk.
+        && !hasTestCommands()
         && promises(target, known, fault)
         // A node whose disk has failed is killed before it comes back.
         && (fault.equals("disk:slow") || promises(target, known, "kill"));
@@ -376,7 +378,9 @@ public record ExplorationSpace(
    */
   boolean walksAt(long number) {
     return WalkText.parse(nemesis).isPresent()
-        || (!walkFaults().isEmpty() && isOfJavaPrograms() && (number % SCHEDULE_EVERY != 0 || hasTestCommands()));
+        || (!walkFaults().isEmpty()
+            && isOfJavaPrograms()
+            && (number % SCHEDULE_EVERY != 0 || hasTestCommands()));
   }
 
   /** Returns how fast things happen in its trials. */

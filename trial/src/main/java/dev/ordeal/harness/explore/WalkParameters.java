@@ -1,9 +1,9 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.target.ActionVariation;
@@ -125,9 +125,10 @@ record WalkParameters(
   }
 
   private static Environment world(ExplorationSpace space, SplittableRandom random) {
-if (space.hasTestCommands()) { // No probe has measured what they cost.
-return SimEnvironment.drawnForPrograms(random).with(Map.of(WorldSettings.STEPS, ProgramWorld.DEFAULT.steps()));
-}
+    if (space.hasTestCommands()) { // No probe has measured what they cost.
+      return SimEnvironment.drawnForPrograms(random)
+          .with(Map.of(WorldSettings.STEPS, ProgramWorld.DEFAULT.steps()));
+    }
     return space.isOfJavaPrograms()
         ? SimEnvironment.drawnForPrograms(random)
         : new SimEnvironment();

@@ -1,25 +1,26 @@
 package dev.ordeal.harness.runner;
 
-import java.time.Duration;
-import java.util.Optional;
-import dev.ordeal.harness.drive.commands.CommandDraw;
-import java.util.List;
-import dev.ordeal.harness.drive.commands.CommandWalk;
-import dev.ordeal.harness.drive.commands.SdkOutput;
-import dev.ordeal.nemesis.Scheduler;
-import dev.ordeal.workload.settings.Durations;
-import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.simulator.event.ProgramEvent;
-import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.walk.Walk;
-import java.util.ArrayList;
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.drive.commands.TestContainers;
-import dev.ordeal.harness.drive.commands.CommandRunner;
-import java.util.function.Consumer;
-import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.commands.CommandDraw;
+import dev.ordeal.harness.drive.commands.CommandRunner;
+import dev.ordeal.harness.drive.commands.CommandWalk;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.drive.commands.SdkOutput;
+import dev.ordeal.harness.drive.commands.TestContainers;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.walk.CommandLines;
+import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
 /** Drives a trial of test commands: as steps of a walk, or beside a schedule of faults. */
 final class CommandDriver implements Driver {
   /** Beside a schedule, a command starts every 50 to 800 ms. */
@@ -52,25 +53,45 @@ final class CommandDriver implements Driver {
     CommandRunner commands = new CommandRunner(trial, sdk, end);
     runner = Optional.of(commands);
     if (walking.isEmpty()) {
-      commands.begin(List.of(), plan.seed(), draw -> {
+      commands.begin(
+          List.of(),
+          plan.seed(),
+          draw -> {
             chooseLast = () -> draw.last().ifPresent(last -> commands.take(last, () -> {}));
             keepStarting(trial, commands, draw);
             trial.nemesis().begin(script.schedule());
             trial.scheduler().schedule(trial.recorder().schedulerTime(trial.limitNanos()), heal);
           });
     } else if (script.walk().orElseThrow() instanceof Walk.Listed listed) {
-      commands.begin(CommandLines.commands(listed.steps()), plan.seed(),
+      commands.begin(
+          CommandLines.commands(listed.steps()),
+          plan.seed(),
           draw -> walking.get().start(trial, listed, runner, heal, end));
     } else {
-      commands.begin(List.of(), plan.seed(),
-          draw -> walking.get().start(trial, new CommandWalk(script.walk().orElseThrow(), draw), runner, heal, end));
+      commands.begin(
+          List.of(),
+          plan.seed(),
+          draw ->
+              walking
+                  .get()
+                  .start(
+                      trial,
+                      new CommandWalk(script.walk().orElseThrow(), draw),
+                      runner,
+                      heal,
+                      end));
     }
   }
 
   private void keepStarting(RunningTrial trial, CommandRunner commands, CommandDraw draw) {
     if (!isStopped) {
-      draw.next(trial.deployment().cluster().nodes(), false).ifPresent(step -> commands.take(step, () -> {}));
-      trial.scheduler().schedule(trial.scheduler().now() + draw.pauseNanos(PAUSE_LENGTHS), () -> keepStarting(trial, commands, draw));
+      draw.next(trial.deployment().cluster().nodes(), false)
+          .ifPresent(step -> commands.take(step, () -> {}));
+      trial
+          .scheduler()
+          .schedule(
+              trial.scheduler().now() + draw.pauseNanos(PAUSE_LENGTHS),
+              () -> keepStarting(trial, commands, draw));
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.runner;
 
-import java.util.function.Consumer;
-import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Decides what clients and nemesis do between a trial's start-up and its final phase. {@link
@@ -28,9 +28,11 @@ interface Driver {
   }
 
   /** Waits for what the system must do before its nodes are asked whether they are ready. */
-default void awaitSetup(Scheduler scheduler, Consumer<String> notice, Runnable then) { then.run(); }
+  default void awaitSetup(Scheduler scheduler, Consumer<String> notice, Runnable then) {
+    then.run();
+  }
 
-/**
+  /**
    * Starts driving. When it is done, the driver runs one of the two callbacks.
    *
    * @param heal goes on with the final phase
@@ -42,9 +44,11 @@ default void awaitSetup(Scheduler scheduler, Consumer<String> notice, Runnable t
   default void stop() {}
 
   /** Ends the trial after the final phase. */
-default void conclude(RunningTrial trial, Runnable end) { end.run(); }
+  default void conclude(RunningTrial trial, Runnable end) {
+    end.run();
+  }
 
-/** Returns what it has seen so far. */
+  /** Returns what it has seen so far. */
   default Result result() {
     return Result.NONE;
   }

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.drive.commands.CommandWorkload;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.drive.client.WorkloadClients;
+import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.Workload;
@@ -89,7 +89,9 @@ public final class FittingWorkloads {
 
   /** Returns the workload of a trial that names none: register, unless only another one fits. */
   public static WorkloadPlan usual(Target target) {
-if (TestCommandsTarget.isIn(target)) { return new CommandWorkload(); }
+    if (TestCommandsTarget.isIn(target)) {
+      return new CommandWorkload();
+    }
     WorkloadPlan register = new RegisterWorkload();
     if (WorkloadClients.fits(target, register.draw(0))) {
       return register;

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
@@ -11,6 +10,7 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.Walk;
@@ -96,8 +96,10 @@ final class PlanRefusals {
         }
       }
     }
-    if (!plan.heal().isOfAll() && TestCommandsTarget.isIn(plan.target())) { return Optional.of("test commands end with all nodes back: use --heal all"); }
-if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
+    if (!plan.heal().isOfAll() && TestCommandsTarget.isIn(plan.target())) {
+      return Optional.of("test commands end with all nodes back: use --heal all");
+    }
+    if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
       return Optional.of(
           "--heal %s needs '%s', which the environment '%s' cannot do: only sim can"
               .formatted(
@@ -179,7 +181,9 @@ if (!plan.heal().isOfAll() && !capabilities.contains(Capability.HEAL_CORE)) {
       return Optional.of("a walk ends with all nodes back: use --heal all");
     }
     int needed = RoleTarget.servingClients(plan.target(), plan.nodeNames()).size();
-    if (walk.drivesClients() && plan.clients() < needed && !TestCommandsTarget.isIn(plan.target())) {
+    if (walk.drivesClients()
+        && plan.clients() < needed
+        && !TestCommandsTarget.isIn(plan.target())) {
       return Optional.of("a walk needs a client at each node: use --clients " + needed);
     }
 

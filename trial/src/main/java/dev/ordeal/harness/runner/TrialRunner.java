@@ -95,7 +95,10 @@ final class TrialRunner {
     }
     tick();
     if (!over) {
-      driver.awaitSetup(scheduler, listener::said, () -> startup.begin(plan.target(), script.workload(), this::drive));
+      driver.awaitSetup(
+          scheduler,
+          listener::said,
+          () -> startup.begin(plan.target(), script.workload(), this::drive));
     }
   }
 
@@ -149,7 +152,12 @@ final class TrialRunner {
       Liveness.Serving serving = driver.result().serving().orElse(trial.liveness().serving());
       finalPhase =
           Optional.of(
-              new FinalPhase(trial, script.heal(), serving, listener::said, () -> driver.conclude(trial, () -> finish(null))));
+              new FinalPhase(
+                  trial,
+                  script.heal(),
+                  serving,
+                  listener::said,
+                  () -> driver.conclude(trial, () -> finish(null))));
       finalPhase.get().begin();
     }
   }

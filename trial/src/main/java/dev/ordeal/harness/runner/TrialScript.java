@@ -1,11 +1,11 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
+import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
@@ -61,7 +61,9 @@ public record TrialScript(
 
   /** Returns a new driver for one run on this cluster. */
   Driver driver(TrialPlan plan, Deployment deployment) {
-if (TestCommandsTarget.isIn(plan.target())) { return new CommandDriver(plan, this, deployment); }
+    if (TestCommandsTarget.isIn(plan.target())) {
+      return new CommandDriver(plan, this, deployment);
+    }
     Optional<SelfDriven> test = SelfDriven.of(plan);
     if (test.isPresent()) {
       return new TestDriver(
@@ -70,7 +72,9 @@ if (TestCommandsTarget.isIn(plan.target())) { return new CommandDriver(plan, thi
     if (director.isPresent()) {
       return new DirectedDriver(director.get());
     }
-    return walk.isPresent() ? new WalkDriver(walk.get(), deployment.cluster().nodes()) : new ScheduleDriver(schedule);
+    return walk.isPresent()
+        ? new WalkDriver(walk.get(), deployment.cluster().nodes())
+        : new ScheduleDriver(schedule);
   }
 
   /** Draws the script from the plan's seed. */
@@ -106,7 +110,9 @@ if (TestCommandsTarget.isIn(plan.target())) { return new CommandDriver(plan, thi
               injected,
               new OfferedActions(plan.target(), nodes).named(plan.nemesis().faults()));
       Walk walk =
-          switch (TestCommandsTarget.isIn(plan.target()) ? WalkText.Kind.ROUNDS : text.get().kind()) {
+          switch (TestCommandsTarget.isIn(plan.target())
+              ? WalkText.Kind.ROUNDS
+              : text.get().kind()) {
             case ROUNDS -> random;
             case PROBE ->
                 new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true);

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.walk.TakenStep;
 import dev.ordeal.harness.drive.walk.Traps;
 import dev.ordeal.harness.drive.walk.Walker;
@@ -26,11 +26,16 @@ final class WalkDriver implements Driver {
   @Override
   public void start(RunningTrial trial, Runnable heal, Runnable end) {
     start(trial, walk, Optional.empty(), heal, end);
-}
+  }
 
-/** Starts a form of the walk that may run test commands. */
-void start(RunningTrial trial, Walk taken, Optional<CommandRunner> commands, Runnable heal, Runnable end) {
-Walker started = new Walker(trial, traps, taken, commands);
+  /** Starts a form of the walk that may run test commands. */
+  void start(
+      RunningTrial trial,
+      Walk taken,
+      Optional<CommandRunner> commands,
+      Runnable heal,
+      Runnable end) {
+    Walker started = new Walker(trial, traps, taken, commands);
     walker = Optional.of(started);
     if (!taken.drivesClients()) {
       trial.clients().begin(() -> {});

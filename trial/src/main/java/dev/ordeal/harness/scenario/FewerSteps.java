@@ -170,7 +170,9 @@ final class FewerSteps {
     }
     List<WalkStep> simpler = new ArrayList<>();
     SimplerData.withNumber(step).ifPresent(simpler::add);
-if (step instanceof WalkStep.Run run && !run.waits()) { simpler.add(new WalkStep.Run(run.command(), true)); }
+    if (step instanceof WalkStep.Run run && !run.waits()) {
+      simpler.add(new WalkStep.Run(run.command(), true));
+    }
     if (step instanceof WalkStep.AtEvent trap) {
       simpler.add(trap.then());
       for (WalkStep then : simpler(trap.then())) {

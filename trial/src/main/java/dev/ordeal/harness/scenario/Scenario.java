@@ -1,6 +1,5 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.Conduct;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.LivenessFailure;
@@ -13,6 +12,7 @@ import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
@@ -182,9 +182,9 @@ public record Scenario(
   }
 
   private static List<TimedOperation> operationsOf(TrialPlan plan, History history) {
-if (TestCommandsTarget.isIn(plan.target())) {
-return List.of(); // Beside timed faults, the seed draws the commands.
-}
+    if (TestCommandsTarget.isIn(plan.target())) {
+      return List.of(); // Beside timed faults, the seed draws the commands.
+    }
     long healed = healed(history, plan.timeLimit().toNanos());
     return history.events().stream()
         .filter(

@@ -1,7 +1,5 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.harness.walk.CommandLines;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import static dev.ordeal.history.text.Json.LIMITED_JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -14,7 +12,9 @@ import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.ChangeText;
+import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepReader;
 import dev.ordeal.harness.walk.StepText;
@@ -214,8 +214,10 @@ public final class ScenarioReader {
       SelfDriven.of(timed.plan()).ifPresent(test -> test.check(step));
       ChangeText.check(step, timed.plan().workload());
       Optional<String> refusal = CommandLines.refusal(timed.plan().target(), read, step);
-if (refusal.isPresent()) { throw new IllegalArgumentException(refusal.get()); }
-read.add(step);
+      if (refusal.isPresent()) {
+        throw new IllegalArgumentException(refusal.get());
+      }
+      read.add(step);
     }
     number = 0;
     return read;
@@ -279,7 +281,9 @@ read.add(step);
         Trial.named("scenario")
             .nemesis(NemesisPlan.random("none", List.of()))
             .target(target.with(settings(system.substring(name.length()))));
-    String[] clients = optional("workload", TestCommandsTarget.isIn(target) ? TestCommandsTarget.NAME : "register").split(" +", 2);
+    String[] clients =
+        optional("workload", TestCommandsTarget.isIn(target) ? TestCommandsTarget.NAME : "register")
+            .split(" +", 2);
     WorkloadPlan workload = registry.workload(clients[0]);
     trial =
         trial.workload(
@@ -465,7 +469,10 @@ read.add(step);
   }
 
   private static Operation operation(String text, TrialPlan plan) {
-if (TestCommandsTarget.isIn(plan.target())) { throw new IllegalArgumentException("a test command has no time: write it as a step, with 'run' or 'start'"); }
+    if (TestCommandsTarget.isIn(plan.target())) {
+      throw new IllegalArgumentException(
+          "a test command has no time: write it as a step, with 'run' or 'start'");
+    }
     String[] words = text.split(" +", 4);
     Set<String> functions = new TreeSet<>(plan.target().functions());
     functions.addAll(plan.workload().draw(0).functions());

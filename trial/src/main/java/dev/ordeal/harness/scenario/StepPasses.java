@@ -1,10 +1,10 @@
 package dev.ordeal.harness.scenario;
 
-import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.shrink.DeltaDebugging;
+import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
@@ -271,9 +271,15 @@ final class StepPasses {
   }
 
   private boolean fails(List<Scenario> proposed, int tries) {
-    List<Scenario> candidates = proposed.stream().map(SimplerData::withinWorkload).flatMap(each -> withFirstAndLast(each).stream()).toList();
-if (candidates.isEmpty()) { return false; }
-Scenario candidate = candidates.get(0);
+    List<Scenario> candidates =
+        proposed.stream()
+            .map(SimplerData::withinWorkload)
+            .flatMap(each -> withFirstAndLast(each).stream())
+            .toList();
+    if (candidates.isEmpty()) {
+      return false;
+    }
+    Scenario candidate = candidates.get(0);
     if (candidate.equals(best()) || candidate.isTimed()) {
       return false;
     }
@@ -287,12 +293,14 @@ Scenario candidate = candidates.get(0);
   }
 
   /** Keeps the test commands that set up and check; empty if the candidate then saves nothing. */
-private Optional<Scenario> withFirstAndLast(Scenario candidate) {
-List<WalkStep> steps = CommandLines.withFirstAndLast(candidate.steps(), best().steps());
-return steps.equals(candidate.steps()) ? Optional.of(candidate) : Optional.of(candidate.withSteps(steps)).filter(any -> steps.size() < length());
-}
+  private Optional<Scenario> withFirstAndLast(Scenario candidate) {
+    List<WalkStep> steps = CommandLines.withFirstAndLast(candidate.steps(), best().steps());
+    return steps.equals(candidate.steps())
+        ? Optional.of(candidate)
+        : Optional.of(candidate.withSteps(steps)).filter(any -> steps.size() < length());
+  }
 
-private static Scenario variant(Scenario scenario, int number) {
+  private static Scenario variant(Scenario scenario, int number) {
     return ScenarioVariants.permuted(ScenarioVariants.seeded(scenario, number), number);
   }
 

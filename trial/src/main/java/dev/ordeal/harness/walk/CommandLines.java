@@ -1,14 +1,15 @@
 package dev.ordeal.harness.walk;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
-import java.util.Optional;
-import java.util.List;
-import java.util.regex.Pattern;
 import dev.ordeal.harness.target.Target;
-import java.util.ArrayList;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.TestCommand.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** The lines of a scenario that run test commands, and the rules for their order. */
 public final class CommandLines {
   static final String RUN = "run";
@@ -19,22 +20,26 @@ public final class CommandLines {
   private CommandLines() {}
 
   static String of(WalkStep.Run step) {
-    return String.join(" ", step.waits() ? RUN : START, step.command().container(), step.command().name());
+    return String.join(
+        " ", step.waits() ? RUN : START, step.command().container(), step.command().name());
   }
 
   static WalkStep.Run read(String line) {
     Matcher form = FORM.matcher(line);
     if (!form.matches()) {
       throw new IllegalArgumentException(
-          "expected a service and a test command, as in 'run client main/parallel_driver_add', found '%s'".formatted(line));
+          "expected a service and a test command, as in 'run client main/parallel_driver_add', found '%s'"
+              .formatted(line));
     }
-    return new WalkStep.Run(new TestCommand(form.group(2), form.group(3), form.group(4)), form.group(1).equals(RUN));
+    return new WalkStep.Run(
+        new TestCommand(form.group(2), form.group(3), form.group(4)), form.group(1).equals(RUN));
   }
 
   /** Returns the commands of these steps, in order. */
   public static List<TestCommand> commands(List<WalkStep> steps) {
     return steps.stream()
-        .flatMap(step -> step instanceof WalkStep.Run run ? Stream.of(run.command()) : Stream.empty())
+        .flatMap(
+            step -> step instanceof WalkStep.Run run ? Stream.of(run.command()) : Stream.empty())
         .toList();
   }
 
@@ -48,7 +53,9 @@ public final class CommandLines {
     if (step.isOfClients() || step instanceof WalkStep.PauseClients) {
       return Optional.of("test commands take the place of clients: use 'run' or 'start'");
     }
-    return commands(before).stream().flatMap(earlier -> conflict(earlier, step).stream()).findFirst();
+    return commands(before).stream()
+        .flatMap(earlier -> conflict(earlier, step).stream())
+        .findFirst();
   }
 
   private static Optional<String> conflict(TestCommand earlier, WalkStep step) {
@@ -60,7 +67,8 @@ public final class CommandLines {
     }
     List<Kind> both = List.of(earlier.kind(), run.command().kind());
     if (!run.command().template().equals(earlier.template())) {
-      return Optional.of("all commands must be of one template, here '%s'".formatted(earlier.template()));
+      return Optional.of(
+          "all commands must be of one template, here '%s'".formatted(earlier.template()));
     }
     if (run.command().kind() == Kind.FIRST) {
       return Optional.of("a first_ command must come before all others");

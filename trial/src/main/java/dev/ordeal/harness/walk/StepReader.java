@@ -143,7 +143,7 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
         yield new WalkStep.Maintain(words.remove(0), nodes(first, words));
       }
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
-case "back" -> new WalkStep.Back(nodes(first, words));
+      case "back" -> new WalkStep.Back(nodes(first, words));
       case "reset" -> new WalkStep.Reset(nodes(first, words));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));
       case "await-election" -> new WalkStep.AwaitElection(nodes(first, words));

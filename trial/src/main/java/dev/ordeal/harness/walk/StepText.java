@@ -13,7 +13,9 @@ public final class StepText {
           "write",
           "delete",
           "read",
-          "send", CommandLines.RUN, CommandLines.START,
+          "send",
+          CommandLines.RUN,
+          CommandLines.START,
           "kill",
           "power",
           "vanish",
@@ -85,8 +87,10 @@ public final class StepText {
     if (step instanceof WalkStep.Change change) {
       return ChangeText.of(change);
     }
-    if (step instanceof WalkStep.Run run) { return CommandLines.of(run); }
-if (step instanceof WalkStep.Fast) {
+    if (step instanceof WalkStep.Run run) {
+      return CommandLines.of(run);
+    }
+    if (step instanceof WalkStep.Fast) {
       return "fast";
     }
     if (step instanceof WalkStep.Back) {

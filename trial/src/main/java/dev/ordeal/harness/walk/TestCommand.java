@@ -3,6 +3,7 @@ package dev.ordeal.harness.walk;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /**
  * A program in a test template of Antithesis' layout.
  *
@@ -51,7 +52,8 @@ public record TestCommand(String container, String template, String file) {
     if (Kind.of(file).isEmpty()) {
       throw new IllegalArgumentException(
           "'%s' is no test command: its name must begin with one of %s"
-              .formatted(file, String.join(", ", Stream.of(Kind.values()).map(Kind::prefix).toList())));
+              .formatted(
+                  file, String.join(", ", Stream.of(Kind.values()).map(Kind::prefix).toList())));
     }
   }
 

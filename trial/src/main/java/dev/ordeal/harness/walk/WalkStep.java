@@ -151,13 +151,19 @@ public sealed interface WalkStep {
   }
 
   /** Starts a test command, and may wait for its end. */
-record Run(TestCommand command, boolean waits) implements WalkStep {
-@Override public List<String> nodes() { return List.of(); }
+  record Run(TestCommand command, boolean waits) implements WalkStep {
+    @Override
+    public List<String> nodes() {
+      return List.of();
+    }
 
-@Override public Run with(List<String> others) { return this; }
-}
+    @Override
+    public Run with(List<String> others) {
+      return this;
+    }
+  }
 
-/** Makes each fsync of these nodes, or each of their messages, take this long. */
+  /** Makes each fsync of these nodes, or each of their messages, take this long. */
   record Slow(Part part, List<String> nodes, long nanos) implements WalkStep {
     @Override
     public Slow with(List<String> others) {

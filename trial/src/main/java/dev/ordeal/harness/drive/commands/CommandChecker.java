@@ -1,21 +1,22 @@
 package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.check.Budget;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import java.util.Optional;
-import dev.ordeal.history.History;
 import dev.ordeal.check.Checker;
-import java.util.Map;
-import java.util.List;
-import dev.ordeal.check.explain.Phrases;
-import dev.ordeal.history.Event;
 import dev.ordeal.check.Findings;
-import dev.ordeal.check.anomaly.Anomaly;
-import java.util.TreeMap;
-import dev.ordeal.history.Call;
-import java.util.SortedMap;
-import java.util.stream.Stream;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.check.anomaly.Anomaly;
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.history.Call;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.History;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /**
  * Judges the history of test commands. A command's key is its name, and its result the end of its
  * output. It fails if it exits with an error, and its outcome is unknown if it is killed.
@@ -51,9 +52,14 @@ public final class CommandChecker implements Checker {
     if (calls(history, SOMETIMES).findAny().isEmpty()) {
       return new Verdict.Unknown("The test commands did not come to their end.");
     }
-    long passed = calls(history, TestCommandsTarget.RUN).filter(call -> call.outcome() == Call.Outcome.OK).count();
+    long passed =
+        calls(history, TestCommandsTarget.RUN)
+            .filter(call -> call.outcome() == Call.Outcome.OK)
+            .count();
     return new Verdict.Valid(
-        Phrases.count(passed, "test command") + " passed, and no assertion failed.", Findings.NONE, List.of());
+        Phrases.count(passed, "test command") + " passed, and no assertion failed.",
+        Findings.NONE,
+        List.of());
   }
 
   private static Verdict invalid(Call call) {
@@ -61,7 +67,10 @@ public final class CommandChecker implements Checker {
     String headline = Phrases.capitalized(what) + ": " + call.error();
     // The kind tells failures apart, and is part of a line of their scenarios.
     String kind = what + " " + call.operation().key().replaceAll("\\s+", " ");
-    return new Verdict.Invalid(headline, Findings.NONE, null,
+    return new Verdict.Invalid(
+        headline,
+        Findings.NONE,
+        null,
         new Anomaly(kind.strip(), headline, List.of(new Anomaly.Involved("failed", call))));
   }
 
@@ -73,7 +82,8 @@ public final class CommandChecker implements Checker {
   public static SortedMap<String, Boolean> reached(History history) {
     SortedMap<String, Boolean> reached = new TreeMap<>();
     for (Event event : history.events()) {
-      if (event.operation().f().equals(SOMETIMES) && event.operation().value() instanceof Map<?, ?> all) {
+      if (event.operation().f().equals(SOMETIMES)
+          && event.operation().value() instanceof Map<?, ?> all) {
         all.forEach((name, held) -> reached.put(name.toString(), Boolean.TRUE.equals(held)));
       }
     }

@@ -1,13 +1,14 @@
 package dev.ordeal.harness.drive.commands;
 
+import dev.ordeal.harness.walk.TestCommand;
+import dev.ordeal.harness.walk.TestCommand.Kind;
 import dev.ordeal.harness.walk.WalkStep;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import java.util.List;
-import dev.ordeal.harness.walk.TestCommand;
 import java.util.stream.Stream;
-import dev.ordeal.harness.walk.TestCommand.Kind;
+
 /** Draws the test commands of one trial, all from one template. */
 public final class CommandDraw {
   private static final int RUNNING_MAX = 6;
@@ -25,11 +26,18 @@ public final class CommandDraw {
   CommandDraw(CommandRunner runner, List<TestCommand> all, List<TestCommand> listed, long seed) {
     this.runner = runner;
     this.random = new SplittableRandom(seed ^ SALT);
-    Stream<TestCommand> usable = listed.isEmpty() ? only(all, Kind::runsUnderFaults) : listed.stream();
+    Stream<TestCommand> usable =
+        listed.isEmpty() ? only(all, Kind::runsUnderFaults) : listed.stream();
     String name = any(usable.map(TestCommand::template).distinct()).orElseThrow();
     this.template = all.stream().filter(command -> command.template().equals(name)).toList();
-    this.first = only(listed, Kind.FIRST::equals).findFirst().or(() -> any(only(template, Kind.FIRST::equals)));
-    this.hasSingleton = any(only(template, Kind::isDriver)).filter(driver -> driver.kind() == Kind.SINGLETON_DRIVER).isPresent();
+    this.first =
+        only(listed, Kind.FIRST::equals)
+            .findFirst()
+            .or(() -> any(only(template, Kind.FIRST::equals)));
+    this.hasSingleton =
+        any(only(template, Kind::isDriver))
+            .filter(driver -> driver.kind() == Kind.SINGLETON_DRIVER)
+            .isPresent();
   }
 
   Optional<TestCommand> first() {
@@ -46,17 +54,26 @@ public final class CommandDraw {
       return Optional.empty();
     }
     List<TestCommand> possible =
-        only(template, kind -> kind == Kind.ANYTIME || (kind.isDriver() && hasSingleton == (kind == Kind.SINGLETON_DRIVER)))
-            .filter(command -> runner.mayStart(command) && runner.nodeOf(command).map(in::contains).orElse(true))
+        only(
+                template,
+                kind ->
+                    kind == Kind.ANYTIME
+                        || (kind.isDriver() && hasSingleton == (kind == Kind.SINGLETON_DRIVER)))
+            .filter(
+                command ->
+                    runner.mayStart(command)
+                        && runner.nodeOf(command).map(in::contains).orElse(true))
             .toList();
     return any(only(possible, kind -> kind.isDriver() || runner.hasStarted(Kind::isDriver)))
         .or(() -> any(possible.stream()))
-        .map(command -> new WalkStep.Run(command, waits && command.kind() != Kind.SINGLETON_DRIVER));
+        .map(
+            command -> new WalkStep.Run(command, waits && command.kind() != Kind.SINGLETON_DRIVER));
   }
 
   /** Returns whether the trial's only driver has ended. */
   boolean isUsedUp() {
-    return runner.hasStarted(Kind.SINGLETON_DRIVER::equals) && !runner.runningKinds().contains(Kind.SINGLETON_DRIVER);
+    return runner.hasStarted(Kind.SINGLETON_DRIVER::equals)
+        && !runner.runningKinds().contains(Kind.SINGLETON_DRIVER);
   }
 
   /** Draws the command that ends the trial. */
@@ -67,7 +84,9 @@ public final class CommandDraw {
         only(possible, Kind.FINALLY::equals).findAny().isEmpty()
             && runner.runningKinds().stream().anyMatch(Kind::isDriver)
             && oneIn(4);
-    return letsDriversEnd ? Optional.empty() : any(possible.stream()).map(command -> new WalkStep.Run(command, true));
+    return letsDriversEnd
+        ? Optional.empty()
+        : any(possible.stream()).map(command -> new WalkStep.Run(command, true));
   }
 
   /** Returns 50 ms, doubled between 0 and {@code lengths - 1} times. */

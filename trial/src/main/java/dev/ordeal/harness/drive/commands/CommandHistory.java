@@ -1,14 +1,15 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.history.EventType;
-import dev.ordeal.harness.walk.TestCommand;
 import dev.ordeal.harness.drive.Recorder;
-import java.util.BitSet;
-import dev.ordeal.history.Operation;
-import java.util.SortedMap;
-import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Violation;
+import dev.ordeal.harness.walk.TestCommand;
+import dev.ordeal.history.EventType;
+import dev.ordeal.history.Operation;
+import dev.ordeal.report.secret.Secrets;
+import java.util.BitSet;
+import java.util.SortedMap;
+
 /** Writes the history that a {@link CommandChecker} reads. */
 final class CommandHistory {
   private static final int OUTPUT_CHARS = 4_000;
@@ -33,10 +34,17 @@ final class CommandHistory {
   void exited(Begun begun, int code, String output) {
     String shown = Secrets.masked(output).strip();
     String error =
-        "%s in %s exited with code %s%.300s".formatted(begun.command.name(), begun.command.container(), code,
-            shown.isEmpty() ? "." : ": " + shown.substring(shown.lastIndexOf('\n') + 1));
-    end(begun, code == 0 ? EventType.OK : EventType.FAIL,
-        shown.substring(Math.max(0, shown.length() - OUTPUT_CHARS)), code == 0 ? null : error);
+        "%s in %s exited with code %s%.300s"
+            .formatted(
+                begun.command.name(),
+                begun.command.container(),
+                code,
+                shown.isEmpty() ? "." : ": " + shown.substring(shown.lastIndexOf('\n') + 1));
+    end(
+        begun,
+        code == 0 ? EventType.OK : EventType.FAIL,
+        shown.substring(Math.max(0, shown.length() - OUTPUT_CHARS)),
+        code == 0 ? null : error);
   }
 
   void killed(Begun begun, String why) {
@@ -49,7 +57,10 @@ final class CommandHistory {
   }
 
   void violated(Violation assertion) {
-    note(new Operation(CommandChecker.ASSERT, Secrets.masked(assertion.rule()), null), EventType.FAIL, assertion.observed() + ".");
+    note(
+        new Operation(CommandChecker.ASSERT, Secrets.masked(assertion.rule()), null),
+        EventType.FAIL,
+        assertion.observed() + ".");
   }
 
   void doubt(String sentence) {
@@ -71,7 +82,8 @@ final class CommandHistory {
     return process;
   }
 
-  private void complete(int process, EventType type, Operation operation, String container, String error) {
+  private void complete(
+      int process, EventType type, Operation operation, String container, String error) {
     used.set(process, type == EventType.INFO);
     recorder.record(process, type, operation, container, error);
   }

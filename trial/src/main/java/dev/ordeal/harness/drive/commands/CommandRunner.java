@@ -1,27 +1,28 @@
 package dev.ordeal.harness.drive.commands;
 
-import java.time.Duration;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import java.util.Map;
-import dev.ordeal.harness.walk.TestCommand;
-import java.util.Set;
-import dev.ordeal.workload.settings.Durations;
 import dev.ordeal.harness.drive.RunningTrial;
-import java.util.TreeMap;
-import java.util.ArrayList;
-import java.util.function.Predicate;
-import java.util.function.BooleanSupplier;
-import java.util.LinkedHashSet;
-import dev.ordeal.harness.walk.WalkStep;
-import java.util.LinkedHashMap;
-import java.util.Optional;
-import java.util.List;
-import dev.ordeal.harness.environment.jvm.SdkAssertions;
-import java.util.SortedMap;
-import java.util.function.Consumer;
-import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.drive.commands.CommandHistory.Begun;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.jvm.SdkAssertions;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.walk.TestCommand;
 import dev.ordeal.harness.walk.TestCommand.Kind;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
 /**
  * Runs the test commands of a trial, and ends the trial at their first failure. It keeps the rules
  * of the prefixes whatever the steps ask for, so that shrinking cannot make a correct system fail.
@@ -72,12 +73,17 @@ public final class CommandRunner {
 
   private Optional<String> obstacle(List<TestCommand> listed) {
     if (all.stream().noneMatch(command -> command.kind().runsUnderFaults())) {
-      return Optional.of("no folder in %s has an executable driver or anytime_ command".formatted(TestCommandsTarget.TEMPLATES));
+      return Optional.of(
+          "no folder in %s has an executable driver or anytime_ command"
+              .formatted(TestCommandsTarget.TEMPLATES));
     }
     if (!sdk.isSetUp()) {
-      return Optional.of("no service reported setup_complete in time; if the system is only slow, raise setup-limit");
+      return Optional.of(
+          "no service reported setup_complete in time; if the system is only slow, raise setup-limit");
     }
-    return listed.stream().filter(command -> !all.contains(command)).findFirst()
+    return listed.stream()
+        .filter(command -> !all.contains(command))
+        .findFirst()
         .map(command -> "%s has no executable %s".formatted(command.container(), command.name()));
   }
 
@@ -91,7 +97,10 @@ public final class CommandRunner {
     }
     // A command may retry until a fault ends, which only a later step does.
     long patience = trial.liveness().failoverNanos();
-    await(() -> mayStart(command), patience, () -> {
+    await(
+        () -> mayStart(command),
+        patience,
+        () -> {
           if (mayStart(command)) {
             Begun begun = start(command);
             await(() -> !step.waits() || !running.containsKey(begun), patience, then);
@@ -106,8 +115,12 @@ public final class CommandRunner {
   boolean mayStart(TestCommand command) {
     Kind kind = command.kind();
     if (kind.isLast()) {
-      boolean hasDrivers = all.stream().anyMatch(each -> each.template().equals(command.template()) && each.kind().isDriver());
-      return hasStarted(hasDrivers ? Kind::isDriver : Kind::runsUnderFaults) && (kind == Kind.EVENTUALLY || !anyKilled);
+      boolean hasDrivers =
+          all.stream()
+              .anyMatch(
+                  each -> each.template().equals(command.template()) && each.kind().isDriver());
+      return hasStarted(hasDrivers ? Kind::isDriver : Kind::runsUnderFaults)
+          && (kind == Kind.EVENTUALLY || !anyKilled);
     }
     return !(kind == Kind.SINGLETON_DRIVER && hasStarted(Kind::isDriver))
         && runningKinds().stream().allMatch(kind::runsBeside);
@@ -126,7 +139,9 @@ public final class CommandRunner {
     return sdk.containers().of(command).node();
   }
 
-  /** Ends the commands that still run, runs the last one, and ends the trial. All must be healed. */
+  /**
+   * Ends the commands that still run, runs the last one, and ends the trial. All must be healed.
+   */
   public void finish() {
     waiters.clear();
     if (last.filter(command -> command.kind() == Kind.EVENTUALLY).isPresent()) {
@@ -140,7 +155,13 @@ public final class CommandRunner {
     if (mayStart(command)) {
       await(() -> false, RECOVERY_NANOS, () -> runAlone(command, this::end));
     } else {
-      giveUp("%s did not run, since %s.".formatted(command.name(), anyKilled && command.kind() == Kind.FINALLY ? "a fault had killed a command" : "no driver had run"));
+      giveUp(
+          "%s did not run, since %s."
+              .formatted(
+                  command.name(),
+                  anyKilled && command.kind() == Kind.FINALLY
+                      ? "a fault had killed a command"
+                      : "no driver had run"));
     }
   }
 
@@ -151,25 +172,45 @@ public final class CommandRunner {
 
   private void awaitAll(Runnable then) {
     Duration limit = trial.workload().timeouts().get(TestCommandsTarget.RUN);
-    await(running::isEmpty, limit.toNanos(), () ->
-        running.keySet().stream().findFirst().ifPresentOrElse(
-            late -> giveUp("%s did not end within %s without faults; if it is only slow, raise %s."
-                .formatted(late.command().name(), Durations.text(limit), CommandWorkload.LIMIT.name())),
-            then));
+    await(
+        running::isEmpty,
+        limit.toNanos(),
+        () ->
+            running.keySet().stream()
+                .findFirst()
+                .ifPresentOrElse(
+                    late ->
+                        giveUp(
+                            "%s did not end within %s without faults; if it is only slow, raise %s."
+                                .formatted(
+                                    late.command().name(),
+                                    Durations.text(limit),
+                                    CommandWorkload.LIMIT.name())),
+                    then));
   }
 
   private Begun start(TestCommand command) {
     Begun begun = history.begin(command);
-    Containers.Execution execution = sdk.containers().of(command).run(TestCommandsTarget.TEMPLATES + "/" + command.name());
+    Containers.Execution execution =
+        sdk.containers().of(command).run(TestCommandsTarget.TEMPLATES + "/" + command.name());
     started.add(command);
     running.put(begun, execution);
-    execution.exit().whenComplete((exit, failure) -> trial.scheduler().execute(() -> {
-          if (failure != null) {
-            giveUp("%s could not be run: %s".formatted(command.name(), failure.getMessage()));
-          } else if (!isOver) {
-            ended(begun, exit);
-          }
-        }));
+    execution
+        .exit()
+        .whenComplete(
+            (exit, failure) ->
+                trial
+                    .scheduler()
+                    .execute(
+                        () -> {
+                          if (failure != null) {
+                            giveUp(
+                                "%s could not be run: %s"
+                                    .formatted(command.name(), failure.getMessage()));
+                          } else if (!isOver) {
+                            ended(begun, exit);
+                          }
+                        }));
     return begun;
   }
 
@@ -182,7 +223,9 @@ public final class CommandRunner {
       anyKilled = true;
       history.killed(begun, "its container has stopped");
       if (nodeOf(command).isEmpty() || !command.kind().runsUnderFaults()) {
-        giveUp("%s has stopped by itself, but %s needs it to keep running.".formatted(command.container(), command.name()));
+        giveUp(
+            "%s has stopped by itself, but %s needs it to keep running."
+                .formatted(command.container(), command.name()));
       }
     } else {
       history.exited(begun, exit.code().getAsInt(), exit.output());
@@ -202,7 +245,8 @@ public final class CommandRunner {
 
   private void wake() {
     for (Waiter each : List.copyOf(waiters)) {
-      boolean isDue = each.condition.getAsBoolean() || trial.scheduler().now() >= each.deadlineNanos;
+      boolean isDue =
+          each.condition.getAsBoolean() || trial.scheduler().now() >= each.deadlineNanos;
       if (isDue && !isOver && waiters.remove(each)) {
         each.then.run();
       }
@@ -250,12 +294,17 @@ public final class CommandRunner {
   }
 
   /** Returns a line for each {@code sometimes} that has not held. */
-public List<String> neverReached() { return SdkAssertions.neverReached(sdk.assertions().reached()); }
+  public List<String> neverReached() {
+    return SdkAssertions.neverReached(sdk.assertions().reached());
+  }
 
-/** Returns for each {@code sometimes} whether it held, and for each command whether it passed. */
+  /** Returns for each {@code sometimes} whether it held, and for each command whether it passed. */
   private SortedMap<String, Boolean> reached() {
     SortedMap<String, Boolean> reached = new TreeMap<>(sdk.assertions().reached());
-    all.forEach(command -> reached.merge(command.name() + " passes", passed.contains(command), Boolean::logicalOr));
+    all.forEach(
+        command ->
+            reached.merge(
+                command.name() + " passes", passed.contains(command), Boolean::logicalOr));
     return reached;
   }
 }

@@ -1,11 +1,12 @@
 package dev.ordeal.harness.drive.commands;
 
+import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
 import java.util.ArrayDeque;
-import java.util.Optional;
-import dev.ordeal.harness.walk.Walk;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.function.Supplier;
+
 /** A random walk with test commands in place of its reads and writes. */
 public record CommandWalk(Walk rounds, CommandDraw draw) implements Walk {
   /** A command need not wait for a failover as a write does, so pauses of up to 12.8 s do. */
@@ -57,7 +58,10 @@ public record CommandWalk(Walk rounds, CommandDraw draw) implements Walk {
         due.clear();
       }
       if (due.isEmpty() && !isOver) {
-        steps.next().filter(any -> !(hadFault && draw.isUsedUp())).ifPresentOrElse(this::add, this::addLast);
+        steps
+            .next()
+            .filter(any -> !(hadFault && draw.isUsedUp()))
+            .ifPresentOrElse(this::add, this::addLast);
       }
       return Optional.ofNullable(due.poll()).map(Supplier::get);
     }
@@ -82,8 +86,11 @@ public record CommandWalk(Walk rounds, CommandDraw draw) implements Walk {
     }
 
     private void addCommand(boolean waits) {
-      due.add(() -> draw.next(position.in(), waits).map(WalkStep.class::cast)
-          .orElseGet(() -> new WalkStep.Wait(draw.pauseNanos(IDLE_LENGTHS))));
+      due.add(
+          () ->
+              draw.next(position.in(), waits)
+                  .map(WalkStep.class::cast)
+                  .orElseGet(() -> new WalkStep.Wait(draw.pauseNanos(IDLE_LENGTHS))));
     }
 
     private void addLast() {

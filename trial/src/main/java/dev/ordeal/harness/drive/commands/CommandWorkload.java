@@ -1,24 +1,31 @@
 package dev.ordeal.harness.drive.commands;
 
-import java.time.Duration;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.registry.Unlisted;
-import dev.ordeal.workload.Generators;
-import java.util.List;
-import dev.ordeal.workload.Workload;
-import java.util.Set;
-import dev.ordeal.workload.settings.ValueType;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.workload.Generators;
+import dev.ordeal.workload.Workload;
 import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
 /** The workload of test commands. It has no operations of its own. */
 public record CommandWorkload(Settings settings) implements Unlisted {
   static final Setting<Duration> LIMIT =
-      new Setting<>("command-limit", ValueType.duration(), Duration.ofMinutes(10),
+      new Setting<>(
+          "command-limit",
+          ValueType.duration(),
+          Duration.ofMinutes(10),
           "How long a trial waits for a test command while there is no fault");
 
   public static final Setting<Duration> SETUP_LIMIT =
-      new Setting<>("setup-limit", ValueType.duration(), Duration.ofMinutes(5),
+      new Setting<>(
+          "setup-limit",
+          ValueType.duration(),
+          Duration.ofMinutes(5),
           "How long a trial waits for setup_complete");
 
   public CommandWorkload() {
@@ -32,8 +39,12 @@ public record CommandWorkload(Settings settings) implements Unlisted {
 
   @Override
   public Workload draw(long seed) {
-    return new Workload(TestCommandsTarget.NAME, Set.of(TestCommandsTarget.RUN),
-            Generators.each(List.of()), Generators.each(List.of()), new CommandChecker())
+    return new Workload(
+            TestCommandsTarget.NAME,
+            Set.of(TestCommandsTarget.RUN),
+            Generators.each(List.of()),
+            Generators.each(List.of()),
+            new CommandChecker())
         .withTimeout(TestCommandsTarget.RUN, settings.get(LIMIT));
   }
 

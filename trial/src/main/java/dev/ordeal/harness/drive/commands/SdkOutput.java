@@ -1,18 +1,19 @@
 package dev.ordeal.harness.drive.commands;
 
-import java.io.IOException;
-import java.util.Optional;
-import java.util.Map;
-import dev.ordeal.nemesis.Scheduler;
-import java.util.TreeMap;
-import dev.ordeal.harness.environment.jvm.SdkAssertions;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import static dev.ordeal.history.text.Json.JSON;
 
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
+import dev.ordeal.harness.environment.jvm.SdkAssertions;
+import dev.ordeal.nemesis.Scheduler;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
 /** Follows what the processes of all containers report through the Antithesis SDKs. */
 public final class SdkOutput {
   static final long POLL_NANOS = 200_000_000L;
@@ -40,13 +41,16 @@ public final class SdkOutput {
     if (isSetUp || !assertions.violations().isEmpty() || scheduler.now() >= deadlineNanos) {
       then.run();
     } else {
-      scheduler.schedule(scheduler.now() + POLL_NANOS, () -> awaitSetup(scheduler, deadlineNanos, then));
+      scheduler.schedule(
+          scheduler.now() + POLL_NANOS, () -> awaitSetup(scheduler, deadlineNanos, then));
     }
   }
 
   /** Reads what is new. */
   void read() {
-    containers.byName().forEach((name, container) -> container.newSdkLines().forEach(line -> addLine(name, line)));
+    containers
+        .byName()
+        .forEach((name, container) -> container.newSdkLines().forEach(line -> addLine(name, line)));
   }
 
   private void addLine(String container, String line) {
@@ -79,7 +83,11 @@ public final class SdkOutput {
 
   /** Returns why an assertion may have been missed. */
   Optional<String> doubt() {
-    return unreadable.or(() -> unfinished.entrySet().stream().findFirst().map(each -> doubt(each.getKey(), each.getValue())));
+    return unreadable.or(
+        () ->
+            unfinished.entrySet().stream()
+                .findFirst()
+                .map(each -> doubt(each.getKey(), each.getValue())));
   }
 
   TestContainers containers() {

@@ -1,13 +1,14 @@
 package dev.ordeal.harness.drive.commands;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import dev.ordeal.harness.walk.TestCommand;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Containers.Container;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.walk.TestCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** The containers of a trial by their names in a scenario, and the test commands in them. */
 public final class TestContainers {
   private static final String HELPER = "helper_";
@@ -36,12 +37,14 @@ public final class TestContainers {
   /** Looks for the commands of all templates. */
   List<TestCommand> commands() {
     List<TestCommand> commands = new ArrayList<>();
-    byName.forEach((name, container) ->
-        container.executables(TestCommandsTarget.TEMPLATES).stream()
-            .sorted()
-            .map(path -> path.split("/", 2))
-            .filter(path -> !path[0].startsWith(HELPER) && TestCommand.Kind.of(path[1]).isPresent())
-            .forEach(path -> commands.add(new TestCommand(name, path[0], path[1]))));
+    byName.forEach(
+        (name, container) ->
+            container.executables(TestCommandsTarget.TEMPLATES).stream()
+                .sorted()
+                .map(path -> path.split("/", 2))
+                .filter(
+                    path -> !path[0].startsWith(HELPER) && TestCommand.Kind.of(path[1]).isPresent())
+                .forEach(path -> commands.add(new TestCommand(name, path[0], path[1]))));
     return commands;
   }
 
@@ -49,7 +52,10 @@ public final class TestContainers {
   List<String> doubts() {
     return byName.keySet().stream()
         .filter(name -> byName.get(name).hasFile(LIBRARY))
-        .map(name -> "The SDKs in %s report to %s, where Ordeal cannot see their assertions: remove that file from the image.".formatted(name, LIBRARY))
+        .map(
+            name ->
+                "The SDKs in %s report to %s, where Ordeal cannot see their assertions: remove that file from the image."
+                    .formatted(name, LIBRARY))
         .toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.drive.walk;
 
-import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
@@ -46,7 +46,7 @@ public final class Walker implements Walk.Position {
   private final FaultInjector faults;
   private final WalkClients clients;
   private final Optional<CommandRunner> commands;
-private final Walk walk;
+  private final Walk walk;
   private final Walk.Steps steps;
   private final RequestRetrier retrier;
   private final WalkRouting routing;
@@ -70,8 +70,8 @@ private final Walk walk;
   private int turn;
 
   /** Prepares a walk; with {@code commands}, these take the place of its clients. */
-public Walker(RunningTrial trial, Traps traps, Walk walk, Optional<CommandRunner> commands) {
-this.commands = commands;
+  public Walker(RunningTrial trial, Traps traps, Walk walk, Optional<CommandRunner> commands) {
+    this.commands = commands;
     this.trial = trial;
     this.traps = traps;
     // If the workload's generator drives the clients, faults go on until the time limit.
@@ -122,9 +122,11 @@ this.commands = commands;
         });
   }
 
-  private boolean asksClients() { return walk.drivesClients() && commands.isEmpty(); }
+  private boolean asksClients() {
+    return walk.drivesClients() && commands.isEmpty();
+  }
 
-public Liveness.Serving serving() {
+  public Liveness.Serving serving() {
     return routing.serving();
   }
 
@@ -215,8 +217,8 @@ public Liveness.Serving serving() {
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
       trial.scheduler().schedule(until, then);
     } else if (step instanceof WalkStep.Run run) {
-commands.orElseThrow().take(run, then);
-} else if (step instanceof WalkStep.Write) {
+      commands.orElseThrow().take(run, then);
+    } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Change given) {
       ask(step.nodes(), clients.change(given.operation()), "write", served -> then.run());
@@ -410,7 +412,8 @@ commands.orElseThrow().take(run, then);
                 routing.finalReaders(),
                 (node, rest) -> read(node, clients.allReads(), rest),
                 this::askAgain);
-    Runnable check = asksClients()
+    Runnable check =
+        asksClients()
             ? () -> ask(trial.withClients(), clients.change(), "write", served -> readAll.run())
             : done;
     faults.fast(() -> faults.back(nodes, () -> actions.finish(own, check)));

@@ -87,7 +87,8 @@ final class BorrowedContainers {
   }
 
   /** Prepares the links for network faults. */
-  synchronized BorrowedLinks link(BorrowedLinks.Probing probing, Optional<ClientRelays> relays, List<String> uncut) {
+  synchronized BorrowedLinks link(
+      BorrowedLinks.Probing probing, Optional<ClientRelays> relays, List<String> uncut) {
     clients = relays;
     links = Optional.of(new BorrowedLinks(loans, probing, helpers, workers, relays, uncut));
     return links.get();

@@ -36,8 +36,8 @@ final class BorrowedDeployment implements Deployment, Containers {
   private final Map<String, NodeContainer> processes;
   private final BorrowedContainers borrowed;
   private final List<CommandContainer> containers;
-private final Runnable afterClose;
-private final RealCluster cluster;
+  private final Runnable afterClose;
+  private final RealCluster cluster;
   private final ExitWatcher exits;
   private final RealTimeLoop loop = new RealTimeLoop();
 
@@ -55,8 +55,11 @@ private final RealCluster cluster;
       Map<String, ClientView> views,
       Map<String, NodeContainer> processes,
       BorrowedContainers borrowed,
-      List<CommandContainer> containers, Runnable afterClose, RealCluster cluster) {
-this.containers = containers;this.afterClose = afterClose;
+      List<CommandContainer> containers,
+      Runnable afterClose,
+      RealCluster cluster) {
+    this.containers = containers;
+    this.afterClose = afterClose;
     this.target = target;
     this.views = views;
     this.processes = processes;
@@ -95,9 +98,12 @@ this.containers = containers;this.afterClose = afterClose;
     return loop;
   }
 
-  @Override public List<Container> containers() { return List.copyOf(containers); }
+  @Override
+  public List<Container> containers() {
+    return List.copyOf(containers);
+  }
 
-@Override
+  @Override
   public Cluster cluster() {
     return cluster;
   }
@@ -168,6 +174,10 @@ this.containers = containers;this.afterClose = afterClose;
   public void close() throws EnvironmentException {
     exits.close();
     cluster.close();
-    try { borrowed.close(); } finally { afterClose.run(); }
+    try {
+      borrowed.close();
+    } finally {
+      afterClose.run();
+    }
   }
 }

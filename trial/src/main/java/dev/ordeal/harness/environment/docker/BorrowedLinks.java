@@ -60,9 +60,9 @@ final class BorrowedLinks implements RealLinks.Cuts, RealLinks.Impairments {
   private final Set<String> cutServices = new TreeSet<>();
 
   /** The services that reach all nodes in a partition, as clients do, unless they are nodes. */
-private final List<String> uncut;
+  private final List<String> uncut;
 
-private boolean isClosed;
+  private boolean isClosed;
 
   /** Starts a helper for each container. */
   BorrowedLinks(
@@ -70,8 +70,9 @@ private boolean isClosed;
       Probing probing,
       HelperContainers helpers,
       Executor workers,
-      Optional<ClientRelays> clients, List<String> uncut) {
-this.uncut = uncut;
+      Optional<ClientRelays> clients,
+      List<String> uncut) {
+    this.uncut = uncut;
     this.loans = loans;
     this.probing = probing;
     this.helpers = helpers;
@@ -172,7 +173,10 @@ this.uncut = uncut;
   }
 
   private Evidence cutWithServices(Grudge grudge) {
-    List<OtherServices.Cut> others = OtherServices.cuts(loans, grudge).stream().filter(cut -> !uncut.contains(cut.service())).toList();
+    List<OtherServices.Cut> others =
+        OtherServices.cuts(loans, grudge).stream()
+            .filter(cut -> !uncut.contains(cut.service()))
+            .toList();
     others.forEach(cut -> cutServices.add(cut.service()));
     rules.alsoCut(others);
     Map<String, Effect> effects = new LinkedHashMap<>(cuts.cut(grudge).effects());

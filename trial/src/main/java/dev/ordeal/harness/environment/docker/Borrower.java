@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.docker;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
@@ -15,6 +14,7 @@ import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
@@ -42,7 +42,12 @@ import org.testcontainers.containers.ContainerState;
  * @param commands empty unless test commands take the place of clients
  */
 record Borrower(
-    Engine engine, Target target, ClusterPlan plan, LaunchProgress progress, String hint, Optional<CommandContainers> commands) {
+    Engine engine,
+    Target target,
+    ClusterPlan plan,
+    LaunchProgress progress,
+    String hint,
+    Optional<CommandContainers> commands) {
   private static final int CONNECT_MILLIS = 500;
   private static final int RETRY_MILLIS = 20;
   private static final List<Capability> OF_LINKS =
@@ -238,13 +243,16 @@ record Borrower(
         plan.faults().contains(Capability.PARTITION_CLIENTS)
             ? Optional.of(ClientRelays.open(plan, direct))
             : Optional.empty();
-    List<CommandContainer> all = commands.map(each -> each.find(borrowed.loans())).orElse(List.of());
-Optional<RealLinks> links = Optional.empty();
+    List<CommandContainer> all =
+        commands.map(each -> each.find(borrowed.loans())).orElse(List.of());
+    Optional<RealLinks> links = Optional.empty();
     if (network.isPresent()) {
       BorrowedLinks between =
           borrowed.link(
               new BorrowedLinks.Probing(
-                  plan.cluster(), network.get(), ContainerFactory.probePort(target)), clients, withTestCommands(all));
+                  plan.cluster(), network.get(), ContainerFactory.probePort(target)),
+              clients,
+              withTestCommands(all));
       KernelCheck.require(plan.faults(), engine, between.any());
       links = Optional.of(new RealLinks(between, between, clients.isPresent()));
     }
@@ -270,7 +278,11 @@ Optional<RealLinks> links = Optional.empty();
     return new BorrowedDeployment(
         target,
         views,
-        processes, borrowed, all, () -> commands.ifPresent(CommandContainers::close), new RealCluster(
+        processes,
+        borrowed,
+        all,
+        () -> commands.ifPresent(CommandContainers::close),
+        new RealCluster(
             target,
             nodes,
             List.of(plan.nodes()),
@@ -280,10 +292,13 @@ Optional<RealLinks> links = Optional.empty();
   }
 
   private static List<String> withTestCommands(List<CommandContainer> all) {
-return all.stream().filter(each -> !each.executables(TestCommandsTarget.TEMPLATES).isEmpty()).map(CommandContainer::service).toList();
-}
+    return all.stream()
+        .filter(each -> !each.executables(TestCommandsTarget.TEMPLATES).isEmpty())
+        .map(CommandContainer::service)
+        .toList();
+  }
 
-private static boolean accepts(HostPort address, Duration limit) {
+  private static boolean accepts(HostPort address, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     do {
       try (Socket socket = new Socket()) {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.docker;
 
-import java.util.OptionalInt;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -24,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
 
@@ -169,7 +169,8 @@ final class ClusterLauncher {
         client,
         network.node(),
         network::awaitAccepts,
-        container, OptionalInt.of(clientPort),
+        container,
+        OptionalInt.of(clientPort),
         limit -> isReady(view, limit),
         () -> {
           client.startContainerCmd(container).exec();

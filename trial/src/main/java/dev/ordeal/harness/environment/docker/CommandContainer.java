@@ -1,25 +1,34 @@
 package dev.ordeal.harness.environment.docker;
 
-import java.util.concurrent.Executor;
-import dev.ordeal.harness.environment.Containers;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import java.util.Optional;
+import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
+import dev.ordeal.harness.environment.Containers;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import com.github.dockerjava.api.DockerClient;
-import java.io.InputStream;
-import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
 /** A container in which test commands can run. It needs no shell or other tools. */
-record CommandContainer(DockerClient client, String id, String service, Optional<String> node,
-    SdkFolders folders, HelperContainers helpers, Executor workers) implements Containers.Container {
+record CommandContainer(
+    DockerClient client,
+    String id,
+    String service,
+    Optional<String> node,
+    SdkFolders folders,
+    HelperContainers helpers,
+    Executor workers)
+    implements Containers.Container {
   private static final int EXECUTABLE = 0111;
 
   @Override
   public List<String> executables(String folder) {
     List<String> found = new ArrayList<>();
-    try (TarArchiveInputStream tar = new TarArchiveInputStream(client.copyArchiveFromContainerCmd(id, folder + "/").exec())) {
+    try (TarArchiveInputStream tar =
+        new TarArchiveInputStream(client.copyArchiveFromContainerCmd(id, folder + "/").exec())) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         String[] names = entry.getName().split("/", -1);
         if (names.length == 3 && !entry.isDirectory() && (entry.getMode() & EXECUTABLE) != 0) {
@@ -56,7 +65,8 @@ record CommandContainer(DockerClient client, String id, String service, Optional
     try {
       return folders.newLines(service);
     } catch (IOException e) {
-      throw new IllegalStateException("cannot read the SDK output of %s: %s".formatted(service, e), e);
+      throw new IllegalStateException(
+          "cannot read the SDK output of %s: %s".formatted(service, e), e);
     }
   }
 }

@@ -1,13 +1,14 @@
 package dev.ordeal.harness.environment.docker;
 
-import dev.ordeal.harness.environment.Containers;
-import java.util.concurrent.ExecutorService;
-import dev.ordeal.harness.environment.EnvironmentException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Map;
-import java.util.List;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.EnvironmentException;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
 import org.testcontainers.containers.ContainerState;
+
 /** The containers of a Compose project that was started to run its test commands. */
 final class CommandContainers implements AutoCloseable {
   private final OwnProject project;
@@ -18,18 +19,30 @@ final class CommandContainers implements AutoCloseable {
   CommandContainers(OwnProject project, HelperContainers helpers) throws EnvironmentException {
     this.project = project;
     this.helpers = helpers;
-    try { this.folders = new SdkFolders(); } catch (IOException e) { throw noFolder(e); }
-}
+    try {
+      this.folders = new SdkFolders();
+    } catch (IOException e) {
+      throw noFolder(e);
+    }
+  }
 
-private static EnvironmentException noFolder(IOException e) { return new EnvironmentException("cannot create a folder for SDK output: " + e, e);
+  private static EnvironmentException noFolder(IOException e) {
+    return new EnvironmentException("cannot create a folder for SDK output: " + e, e);
   }
 
   /** Lets every service write its SDK output to this machine. */
   void addOutputTo(ComposeConfig config) throws EnvironmentException {
     for (Map.Entry<String, ObjectNode> each : config.services().entrySet()) {
       ObjectNode service = each.getValue();
-      try { service.withArrayProperty("volumes").add(folders.add(each.getKey()) + ":" + Containers.SDK_FOLDER + ":z"); } catch (IOException e) { throw noFolder(e); }
-      Containers.sdkVariables(Containers.SDK_FOLDER).forEach(service.withObjectProperty("environment")::put);
+      try {
+        service
+            .withArrayProperty("volumes")
+            .add(folders.add(each.getKey()) + ":" + Containers.SDK_FOLDER + ":z");
+      } catch (IOException e) {
+        throw noFolder(e);
+      }
+      Containers.sdkVariables(Containers.SDK_FOLDER)
+          .forEach(service.withObjectProperty("environment")::put);
     }
   }
 
@@ -37,10 +50,19 @@ private static EnvironmentException noFolder(IOException e) { return new Environ
   List<CommandContainer> find(List<Loan> nodes) {
     return ComposeProject.created(project.client(), project.name(), List.of()).stream()
         .map(ContainerState::getContainerInfo)
-        .map(info -> new CommandContainer(project.client(), info.getId(),
-            info.getConfig().getLabels().get(ComposeProject.SERVICE),
-            nodes.stream().filter(loan -> loan.container().equals(info.getId())).map(Loan::node).findFirst(),
-            folders, helpers, workers))
+        .map(
+            info ->
+                new CommandContainer(
+                    project.client(),
+                    info.getId(),
+                    info.getConfig().getLabels().get(ComposeProject.SERVICE),
+                    nodes.stream()
+                        .filter(loan -> loan.container().equals(info.getId()))
+                        .map(Loan::node)
+                        .findFirst(),
+                    folders,
+                    helpers,
+                    workers))
         .toList();
   }
 

@@ -1,22 +1,23 @@
 package dev.ordeal.harness.environment.docker;
 
-import java.util.concurrent.CompletionStage;
-import java.util.Optional;
-import com.github.dockerjava.api.model.Frame;
-import java.util.Map;
-import java.util.List;
-import java.io.IOException;
-import dev.ordeal.harness.environment.Containers;
-import java.util.UUID;
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.github.dockerjava.api.async.ResultCallback;
-import java.util.concurrent.CompletableFuture;
-import java.util.OptionalInt;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.model.Frame;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.environment.Containers.Exit;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import com.github.dockerjava.api.exception.ConflictException;
-import dev.ordeal.harness.environment.Containers.Exit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /** One run of a test command in a container. */
 final class CommandExecution implements Containers.Execution {
   private static final int OUTPUT_CHARS = 65_536;
@@ -55,13 +56,16 @@ final class CommandExecution implements Containers.Execution {
   }
 
   private void inBackground(Task task) {
-    container.workers().execute(() -> {
-      try {
-        task.run();
-      } catch (IOException | InterruptedException | RuntimeException e) {
-        exit.completeExceptionally(new IllegalStateException(EngineError.of(e), e));
-      }
-    });
+    container
+        .workers()
+        .execute(
+            () -> {
+              try {
+                task.run();
+              } catch (IOException | InterruptedException | RuntimeException e) {
+                exit.completeExceptionally(new IllegalStateException(EngineError.of(e), e));
+              }
+            });
   }
 
   private OptionalInt run(String program) throws IOException, InterruptedException {
@@ -84,8 +88,15 @@ final class CommandExecution implements Containers.Execution {
   private int exec(String program) throws IOException, InterruptedException {
     DockerClient client = container.client();
     Map<String, String> variables = Containers.sdkVariables(Containers.SDK_FOLDER + "/" + name);
-    String exec = client.execCreateCmd(container.id()).withAttachStdout(true).withAttachStderr(true)
-        .withEnv(variables.entrySet().stream().map(Object::toString).toList()).withCmd(program).exec().getId();
+    String exec =
+        client
+            .execCreateCmd(container.id())
+            .withAttachStdout(true)
+            .withAttachStderr(true)
+            .withEnv(variables.entrySet().stream().map(Object::toString).toList())
+            .withCmd(program)
+            .exec()
+            .getId();
     try (Tail tail = new Tail()) {
       client.execStartCmd(exec).exec(tail).awaitCompletion();
     }
@@ -94,14 +105,17 @@ final class CommandExecution implements Containers.Execution {
       Thread.sleep(POLL_MILLIS);
     }
     return Optional.ofNullable(client.inspectExecCmd(exec).exec().getExitCodeLong())
-        .orElseThrow(() -> new IllegalStateException("the engine did not start it: " + output)).intValue();
+        .orElseThrow(() -> new IllegalStateException("the engine did not start it: " + output))
+        .intValue();
   }
 
   private boolean hasStopped(String startedAt) throws InterruptedException {
     for (long waited = 0; waited < STOP_DELAY.toMillis(); waited += POLL_MILLIS) {
       InspectContainerResponse.ContainerState state = state();
       // A pause can keep a program from starting, but only one that is in force already.
-      if (!startedAt.equals(state.getStartedAt()) || !("running".equals(state.getStatus()) || (waited > 0 && "paused".equals(state.getStatus())))) {
+      if (!startedAt.equals(state.getStartedAt())
+          || !("running".equals(state.getStatus())
+              || (waited > 0 && "paused".equals(state.getStatus())))) {
         return true;
       }
       Thread.sleep(POLL_MILLIS);
@@ -122,17 +136,18 @@ final class CommandExecution implements Containers.Execution {
   @Override
   public void kill() {
     isKilled = true;
-    inBackground(() -> {
-      String helper = container.helpers().besideProcessesOf(container.id());
-      try {
-        while (!exit.isDone()) { // It may not have begun yet.
-          new Exec(container.client()).run(helper, KILL_LIMIT, List.of("sh", "-c", KILL, name));
-          Thread.sleep(POLL_MILLIS);
-        }
-      } finally {
-        container.helpers().remove(helper);
-      }
-    });
+    inBackground(
+        () -> {
+          String helper = container.helpers().besideProcessesOf(container.id());
+          try {
+            while (!exit.isDone()) { // It may not have begun yet.
+              new Exec(container.client()).run(helper, KILL_LIMIT, List.of("sh", "-c", KILL, name));
+              Thread.sleep(POLL_MILLIS);
+            }
+          } finally {
+            container.helpers().remove(helper);
+          }
+        });
   }
 
   private final class Tail extends ResultCallback.Adapter<Frame> {

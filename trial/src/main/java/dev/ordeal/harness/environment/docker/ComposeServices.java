@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.docker;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -10,6 +9,7 @@ import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.settings.Nearest;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -151,22 +151,28 @@ final class ComposeServices {
     if (file.isEmpty()) {
       List<ContainerState> containers = joined();
       refuseToEmptyTmpfs(engine, plan, containers);
-      return new Borrower(engine, target, plan, progress, hint, Optional.empty()).borrow(containers, Optional.empty(), List.of());
+      return new Borrower(engine, target, plan, progress, hint, Optional.empty())
+          .borrow(containers, Optional.empty(), List.of());
     }
     OwnProject own = OwnProject.next(engine.client());
-Optional<CommandContainers> commands = Optional.empty();
+    Optional<CommandContainers> commands = Optional.empty();
     try {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
-      if (TestCommandsTarget.isIn(target)) { commands = Optional.of(new CommandContainers(own, helpers)); }
-List<String> notes =
+      if (TestCommandsTarget.isIn(target)) {
+        commands = Optional.of(new CommandContainers(own, helpers));
+      }
+      List<String> notes =
           start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
-      return new Borrower(engine, target, plan, progress, hint, commands).borrow(
-          ComposeProject.created(engine.client(), own.name(), services), Optional.of(own), notes);
+      return new Borrower(engine, target, plan, progress, hint, commands)
+          .borrow(
+              ComposeProject.created(engine.client(), own.name(), services),
+              Optional.of(own),
+              notes);
     } catch (EnvironmentException | RuntimeException e) {
       own.logOutput();
       EnvironmentException why = DockerCleanup.afterFailedLaunch(e, own::remove);
-commands.ifPresent(CommandContainers::close);
+      commands.ifPresent(CommandContainers::close);
       throw why.ofTrial().kind() == TrialException.Kind.REFUSED
           ? why
           : new EnvironmentException(
@@ -194,7 +200,9 @@ commands.ifPresent(CommandContainers::close);
       ComposeFile compose,
       EngineEndpoint engine,
       OwnProject own,
-      HelperContainers helpers, Optional<CommandContainers> commands, LaunchProgress progress)
+      HelperContainers helpers,
+      Optional<CommandContainers> commands,
+      LaunchProgress progress)
       throws EnvironmentException {
     ComposeConfig config = compose.resolved(own.name(), active);
     Sharing sharing = new Sharing(shared);
@@ -209,8 +217,10 @@ commands.ifPresent(CommandContainers::close);
     sharing.checkNames();
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
     mounts.copy(copies, compose.folder());
-    if (commands.isPresent()) { commands.get().addOutputTo(config); }
-compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
+    if (commands.isPresent()) {
+      commands.get().addOutputTo(config);
+    }
+    compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
     return Stream.concat(compose.unreadOverride().stream(), copies.note().stream()).toList();
   }
 }

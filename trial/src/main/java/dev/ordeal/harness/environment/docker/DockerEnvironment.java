@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.docker;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
@@ -17,6 +16,7 @@ import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Image;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.nemesis.Capability;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,10 +151,11 @@ public final class DockerEnvironment implements Environment {
   public void check(Target target) throws EnvironmentException {
     DockerLibrary.require();
     boolean runsCommands = TestCommandsTarget.isIn(target);
-if (runsCommands && !settings().containsKey(COMPOSE)) {
-throw EnvironmentException.refusal("test commands need services that Ordeal starts: use --compose");
-}
-if (compose.isEmpty() && !target.worlds().contains(NodeView.World.CONTAINER)) {
+    if (runsCommands && !settings().containsKey(COMPOSE)) {
+      throw EnvironmentException.refusal(
+          "test commands need services that Ordeal starts: use --compose");
+    }
+    if (compose.isEmpty() && !target.worlds().contains(NodeView.World.CONTAINER)) {
       throw EnvironmentException.refusal(
           "%s cannot run in containers: use --on local".formatted(target.name()));
     }

@@ -54,11 +54,17 @@ final class HelperContainers {
   }
 
   /** Starts an idle container that sees, and can kill, the processes of another; returns its id. */
-String besideProcessesOf(String container) {
-return start(HostConfig.newHostConfig().withNetworkMode("none").withPidMode("container:" + container).withCapAdd(Capability.SYS_PTRACE), "any", List.of("sleep", "infinity"));
-}
+  String besideProcessesOf(String container) {
+    return start(
+        HostConfig.newHostConfig()
+            .withNetworkMode("none")
+            .withPidMode("container:" + container)
+            .withCapAdd(Capability.SYS_PTRACE),
+        "any",
+        List.of("sleep", "infinity"));
+  }
 
-/** Starts an idle container that has these mounts and no network; returns its id. */
+  /** Starts an idle container that has these mounts and no network; returns its id. */
   String mounting(List<Mount> mounts) {
     return start(
         HostConfig.newHostConfig()

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.docker;
 
-import java.util.OptionalInt;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.ConflictException;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -261,12 +261,14 @@ final class NodeContainer implements RealNode {
       if (!isTrue(state.getRunning())) {
         return new Effect(Status.REFUSED, did + ", but exited by itself: " + exit(state));
       }
-      if (isHeld.getAsBoolean() || clientPort.isEmpty()) { return new Effect(Status.INSTALLED, did + "; its process has begun");
+      if (isHeld.getAsBoolean() || clientPort.isEmpty()) {
+        return new Effect(Status.INSTALLED, did + "; its process has begun");
       }
       if (ports.accepts(clientPort.getAsInt(), Duration.ofSeconds(2))) {
         String ready = readiness.within(SILENCE) ? "; ready" : "; not ready yet";
         return new Effect(
-            Status.INSTALLED, "%s; accepts connections on %s%s".formatted(did, clientPort.getAsInt(), ready));
+            Status.INSTALLED,
+            "%s; accepts connections on %s%s".formatted(did, clientPort.getAsInt(), ready));
       }
     }
     return new Effect(
@@ -286,8 +288,10 @@ final class NodeContainer implements RealNode {
           Status.REFUSED,
           "the engine accepted the pause, but reports that the process is not paused");
     }
-    if (clientPort.isEmpty()) { return new Effect(Status.INSTALLED, "the engine reports it as paused"); }
-return readiness.within(SILENCE)
+    if (clientPort.isEmpty()) {
+      return new Effect(Status.INSTALLED, "the engine reports it as paused");
+    }
+    return readiness.within(SILENCE)
         ? new Effect(Status.PARTLY, "the engine reports it as paused, but it answered")
         : new Effect(
             Status.INSTALLED, "paused; no answer within %s ms".formatted(SILENCE.toMillis()));
@@ -323,8 +327,10 @@ return readiness.within(SILENCE)
     if (!isTrue(state.getRunning())) {
       return new Effect(Status.PARTLY, "resumed, but exited by itself: " + exit(state));
     }
-    if (clientPort.isEmpty()) { return new Effect(Status.INSTALLED, "running again"); }
-String ready =
+    if (clientPort.isEmpty()) {
+      return new Effect(Status.INSTALLED, "running again");
+    }
+    String ready =
         readiness.within(RESUME_LIMIT)
             ? "ready"
             : "not ready within %s s".formatted(RESUME_LIMIT.toSeconds());

@@ -35,9 +35,11 @@ final class NodePorts {
     for (Loan loan : loans) {
       // A service may have the name of another node; the name then means the service.
       boolean byNode = given.containsKey(loan.node()) && !services.contains(loan.node());
-      if (!usual.isEmpty()) { first.put(
-          loan.node(),
-          given.getOrDefault(byNode ? loan.node() : loan.service(), usual.get(0).number())); }
+      if (!usual.isEmpty()) {
+        first.put(
+            loan.node(),
+            given.getOrDefault(byNode ? loan.node() : loan.service(), usual.get(0).number()));
+      }
       known.add(loan.node());
     }
     for (String name : given.keySet()) {

@@ -1,27 +1,27 @@
 package dev.ordeal.harness.environment.docker;
 
 import dev.ordeal.harness.environment.Containers;
-import java.nio.file.Files;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.slf4j.LoggerFactory;
-import java.util.ArrayList;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.LinkOption;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.WorkDirectory;
-import java.util.Map;
-import org.slf4j.Logger;
-import java.util.List;
-import java.io.InputStream;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.ClosedWatchServiceException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.util.concurrent.ConcurrentHashMap;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The folders of this machine to which containers write their SDK output: one for each service, and
  * in it one for each run of a command. Most SDKs truncate their file when they open it, so each

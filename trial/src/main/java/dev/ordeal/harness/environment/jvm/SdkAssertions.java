@@ -57,7 +57,7 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
   }
 
   /** Adds the content of one {@code antithesis_assert}. */
-public void add(String node, JsonNode line) {
+  public void add(String node, JsonNode line) {
     String message = line.path("message").asText();
     String type = line.path("assert_type").asText();
     boolean hit = line.path("hit").asBoolean();
@@ -82,13 +82,13 @@ public void add(String node, JsonNode line) {
   }
 
   /** Returns a line for each assertion that must hold at least once, and did not. */
-public static List<String> neverReached(SortedMap<String, Boolean> reached) {
-SortedMap<String, Boolean> missed = new TreeMap<>(reached);
-missed.values().removeIf(held -> held);
-return inWords(missed);
-}
+  public static List<String> neverReached(SortedMap<String, Boolean> reached) {
+    SortedMap<String, Boolean> missed = new TreeMap<>(reached);
+    missed.values().removeIf(held -> held);
+    return inWords(missed);
+  }
 
-/** Returns a line for each assertion that must hold at least once, saying whether it did. */
+  /** Returns a line for each assertion that must hold at least once, saying whether it did. */
   public static List<String> inWords(SortedMap<String, Boolean> reached) {
     return reached.entrySet().stream()
         .map(each -> (each.getValue() ? "reached: " : "never reached: ") + each.getKey())
