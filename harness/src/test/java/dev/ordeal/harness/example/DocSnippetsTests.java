@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Test;
 /** Holds the Java and XML of README and docs to files that are compiled and run. */
 class DocSnippetsTests {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+
+  /** Leaves out the files of a quickstart, which {@code .ci/doc-commands} compiles and runs. */
   private static final Pattern BLOCK =
-      Pattern.compile("^```(java|xml)\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+      Pattern.compile("(?<!<!-- file: [^\\n]{1,200}\\n)^```(java|xml)\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern IMPORT = Pattern.compile("^import .*;\\n", Pattern.MULTILINE);
 
   @Test
