@@ -1,4 +1,4 @@
-# Linux, JDK 25 and Maven, to build and run Ordeal on a machine that lacks them. See docs/guides/running.md.
+# Linux, JDK 25 and Maven, to build and run Ordeal on a machine that lacks them. See docs/start/install.md.
 FROM debian:trixie-slim
 
 RUN apt-get update \

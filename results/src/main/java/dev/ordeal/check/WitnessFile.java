@@ -11,7 +11,7 @@ import java.util.Map;
 
 /**
  * Writes the proof of a verdict to a file, so that an independent program can check it against the
- * history. docs/concepts/verdicts.md describes the format.
+ * history. docs/reference/checkers.md describes the format.
  */
 public final class WitnessFile {
   /** The value of the field {@code format}. */

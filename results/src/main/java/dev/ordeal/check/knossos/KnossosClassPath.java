@@ -72,7 +72,7 @@ public final class KnossosClassPath {
         + (what.startsWith("neither") ? what + " is" : what + " is not")
         + " on the class path; build once with 'mvn -Dknossos.repository=URL -DskipTests -pl harness"
         + " -am package', URL being the Maven repository it is published in, or name the jars with --knossos-classpath or ORDEAL_KNOSSOS_CLASSPATH"
-        + " (see docs/concepts/verdicts.md)";
+        + " (see docs/reference/checkers.md)";
   }
 
   /** Returns the class path for the JVM that runs Knossos: its jars and Ordeal's own classes. */
