@@ -58,4 +58,4 @@
     @template.nighttrials(trials = night.trials())
     </section>
 @endif
-@template.command(title = "Command to repeat this night", command = night.command())
+@template.command(title = "Command to repeat this run", command = night.command())

@@ -76,7 +76,7 @@
         @endfor
         </dl>
     @endif
-    @template.eventkinds(title = "Kinds of events at which a fault landed", kinds = search.tried().struck())
+    @template.eventkinds(title = "Kinds of events at which a fault was injected", kinds = search.tried().struck())
     @template.eventkinds(title = "Kinds of events that never got a fault", kinds = search.tried().spared())
     </section>
 @endif

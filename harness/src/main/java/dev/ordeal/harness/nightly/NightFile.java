@@ -105,7 +105,7 @@ public record NightFile(
             .map(NightSearch::read)
             .toList();
     if (searches.isEmpty() && fields.optional("matrix").isEmpty()) {
-      throw fields.wrong("a night needs 'matrix' or 'searches'");
+      throw fields.wrong("a nightly run needs 'matrix' or 'searches'");
     }
     fields
         .optional("matrix")

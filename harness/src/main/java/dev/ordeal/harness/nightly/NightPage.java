@@ -105,7 +105,7 @@ final class NightPage {
 
   private static String noRegressions(NightResult night) {
     String compared =
-        "%d of %s had enough earlier nights to compare with (at least %d)."
+        "%d of %s had enough earlier runs to compare with (at least %d)."
             .formatted(
                 night.comparedConfigurations().size(),
                 Quantities.count(night.newConfigurations(), "configuration"),

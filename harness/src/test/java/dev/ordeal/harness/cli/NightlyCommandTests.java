@@ -552,7 +552,7 @@ class NightlyCommandTests {
 
     assertThat(latest("planted").resolve("index.html"))
         .content()
-        .contains("0 of 1 configuration had enough earlier nights to compare with (at least 2).")
+        .contains("0 of 1 configuration had enough earlier runs to compare with (at least 2).")
         .contains("<dt>Performance regressions</dt><dd>–</dd>");
   }
 

@@ -20,7 +20,10 @@ class DocSnippetsTests {
 
   /** Leaves out the files of a quickstart, which {@code .ci/doc-commands} compiles and runs. */
   private static final Pattern BLOCK =
-      Pattern.compile("(?<!<!-- file: [^\\n]{1,200}\\n)^```(java|xml)\\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+      Pattern.compile(
+          "(?<!<!-- file: [^\\n]{1,200}\\n)^```(java|xml)\\n(.*?)^```$",
+          Pattern.DOTALL | Pattern.MULTILINE);
+
   private static final Pattern IMPORT = Pattern.compile("^import .*;\\n", Pattern.MULTILINE);
 
   @Test

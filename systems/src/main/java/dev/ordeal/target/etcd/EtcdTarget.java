@@ -97,7 +97,7 @@ public record EtcdTarget(Settings settings)
           "fsync",
           ValueType.oneOf("on", "off"),
           "on",
-          "Whether nodes force writes to disk; off is --unsafe-no-fsync");
+          "Whether nodes sync writes to disk; off is --unsafe-no-fsync");
 
   private static final Setting<Integer> SNAPSHOT_AFTER =
       new Setting<>(

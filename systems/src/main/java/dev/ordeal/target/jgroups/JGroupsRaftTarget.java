@@ -82,10 +82,7 @@ public record JGroupsRaftTarget(Settings settings)
 
   static final Setting<Boolean> FSYNC =
       new Setting<>(
-          "fsync",
-          ValueType.flag(),
-          false,
-          "Whether a node forces its log to disk (log_use_fsync)");
+          "fsync", ValueType.flag(), false, "Whether a node syncs its log to disk (log_use_fsync)");
 
   static final Setting<Integer> RESEND =
       new Setting<>(
@@ -139,7 +136,7 @@ public record JGroupsRaftTarget(Settings settings)
   @Override
   public Optional<String> unpromised(Fault fault) {
     return fault.family().equals("power") && !settings.get(FSYNC)
-        ? Optional.of("without fsync=true, the library does not force its log to disk")
+        ? Optional.of("without fsync=true, the library does not sync its log to disk")
         : Optional.empty();
   }
 

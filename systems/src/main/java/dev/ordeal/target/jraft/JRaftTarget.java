@@ -133,7 +133,7 @@ public record JRaftTarget(Settings settings)
   @Override
   public Optional<String> unpromised(Fault fault) {
     if (fault.family().equals("power") && !settings.get(SYNC_META)) {
-      return Optional.of("without sync-meta=true, a node does not force its vote to disk");
+      return Optional.of("without sync-meta=true, a node does not sync its vote to disk");
     }
     return fault.family().equals("clock") && settings.get(READS).equals("lease")
         ? Optional.of("a lease relies on the clocks")

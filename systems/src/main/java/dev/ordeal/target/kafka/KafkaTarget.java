@@ -99,7 +99,7 @@ public record KafkaTarget(Settings settings)
 
   static final Setting<Boolean> FSYNC =
       new Setting<>(
-          "fsync", ValueType.flag(), false, "Whether a broker forces each message to disk");
+          "fsync", ValueType.flag(), false, "Whether a broker syncs each message to disk");
 
   /** With messages that all replicas confirm. */
   public KafkaTarget() {

@@ -70,7 +70,7 @@ public record RedisTarget(Settings settings)
           "fsync",
           ValueType.oneOf("everysec", "always"),
           "everysec",
-          "When servers force their log to disk (appendfsync)");
+          "When servers sync their log to disk (appendfsync)");
 
   /** With writes that the master confirms alone, Redis' default, and leases of a minute. */
   public RedisTarget() {
@@ -140,7 +140,7 @@ public record RedisTarget(Settings settings)
     // While it waits for such an fsync, a server keeps confirmed writes in its own memory.
     boolean isSlow = fault.needs().contains(Capability.DISK_SLOW);
     return (fault.family().equals("power") || isSlow) && settings.get(FSYNC).equals("everysec")
-        ? Optional.of("servers force their log to disk only once a second")
+        ? Optional.of("servers sync their log to disk only once a second")
         : Optional.empty();
   }
 

@@ -92,7 +92,7 @@ public record ZooKeeperTarget(Settings settings)
           "force-sync",
           ValueType.oneOf("yes", "no"),
           "yes",
-          "Whether servers force writes to disk before they confirm them");
+          "Whether servers sync writes to disk before they confirm them");
 
   private static final Setting<Boolean> REWATCH =
       new Setting<>(
