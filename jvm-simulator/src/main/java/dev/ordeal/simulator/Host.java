@@ -5,6 +5,7 @@ import dev.ordeal.simulator.linux.ChildProgram;
 import dev.ordeal.simulator.linux.Command;
 import dev.ordeal.simulator.linux.HostFiles;
 import dev.ordeal.simulator.linux.HostKernel;
+import dev.ordeal.simulator.linux.OutputCopies;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.Assertions;
 import dev.ordeal.simulator.process.HostClock;
@@ -55,6 +56,7 @@ public final class Host {
   /** Runs the present or last program; null unless that is a Linux program. */
   private HostKernel kernel;
 
+  private Optional<OutputCopies> copies = Optional.empty();
   private boolean poweredOff;
   private int starts;
 
@@ -176,7 +178,7 @@ public final class Host {
    * @throws IllegalStateException if a program runs already
    */
   public void start(LinuxProgram program, IntConsumer whenEnded) throws IOException {
-    Command command = new Command(program.command(), program.environment());
+    Command command = Command.of(files, program.command(), program.environment());
     begin(
         propertiesOfProgram(),
         program.environment(),
@@ -186,7 +188,7 @@ public final class Host {
           whenEnded.accept(code);
         });
     kernel = new HostKernel(loop, process, files, command, kernelSeeds.nextLong(), process::end);
-    kernel.start();
+    copies.ifPresentOrElse(kernel::start, kernel::start);
   }
 
   /**
@@ -236,6 +238,19 @@ public final class Host {
 
   private static String joined(List<Path> classPath) {
     return String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList());
+  }
+
+  void setCopies(OutputCopies next) {
+    copies = Optional.of(next);
+  }
+
+  HostFiles files() {
+    return files;
+  }
+
+  /** Returns the kernel of the Linux program that runs. */
+  Optional<HostKernel> kernel() {
+    return Optional.ofNullable(isRunning() ? kernel : null);
   }
 
   /** Returns the options of its programs that have had no effect. */
@@ -466,6 +481,7 @@ public final class Host {
               + disk.nativeStorage()
               + " has forced to the disk");
     }
+    files.spareSharedVolumes();
     return disk.losePower();
   }
 

@@ -1,9 +1,12 @@
 package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.linux.Container;
+import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
+import dev.ordeal.simulator.linux.OutputCopies;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -13,19 +16,19 @@ import java.util.function.IntConsumer;
  *
  * <p>This type is internal.
  */
-@SuppressWarnings("DoNotCallSuggester") // The bodies come with the next commit.
 public record LinuxHost(Host host) {
   /**
    * Lets later programs run in a new container. What an earlier one wrote outside of its volumes is
    * gone, so a mere restart does not call this.
    */
   public void setContainer(Container container) throws IOException {
-    throw new UnsupportedOperationException();
+    requireStopped();
+    host.files().setContainer(container, host.network());
   }
 
   /** Lets later programs that are in no container start as root, or no longer. */
   public void setRoot(boolean isRoot) {
-    throw new UnsupportedOperationException();
+    host.files().setRoot(isRoot);
   }
 
   /**
@@ -36,44 +39,64 @@ public record LinuxHost(Host host) {
    * @throws IllegalStateException if no Linux program runs
    */
   public Execution exec(Exec command, IntConsumer whenEnded) {
-    throw new UnsupportedOperationException();
+    return host.kernel()
+        .orElseThrow(() -> new IllegalStateException(host + " runs no Linux program"))
+        .startBeside(command, whenEnded);
+  }
+
+  /** Copies what later programs print to streams, which must not use the simulation. */
+  public void copyOutput(OutputStream output, OutputStream errors) {
+    host.setCopies(new OutputCopies(output, errors));
   }
 
   /** Writes a durable file of root, and the folders that it needs, as {@code docker cp} does. */
   public void write(String path, byte[] content, int mode) throws IOException {
-    throw new UnsupportedOperationException();
+    container().write(path, content, mode);
   }
 
   /** Returns the content of a file. */
   public byte[] read(String path) throws IOException {
-    throw new UnsupportedOperationException();
+    return container().read(path);
   }
 
   /** Returns the sorted names in a folder; none if there is no such folder. */
   public List<String> list(String folder) throws IOException {
-    throw new UnsupportedOperationException();
+    return container().list(folder);
   }
 
   /** Returns whether a path leads to a folder. */
   public boolean isFolder(String path) throws IOException {
-    throw new UnsupportedOperationException();
+    return container().isFolder(path);
   }
 
   /** Returns whether a path leads to a regular file that somebody may execute. */
   public boolean isExecutable(String path) throws IOException {
-    throw new UnsupportedOperationException();
+    return container().isExecutable(path);
   }
 
   /** Returns where the real machine has what the container writes at a path. It may not exist. */
   public Path realPath(String path) throws IOException {
-    throw new UnsupportedOperationException();
+    return container().realPath(path);
   }
 
   /**
    * Erases what the stopped container has written, also in the volumes that no other host mounts.
-   * Returns the number of files.
+   * What {@link #write} has put there stays. Returns the number of files.
    */
   public int erase() throws IOException {
-    throw new UnsupportedOperationException();
+    requireStopped();
+    return container().erase();
+  }
+
+  private ContainerFiles container() {
+    return host.files()
+        .container()
+        .orElseThrow(() -> new IllegalStateException(host + " has no container"));
+  }
+
+  private void requireStopped() {
+    if (host.isRunning()) {
+      throw new IllegalStateException("the program of " + host + " still runs");
+    }
   }
 }

@@ -23,6 +23,7 @@ final class Script {
 
   private final Simulation simulation = Simulation.begin(1);
   private final Path directory = Files.createTempDirectory("simulated");
+  private final ContainerSteps containers = new ContainerSteps();
   private final Map<String, Host> hosts = new LinkedHashMap<>();
 
   private final Map<Host, Map<String, String>> properties = new LinkedHashMap<>();
@@ -122,7 +123,9 @@ final class Script {
                   20 * MILLION);
       case "date" -> host.setBeginning(Instant.parse(words.get(2)));
       case "heal" -> host.network().setCut(host(words.get(2)).network(), false);
-      default -> throw new IllegalArgumentException(words.get(0));
+      case "sh" -> exec(host, ContainerSteps.shell(words.subList(2, words.size())));
+      case "terminate" -> host.terminate();
+      default -> containers.play(words.get(0), new LinuxHost(host), words.subList(2, words.size()));
     }
   }
 

@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.OptionalLong;
-import java.util.stream.IntStream;
 
 /** Calls that read or set what stat(2) shows. None shows the real file system. */
 final class AttributeCalls {
@@ -37,11 +36,9 @@ final class AttributeCalls {
   private static final long NANOS = 1_000_000_000;
   private static final long UTIME_NOW = (1 << 30) - 1;
   private static final long UTIME_OMIT = (1 << 30) - 2;
-  private static final int UNCHANGED_ID = -1;
-  private static final int W_OK = 2;
-
-  /** Turns the mode of access(2) into the owner's permissions. */
-  private static final int OWNER_SHIFT = 6;
+  private static final int AT_EACCESS = 0x200;
+  private static final int GROUP_EXECUTES = 010;
+  private static final int NANOS_PER_MICRO = 1000;
 
   private final HostFiles files;
   private final PathResolver paths;
@@ -60,9 +57,17 @@ final class AttributeCalls {
     table.simulate(Sys.NEWFSTATAT, call -> stat(call, namedAt(call, call.intArg(3)), call.arg(2)));
     table.simulate(Sys.STATFS, call -> space(call, named(call, 0)));
     table.simulate(Sys.FSTATFS, call -> space(call, opened(call)));
-    table.simulate(Sys.ACCESS, call -> access(named(call, 0), call.intArg(1)));
-    table.simulate(Sys.FACCESSAT, call -> access(namedAt(call, 0), call.intArg(2)));
-    table.simulate(Sys.FACCESSAT2, call -> access(namedAt(call, call.intArg(3)), call.intArg(2)));
+    table.simulate(
+        Sys.ACCESS, call -> access(call.credentials().real(), named(call, 0), call.intArg(1)));
+    table.simulate(
+        Sys.FACCESSAT, call -> access(call.credentials().real(), namedAt(call, 0), call.intArg(2)));
+    table.simulate(
+        Sys.FACCESSAT2,
+        call ->
+            access(
+                call.has(3, AT_EACCESS) ? call.credentials() : call.credentials().real(),
+                namedAt(call, call.intArg(3)),
+                call.intArg(2)));
     table.simulate(Sys.CHMOD, call -> setMode(call, named(call, 0), call.intArg(1)));
     table.simulate(Sys.FCHMOD, call -> setMode(call, opened(call), call.intArg(1)));
     table.simulate(Sys.FCHMODAT, call -> setMode(call, namedAt(call, 0), call.intArg(2)));
@@ -71,6 +76,11 @@ final class AttributeCalls {
     table.simulate(Sys.FCHOWN, call -> setOwner(call, opened(call), 1));
     table.simulate(Sys.FCHOWNAT, call -> setOwner(call, namedAt(call, call.intArg(4)), 2));
     table.simulate(Sys.UTIMENSAT, this::setTime);
+    table.simulate(Sys.UTIME, call -> setOldTimes(call, named(call, 0), call.arg(1)));
+    table.simulate(Sys.UTIMES, call -> setOldTimes(call, named(call, 0), call.arg(1)));
+    table.simulate(
+        Sys.FUTIMESAT,
+        call -> setOldTimes(call, call.arg(1) == 0 ? opened(call) : namedAt(call, 0), call.arg(2)));
     table.fail(Errno.ENOSYS, Sys.STATX, Sys.FCHMODAT2);
     table.fail(Errno.EOPNOTSUPP, EnumSet.range(Sys.SETXATTR, Sys.FREMOVEXATTR).toArray(Sys[]::new));
   }
@@ -93,20 +103,32 @@ final class AttributeCalls {
       return found.existing();
     }
     if (found.generated().isPresent() && (flags & AT_SYMLINK_NOFOLLOW) != 0) {
-      return Inode.withoutFile(Inode.S_IFLNK, 1);
+      return owned(call, Inode.withoutFile(Inode.S_IFLNK, 1));
     }
-    return found.unnamed().orElseThrow(Errno.ENOENT::error).description().attributes();
+    return owned(call, found.unnamed().orElseThrow(Errno.ENOENT::error).description().attributes());
   }
 
   private static Inode opened(Call call) {
-    return call.description(0).attributes();
+    return owned(call, call.description(0).attributes());
   }
 
-  private static long stat(Call call, Inode file, long address) {
+  /** A pipe, a socket or the like belongs to whoever asks. */
+  private static Inode owned(Call call, Inode file) {
+    if (file.name.text().isEmpty()) {
+      file.owner = call.credentials().effective();
+    }
+    return file;
+  }
+
+  private long stat(Call call, Inode file, long address) {
     byte[] bytes = new byte[STAT_BYTES];
-    long device = file.name.area() == RealPath.Area.MEMORY ? MEMORY_DEVICE : DEVICE;
+    long device = paths.mounts().device(file.name);
     ByteBuffer stat = Struct.wrap(bytes).putLong(device).putLong(file.number).putLong(file.links);
-    stat.putInt(file.mode).putInt(Kernel.USER).putInt(Kernel.USER).putInt(0).putLong(0);
+    stat.putInt(file.mode)
+        .putInt(file.owner.user())
+        .putInt(file.owner.group())
+        .putInt(0)
+        .putLong(0);
     stat.putLong(file.size)
         .putLong(Inode.BLOCK_BYTES)
         .putLong((file.size + SECTOR_BYTES - 1) / SECTOR_BYTES);
@@ -147,11 +169,13 @@ final class AttributeCalls {
     return RealPath.isWithin(path, "/proc") ? PROC_MAGIC : EXT4_MAGIC;
   }
 
-  private static long access(Inode file, int mode) {
-    if ((mode & W_OK) != 0 && !file.name.isWritable() && file.type() != Inode.S_IFCHR) {
+  private long access(Credentials caller, Inode file, int mode) {
+    if ((mode & Credentials.WRITE) != 0
+        && !paths.mounts().isWritable(file.name)
+        && file.type() != Inode.S_IFCHR) {
       throw Errno.EROFS.error();
     }
-    file.require(mode << OWNER_SHIFT);
+    caller.require(file, mode);
     return 0;
   }
 
@@ -160,30 +184,73 @@ final class AttributeCalls {
     if (file.isLink()) {
       throw Errno.EOPNOTSUPP.error();
     }
+    if (file.lineReader.isPresent()) {
+      return 0;
+    }
+    Credentials caller = call.credentials();
+    caller.requireOwner(file);
     file.mode = file.type() | (permissions & Inode.PERMISSIONS);
+    if (!caller.isIn(file.owner.group()) && !caller.capabilities().has(Capabilities.FSETID)) {
+      file.mode &= ~Inode.S_ISGID;
+    }
     changes.watches().ofFile(file, Inotify.IN_ATTRIB);
-    return files.isNamed(file)
+    return files.isNamed(file) && file.original.isEmpty()
         ? call.run(Sys.CHMOD, call.scratch(file.name.text()), Inode.realPermissions(file.mode))
         : 0;
   }
 
-  /** There is only one user, and one group. */
   private long setOwner(Call call, Inode file, int userIndex) {
     changes.requireWritable(file.name);
-    return IntStream.of(call.intArg(userIndex), call.intArg(userIndex + 1))
-            .allMatch(id -> id == UNCHANGED_ID || id == Kernel.USER)
-        ? 0
-        : Errno.EPERM.result();
+    int user = call.intArg(userIndex);
+    int group = call.intArg(userIndex + 1);
+    Owner next = new Owner(Ids.or(user, file.owner.user()), Ids.or(group, file.owner.group()));
+    if ((user != Ids.UNCHANGED || group != Ids.UNCHANGED)
+        && !call.credentials().mayGive(file, next)) {
+      throw Errno.EPERM.error();
+    }
+    file.owner = next;
+    if (!file.isFolder()) {
+      file.mode &= ~(Inode.S_ISUID | ((file.mode & GROUP_EXECUTES) == 0 ? 0 : Inode.S_ISGID));
+    }
+    changes.watches().ofFile(file, Inotify.IN_ATTRIB);
+    return 0;
   }
 
   private long setTime(Call call) throws IOException {
     Inode file = call.arg(1) == 0 ? opened(call) : namedAt(call, call.intArg(3));
+    return setTimes(
+        call,
+        file,
+        call.arg(2) == 0 ? bothNow() : call.memory().struct(call.arg(2), 2 * TIME_BYTES));
+  }
+
+  private static ByteBuffer bothNow() {
+    return Struct.wrap(Struct.longs(0, UTIME_NOW, 0, UTIME_NOW));
+  }
+
+  /** Answers the calls that have seconds or microseconds. */
+  private long setOldTimes(Call call, Inode file, long address) {
+    if (address == 0) {
+      return setTimes(call, file, bothNow());
+    }
+    boolean hasMicros = call.sys() != Sys.UTIME;
+    ByteBuffer given = call.memory().struct(address, hasMicros ? 2 * TIME_BYTES : TIME_BYTES);
+    ByteBuffer times = Struct.of(2 * TIME_BYTES);
+    while (given.hasRemaining()) {
+      times.putLong(given.getLong()).putLong(hasMicros ? given.getLong() * NANOS_PER_MICRO : 0);
+    }
+    return setTimes(call, file, times.flip());
+  }
+
+  private long setTimes(Call call, Inode file, ByteBuffer times) {
     changes.requireWritable(file.name);
+    if (times.getLong(Long.BYTES) != UTIME_NOW
+        || times.getLong(TIME_BYTES + Long.BYTES) != UTIME_NOW) {
+      call.credentials().requireOwner(file);
+    } else if (!call.credentials().actsAsOwner(file)) {
+      call.credentials().require(file, Credentials.WRITE);
+    }
     long now = call.kernel().clocks().wall();
-    ByteBuffer times =
-        call.arg(2) == 0
-            ? Struct.wrap(Struct.longs(0, UTIME_NOW, 0, UTIME_NOW))
-            : call.memory().struct(call.arg(2), 2 * TIME_BYTES);
     OptionalLong read = nextTime(times, now);
     OptionalLong changed = nextTime(times, now);
     file.readNanos = OptionalLong.of(read.orElse(file.readNanos.orElse(file.changedNanos)));

@@ -45,6 +45,10 @@ final class Call {
     return task.memory();
   }
 
+  Credentials credentials() {
+    return process().credentials();
+  }
+
   Descriptors descriptors() {
     return process().descriptors();
   }

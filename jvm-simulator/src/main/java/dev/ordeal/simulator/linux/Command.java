@@ -1,14 +1,14 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Struct;
-import dev.ordeal.simulator.linux.ptrace.TracingException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -22,6 +22,10 @@ public final class Command {
   /** The name in that folder of what a program sees as {@code /tmp}. */
   public static final String TEMPORARY = ".tmp";
 
+  /** Keeps OpenSSL from the processor's random numbers. */
+  private static final Map<String, String> SEALING =
+      Map.of("OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
+
   private static final Map<String, String> USUAL_ENVIRONMENT =
       Map.of(
           "PATH",
@@ -33,14 +37,18 @@ public final class Command {
           "TZ",
           "UTC",
           "LANG",
-          "C.UTF-8",
-          // Keeps OpenSSL from the processor's random numbers.
-          "OPENSSL_ia32cap",
-          "~0x4000000000000000:~0x40000");
+          "C.UTF-8");
+
+  private static final String PATH_IN_CONTAINER =
+      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   private final List<String> words;
-  private final Map<String, String> environment = new TreeMap<>(USUAL_ENVIRONMENT);
+  private final Map<String, String> environment = new TreeMap<>(SEALING);
+
+  /** A name without a slash is still to be looked up. */
   private final String file;
+
+  private final Optional<Account> account;
   private final String folder;
 
   /**
@@ -58,8 +66,54 @@ public final class Command {
       throws FileNotFoundException {
     this.words = words;
     this.folder = folder;
+    account = Optional.empty();
+    environment.putAll(USUAL_ENVIRONMENT);
     environment.putAll(variables);
     file = words.get(0).contains("/") ? words.get(0) : find(words.get(0), environment.get("PATH"));
+  }
+
+  private Command(
+      List<String> words, Map<String, String> variables, String folder, Optional<Account> account) {
+    this.words = words;
+    this.folder = folder;
+    this.account = account;
+    environment.putAll(variables);
+    file = words.get(0);
+  }
+
+  /**
+   * Returns a command for a host, in its container if it has one.
+   *
+   * @throws IOException if the image lacks the container's user, or the machine lacks the program
+   */
+  public static Command of(HostFiles files, List<String> words, Map<String, String> variables)
+      throws IOException {
+    if (files.container().isEmpty()) {
+      return new Command(words, variables);
+    }
+    ContainerFiles container = files.container().get();
+    Container settings = container.mounts().settings();
+    Map<String, String> all = new TreeMap<>(variables);
+    all.putIfAbsent("PATH", PATH_IN_CONTAINER);
+    all.putIfAbsent("HOSTNAME", container.mounts().hostName());
+    return new Command(
+        words, all, settings.folder(), Optional.of(container.account(settings.user())));
+  }
+
+  /** Returns another command, which has what it leaves open from this one. */
+  Command beside(Exec other, HostFiles files) throws IOException {
+    Map<String, String> all = new TreeMap<>(environment);
+    all.putAll(other.environment());
+    Optional<Account> user = account;
+    if (other.user().isPresent()) {
+      user =
+          Optional.of(
+              files
+                  .container()
+                  .orElseThrow(() -> new IOException("only a container has other users"))
+                  .account(other.user().get()));
+    }
+    return new Command(other.command(), all, other.folder().orElse(folder), user);
   }
 
   private static String find(String name, String path) throws FileNotFoundException {
@@ -95,25 +149,50 @@ public final class Command {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  void exec(FileSystem files, Call call) {
+  /**
+   * Lets a new process run it, as {@code usual} unless it names a user.
+   *
+   * @throws FileNotFoundException if its program is missing
+   * @throws FileSystemException if it cannot be started for another reason
+   */
+  void exec(FileSystem files, Call call, Owner usual) throws IOException {
+    Account user = account.orElse(new Account(usual, List.of(), HOME));
+    Map<String, String> all = new TreeMap<>(environment);
+    all.putIfAbsent("HOME", user.home());
     Stream<String> variables =
-        environment.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
+        all.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
+    LinuxProcess process = call.process();
     try {
-      call.process().files().setFolder(files.find(call, folder));
-      call.process()
-          .exec(
-              call,
-              file,
-              call.scratch(words.stream().map(Struct::text)),
-              call.scratch(variables.map(Struct::text)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      process.setCredentials(new Credentials(Owner.ROOT, List.of()));
+      process.files().setFolder(files.find(call, "/" + folder));
     } catch (ErrnoException e) {
-      throw new TracingException(
-          file
-              + (e.result() == Errno.ENOENT.result()
-                  ? " or its interpreter does not exist"
-                  : " is not executable (error " + -e.result() + ")"));
+      throw new FileSystemException("the working folder " + folder + " does not exist");
     }
+    try {
+      process.setCredentials(new Credentials(user.owner(), user.groups()));
+      process.exec(
+          call,
+          file.contains("/") ? file : lookUp(files, call),
+          call.scratch(words.stream().map(Struct::text)),
+          call.scratch(variables.map(Struct::text)));
+    } catch (ErrnoException e) {
+      throw e.result() == Errno.ENOENT.result()
+          ? new FileNotFoundException(file + " or its interpreter does not exist")
+          : new FileSystemException(file + " is not executable (error " + -e.result() + ")");
+    }
+  }
+
+  private String lookUp(FileSystem files, Call call) throws IOException {
+    String path = environment.get("PATH");
+    for (String each : path.split(":", -1)) {
+      try {
+        if (files.find(call, each + "/" + file).isExecutable()) {
+          return each + "/" + file;
+        }
+      } catch (ErrnoException missing) {
+        // The next folder may have it.
+      }
+    }
+    throw new FileNotFoundException("there is no program " + file + " in " + path);
   }
 }

@@ -1,10 +1,12 @@
 package dev.ordeal.simulator.linux;
 
-/** The standard streams of a program: input is empty, and output goes to the host's log. */
-final class Console extends Pollable {
-  private final ProgramOutput output;
+import java.util.function.Consumer;
 
-  Console(Kernel kernel, ProgramOutput output) {
+/** The standard streams of a program: input is empty, and output goes to the harness. */
+final class Console extends Pollable {
+  private final Consumer<byte[]> output;
+
+  Console(Kernel kernel, Consumer<byte[]> output) {
     super(kernel);
     this.output = output;
   }
@@ -21,7 +23,7 @@ final class Console extends Pollable {
 
   @Override
   long write(Call call, IoVector from) {
-    output.write(from.gather());
+    output.accept(from.gather());
     return from.length();
   }
 }

@@ -21,12 +21,17 @@ public record Container(
     String stopSignal,
     boolean readOnly,
     boolean init) {
-  /** Takes Docker's default for each text that is empty, as it may be in an image. */
+  /**
+   * Takes Docker's default for each text that is empty, as it may be in an image.
+   *
+   * @throws IllegalArgumentException if there is no such signal
+   */
   public Container {
     mounts = List.copyOf(mounts);
     user = user.isEmpty() ? "0" : user;
     folder = folder.isEmpty() ? "/" : folder;
     stopSignal = stopSignal.isEmpty() ? "SIGTERM" : stopSignal;
+    Signal.numberOf(stopSignal);
   }
 
   /** Has Docker's defaults. */

@@ -60,8 +60,8 @@ final class ControlMessages {
     return (bytes + Long.BYTES - 1) & -Long.BYTES;
   }
 
-  void addCredentials(int process) {
-    add(SCM_CREDENTIALS, Struct.ints(process, Kernel.USER, Kernel.USER));
+  void addCredentials(Peer sender) {
+    add(SCM_CREDENTIALS, sender.bytes());
   }
 
   /** Gives the receiver as many of the descriptors as it has room for. */

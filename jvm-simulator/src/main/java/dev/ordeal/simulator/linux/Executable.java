@@ -32,8 +32,8 @@ record Executable(Inode file, long arguments) {
       if (!file.isRegular()) {
         throw Errno.EACCES.error();
       }
-      file.require(Inode.OWNER_EXECUTES);
-      List<String> interpreter = Unsimulated.get(() -> interpreter(files.path(file.name)));
+      call.credentials().require(file, Credentials.EXECUTE);
+      List<String> interpreter = Unsimulated.get(() -> interpreter(files.path(file.content())));
       files.addBinary(file.name);
       if (interpreter.isEmpty()) {
         return new Executable(file, arguments);

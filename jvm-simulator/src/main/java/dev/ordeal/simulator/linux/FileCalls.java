@@ -101,6 +101,7 @@ final class FileCalls {
             paths.unlisted("memfd:" + call.memory().readText(call.arg(0))));
     file.mode = Inode.S_IFREG | 0777;
     file.links = 0;
+    file.owner = call.credentials().effective();
     call.descriptors()
         .put(
             number,
@@ -206,7 +207,7 @@ final class FileCalls {
         && !has(flags, O_PATH)
         && !has(flags, O_CREAT | O_EXCL)
         && !has(flags, O_DIRECTORY)) {
-      requirePermission(found.existing(), flags);
+      requirePermission(call, found.existing(), flags);
       return fifos
           .computeIfAbsent(
               found.existing().number, number -> new Pipe(call.kernel(), found.existing()))
@@ -242,16 +243,19 @@ final class FileCalls {
     LongSupplier real =
         () ->
             call.run(
-                Sys.OPEN, call.scratch(name.real().text()), realFlags, Inode.realPermissions(mode));
+                Sys.OPEN,
+                call.scratch(name.inode().map(Inode::content).orElse(name.real()).text()),
+                realFlags,
+                Inode.realPermissions(mode));
     if (has(flags, O_CREAT) && (name.inode().isEmpty() || has(flags, O_EXCL))) {
-      return changes.create(name, mode, real);
+      return changes.create(call, name, mode, real);
     }
     Inode file = name.existing();
     if (has(flags, O_DIRECTORY) && !file.isFolder()) {
       throw Errno.ENOTDIR.error();
     }
     if (!has(flags, O_PATH) && !Device.NAMES.contains(name.seen())) {
-      checkAccess(file, flags);
+      checkAccess(call, file, flags);
     }
     if (file.isRegular()
         && (name.seen().endsWith(".so") || name.seen().contains(".so."))
@@ -263,23 +267,24 @@ final class FileCalls {
         : Errno.check(real.getAsLong());
   }
 
-  private void checkAccess(Inode file, int flags) {
+  private void checkAccess(Call call, Inode file, int flags) throws IOException {
     if (!file.isRegular() && !file.isFolder()) {
       throw (file.isLink() ? Errno.ELOOP : Errno.ENXIO).error();
     }
     if (file.isFolder() && (flags & (O_ACCMODE | O_TRUNC | O_CREAT)) != 0) {
       throw Errno.EISDIR.error();
     }
-    requirePermission(file, flags);
+    requirePermission(call, file, flags);
   }
 
-  private void requirePermission(Inode file, int flags) {
+  private void requirePermission(Call call, Inode file, int flags) throws IOException {
     if ((flags & (O_ACCMODE | O_TRUNC)) != 0) {
       changes.requireWritable(file.name);
-      file.require(Inode.OWNER_WRITES);
+      call.credentials().require(file, Credentials.WRITE);
+      files.copyUp(file);
     }
     if ((flags & O_ACCMODE) != O_WRONLY) {
-      file.require(Inode.OWNER_READS);
+      call.credentials().require(file, Credentials.READ);
     }
   }
 
@@ -289,7 +294,9 @@ final class FileCalls {
       case Inode.S_IFCHR -> new Device(kernel, file, flags);
       default -> {
         changes.watches().ofFile(file, Inotify.IN_OPEN);
-        yield new RegularFile(kernel, changes, file, flags);
+        yield file.lineReader.isPresent()
+            ? new LineSink(kernel, file, flags)
+            : new RegularFile(kernel, changes, file, flags);
       }
     };
   }
@@ -297,6 +304,9 @@ final class FileCalls {
   /** Opens a pipe or the console by a path such as {@code /dev/stderr}. */
   private static long openAgain(Call call, GeneratedFile.Unnamed link, boolean closesOnExec) {
     if (link.process() != call.process()) {
+      if (link.description() instanceof Pollable stream) {
+        return stream.addTo(call, closesOnExec);
+      }
       throw call.kernel()
           .refuse("opening what another process has open without a name", Errno.EACCES);
     }
@@ -324,10 +334,10 @@ final class FileCalls {
 
   private Inode toTruncate(Call call) throws IOException {
     if (call.sys() == Sys.FTRUNCATE) {
-      return regular(call).inode;
+      return call.description(0) instanceof LineSink sink ? sink.inode : regular(call).inode;
     }
     Location name = paths.target(call, plain(call, 0));
-    checkAccess(name.existing(), O_WRONLY);
+    checkAccess(call, name.existing(), O_WRONLY);
     return name.existing();
   }
 

@@ -19,12 +19,14 @@ final class FileChanges {
 
   private final HostKernel kernel;
   private final HostFiles files;
+  private final Mounts mounts;
   private final HostDisk disk;
   private final WatchCalls watches;
   private boolean hasRefused;
   private boolean hasFailed;
 
-  FileChanges(HostKernel kernel, HostFiles files) {
+  FileChanges(HostKernel kernel, HostFiles files, Mounts mounts) {
+    this.mounts = mounts;
     this.kernel = kernel;
     this.files = files;
     this.disk = kernel.disk();
@@ -42,8 +44,9 @@ final class FileChanges {
 
   /** Fails with EROFS outside the host's own folders. */
   void requireWritable(RealPath name) {
-    if (!name.isWritable()) {
-      boolean isNews = !hasRefused && name.area() == RealPath.Area.OUTSIDE;
+    if (!mounts.isWritable(name)) {
+      boolean isNews =
+          !hasRefused && name.area() == RealPath.Area.OUTSIDE && files.container().isEmpty();
       hasRefused |= isNews;
       throw isNews
           ? kernel.refuse("changes outside the node's folder (" + name.text() + ")", Errno.EROFS)
@@ -51,31 +54,57 @@ final class FileChanges {
     }
   }
 
-  private void requireWritable(Location name) {
+  /** Fails unless the caller may add or remove this name. */
+  private void prepareChange(Call call, Location name) throws IOException {
     requireWritable(name.folder().name);
     requireWritable(name.real());
-    name.folder().require(Inode.OWNER_WRITES);
+    call.credentials().require(name.folder(), Credentials.WRITE);
+    if (name.inode().isPresent()) {
+      if ((name.folder().mode & Inode.S_ISVTX) != 0
+          && !call.credentials().actsAsOwner(name.folder())) {
+        call.credentials().requireOwner(name.existing());
+      }
+      if (mounts.isBusy(name.seen())) {
+        throw Errno.EBUSY.error();
+      }
+    }
+    files.copyUp(name.folder());
   }
 
-  private void requireFree(Location name) {
+  private void prepareNew(Call call, Location name) throws IOException {
     if (name.inode().isPresent()) {
       throw Errno.EEXIST.error();
     }
-    requireWritable(name);
+    prepareChange(call, name);
+  }
+
+  /** The real kernel does not know of the lower files in a folder. */
+  private void prepareRemoval(Inode file) throws IOException {
+    InodeTable table = files.table(file.name);
+    if (!table.lowerEntries(file).isEmpty()) {
+      throw Errno.ENOTEMPTY.error();
+    }
+    table.copyTree(file);
+  }
+
+  /** Returns the disk that holds a file, which is another host's for some shared volumes. */
+  private HostDisk diskOf(RealPath name) {
+    return files.table(name).disk();
   }
 
   // ---- names
 
   /** Creates a file of any type by a real call, and returns the result of that. */
-  long create(Location name, int mode, LongSupplier realCall) throws IOException {
-    requireFree(name);
+  long create(Call call, Location name, int mode, LongSupplier realCall) throws IOException {
+    prepareNew(call, name);
     if ((mode & Inode.S_IFMT) == Inode.S_IFDIR) {
       requireSpace(name.real());
     }
     long result =
         change(name.real(), changes -> changes.creating(files.path(name.real())), realCall);
     Inode file = files.find(name.real()).orElseThrow();
-    file.mode = mode;
+    file.mode = mode | (file.isFolder() ? name.folder().mode & Inode.S_ISGID : 0);
+    file.owner = call.credentials().ownerIn(name.folder());
     touch(file);
     touch(name.folder());
     watches.created(name, file);
@@ -84,43 +113,49 @@ final class FileChanges {
 
   void link(Call call, Location from, Location to) throws IOException {
     Inode file = from.existing();
-    requireFree(to);
-    requireSameArea(from, to);
+    prepareNew(call, to);
+    requireSameMount(from.real(), to.real());
+    files.copyUp(file);
     change(
         to.real(),
         changes -> changes.creating(files.path(to.real())),
         () -> run(call, Sys.LINK, from, to));
-    files.linked(file, to.real());
+    files.table(to.real()).linked(file, to.real());
     watches.created(to, file);
     touch(to.folder());
   }
 
   void delete(Call call, Sys how, Location name) throws IOException {
     name.existing();
-    requireWritable(name);
-    files.copyPrepared(name.real());
+    prepareChange(call, name);
+    prepareRemoval(name.existing());
     change(
         name.real(),
         changes -> changes.deleting(files.path(name.real())),
         () -> call.run(how, call.scratch(name.real().text())));
-    files.deleted(name.real());
+    files.table(name.real()).deleted(name.real());
     watches.deleted(name);
     touch(name.folder());
   }
 
   void rename(Call call, Location from, Location to) throws IOException {
     from.existing();
-    requireSameArea(from, to);
-    requireWritable(from);
-    requireWritable(to);
+    requireSameMount(from.folder().name, to.folder().name);
+    prepareChange(call, from);
+    prepareChange(call, to);
     if (!from.inode().equals(to.inode())) {
-      files.copyPrepared(from.real());
-      files.copyPrepared(to.real());
+      files.table(from.real()).copyTree(from.existing());
+      if (to.inode().isPresent()) {
+        if (to.existing().isFolder() && !from.existing().isFolder()) {
+          throw Errno.EISDIR.error();
+        }
+        prepareRemoval(to.existing());
+      }
       change(
           to.real(),
           changes -> changes.renaming(files.path(from.real()), files.path(to.real())),
           () -> run(call, Sys.RENAME, from, to));
-      files.renamed(from.real(), to.real());
+      files.table(to.real()).renamed(from.real(), to.real());
       watches.renamed(from, to);
       touch(from.folder());
       touch(to.folder());
@@ -131,8 +166,8 @@ final class FileChanges {
     return call.run(how, call.scratch(from.real().text()), call.scratch(to.real().text()));
   }
 
-  private static void requireSameArea(Location from, Location to) {
-    if (from.real().area() != to.real().area()) {
+  private void requireSameMount(RealPath from, RealPath to) {
+    if (from.area() != to.area() || mounts.device(from) != mounts.device(to)) {
       throw Errno.EXDEV.error();
     }
   }
@@ -140,8 +175,8 @@ final class FileChanges {
   private long change(RealPath name, Announcement announcement, LongSupplier realCall)
       throws IOException {
     DiskAction done =
-        name.isOnDisk() && disk.canLosePower()
-            ? Unsimulated.get(() -> announcement.to(disk.changes()))
+        name.isOnDisk() && diskOf(name).canLosePower()
+            ? Unsimulated.get(() -> announcement.to(diskOf(name).changes()))
             : () -> {};
     long result = checked(realCall.getAsLong());
     Unsimulated.run(done);
@@ -188,7 +223,7 @@ final class FileChanges {
     touch(file);
     watches.ofFile(file, Inotify.IN_MODIFY);
     if (isFollowed) {
-      Unsimulated.run(() -> disk.changes().wrote(file.key, position, end));
+      Unsimulated.run(() -> diskOf(file.name).changes().wrote(file.key, position, end));
     }
     return end - position;
   }
@@ -196,24 +231,26 @@ final class FileChanges {
   /** From now on, the program may write to the file through memory. */
   void mapped(Inode file) throws IOException {
     if (file.links > 0 && follow(file)) {
-      disk.changes().maps(file.key);
+      diskOf(file.name).changes().maps(file.key);
     }
   }
 
   private boolean follow(Inode file) throws IOException {
-    if (!file.name.isOnDisk() || !disk.canLosePower()) {
+    HostDisk holder = diskOf(file.name);
+    if (!file.name.isOnDisk() || !holder.canLosePower()) {
       return false;
     }
-    if (file.links > 0 && !disk.changes().follows(file.key)) {
-      Unsimulated.run(() -> disk.changes().beginsToWrite(file.key, files.path(file.name)));
+    if (file.links > 0 && !holder.changes().follows(file.key)) {
+      Unsimulated.run(() -> holder.changes().beginsToWrite(file.key, files.path(file.name)));
     }
-    return disk.changes().follows(file.key);
+    return holder.changes().follows(file.key);
   }
 
   /** Forces a range of a file, or the names in a folder. That takes time, and may fail with EIO. */
   void force(Inode file, long from, long to, boolean withMetadata) throws IOException {
     kernel.goMonitors().forces();
     if (file.name.isOnDisk()
+        && file.original.isEmpty()
         && !disk.tryForce(
             new ForceRequest(files.path(file.name), file.key, from, to, withMetadata))) {
       hasFailed = true;
@@ -232,7 +269,9 @@ final class FileChanges {
       return length;
     }
     long space =
-        Math.max(disk.allocatedFrom(file.key, file.size, position), file.reserved - position);
+        Math.max(
+            diskOf(file.name).allocatedFrom(file.key, file.size, position),
+            file.reserved - position);
     if (space == 0) {
       requireSpace(file.name);
     } else if (space < length) {

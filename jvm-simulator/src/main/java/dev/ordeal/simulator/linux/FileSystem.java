@@ -2,6 +2,7 @@ package dev.ordeal.simulator.linux;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 
 /** The files of one program, as the rest of its kernel uses them. */
 final class FileSystem {
@@ -12,10 +13,10 @@ final class FileSystem {
 
   FileSystem(HostKernel kernel, HostFiles files, Command command) throws IOException {
     this.files = files;
-    paths = new PathResolver(kernel, files, command);
-    changes = new FileChanges(kernel, files);
+    Mounts mounts = files.programStarted(command);
+    paths = new PathResolver(kernel, files, mounts);
+    changes = new FileChanges(kernel, files, mounts);
     names = new NameCalls(paths, changes);
-    files.programStarted();
   }
 
   void register(CallTable table) {
@@ -33,6 +34,16 @@ final class FileSystem {
 
   Executable executable(Call call, String path, long arguments) throws IOException {
     return Executable.find(call, files, paths, path, arguments);
+  }
+
+  /** Returns the real file with the content of another. */
+  Path content(Inode file) {
+    return files.path(file.content());
+  }
+
+  /** Prepares to run a program of a container. */
+  ElfLoader loader(Call call, Inode program) throws IOException {
+    return new ElfLoader(call, files, paths, program);
   }
 
   /** Creates the file that stands for a Unix domain socket, or fails with EADDRINUSE. */

@@ -7,14 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** The files that describe the simulated machine. Each is written when a program looks for it. */
 final class GeneratedFiles {
-  private static final Set<String> IN_ETC =
-      Set.of(
+  /** Those that replace files of the real machine. */
+  static final List<String> IN_ETC =
+      List.of(
           "/etc/hosts",
           "/etc/hostname",
           "/etc/nsswitch.conf",
@@ -33,11 +34,6 @@ final class GeneratedFiles {
     this.kernel = kernel;
     this.files = files;
     this.mounts = mounts;
-  }
-
-  /** Returns whether it replaces a file in a folder of the real machine. */
-  static boolean replaces(String path) {
-    return IN_ETC.contains(path);
   }
 
   private Tree root(Task reader) {
@@ -100,9 +96,19 @@ final class GeneratedFiles {
       if (!text.equals(written.put(path, text))) {
         replace(name, text);
       }
-      return files.find(name);
+      return owned(path, files.find(name));
     }
-    return file instanceof GeneratedFile.Folder ? makeFolder(name) : Optional.empty();
+    return file instanceof GeneratedFile.Folder ? owned(path, makeFolder(name)) : Optional.empty();
+  }
+
+  /** Gives the files of a process to its user, whom {@code ps} learns from them. */
+  private Optional<Inode> owned(String path, Optional<Inode> file) {
+    for (LinuxProcess process : kernel.processes()) {
+      if (RealPath.isWithin(path, "/proc/" + process.id())) {
+        file.ifPresent(found -> found.owner = process.credentials().effective());
+      }
+    }
+    return file;
   }
 
   Optional<Inode> makeFolder(RealPath name) throws IOException {
@@ -121,7 +127,7 @@ final class GeneratedFiles {
           Files.deleteIfExists(file);
           Files.writeString(file, text, StandardCharsets.ISO_8859_1);
         });
-    files.deleted(name);
+    files.table(name).deleted(name);
   }
 
   /**

@@ -1,55 +1,84 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.HostDisk;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * What the Linux programs of a host know of its files. While one runs, all changes go through the
- * simulator, so each real file is looked at only once.
- */
+/** The files of a host, which outlive its Linux programs. */
 public final class HostFiles {
-  private static final int USUAL_PERMISSIONS = 0644;
-  private static final int ALL_EXECUTE = 0111;
-  private static final int OF_OTHERS = 077;
   private static final int FIRST_PROCESS = 100;
+  private static final int FIRST_INODE = 2;
 
   private final HostDisk disk;
-  private final PreparedFiles prepared;
-  private final Map<RealPath, Inode> byName = new LinkedHashMap<>();
-  private final Map<Object, Inode> byKey = new HashMap<>();
 
-  /** Those of earlier programs. A fault may have changed the real files since. */
-  private final Map<RealPath, Inode> earlier = new LinkedHashMap<>();
-
-  /** Those of names that are gone, which a power failure may bring back. */
-  private final Map<RealPath, Integer> formerModes = new HashMap<>();
-
-  /** Names of the real machine that do not exist. Each start of a program tries many. */
-  private final Set<RealPath> missing = new HashSet<>();
+  /** Has all files that are in no {@link Layer}. */
+  private final InodeTable own;
 
   private final SortedSet<Path> binaries = new TreeSet<>();
   private final ProcessIds ids = new ProcessIds(FIRST_PROCESS);
-  private long nextNumber = 2;
-  private int programs;
+  private Optional<ContainerFiles> container = Optional.empty();
+  private int layers;
 
   /** Begins without any knowledge of the files. */
   public HostFiles(HostDisk disk) {
     this.disk = disk;
-    prepared = new PreparedFiles(disk);
+    own = new InodeTable(disk, Optional.empty(), FIRST_INODE);
+    own.setOwner(Owner.ORDINARY);
+  }
+
+  /** Lets later programs start as root, who then owns the files, or no longer. */
+  public void setRoot(boolean isRoot) {
+    own.setOwner(isRoot ? Owner.ROOT : Owner.ORDINARY);
+  }
+
+  /** Returns who owns the files that no program has created. */
+  Owner owner() {
+    return own.owner();
+  }
+
+  /** Lets later programs run in a new container. */
+  public void setContainer(Container settings, HostNetwork network) throws IOException {
+    setRoot(true);
+    ContainerFiles next = new ContainerFiles(this, new ContainerMounts(this, settings, network));
+    container = Optional.of(next);
+    next.create();
+  }
+
+  /** Returns the files of its container, if it has one. */
+  public Optional<ContainerFiles> container() {
+    return container;
+  }
+
+  /** Counts the layers that lie on its disk. */
+  int nextLayer() {
+    return ++layers;
+  }
+
+  private List<Layer> layers() {
+    return container.map(files -> files.mounts().layers()).orElse(List.of());
+  }
+
+  /** Returns the table that knows a name. */
+  InodeTable table(RealPath name) {
+    if (name.isInLayer()) {
+      for (Layer layer : layers()) {
+        if (RealPath.isWithin(name.text(), layer.top().text())) {
+          return layer.inodes();
+        }
+      }
+    }
+    return own;
+  }
+
+  HostDisk disk() {
+    return disk;
   }
 
   /**
@@ -57,28 +86,28 @@ public final class HostFiles {
    * before any program starts.
    */
   public void prepare(String folder, Path original) throws IOException {
-    formerModes.putAll(prepared.add(original, new RealPath(RealPath.Area.DISK, "./" + folder)));
+    prepared()
+        .add(original, new RealPath(RealPath.Area.DISK, "./" + folder))
+        .forEach((name, mode) -> own.expect(name, new Permissions(mode, owner())));
   }
 
   /** Copies all those files, for others than Linux programs to see. */
   public void copyPrepared() throws IOException {
-    copyPrepared(new RealPath(RealPath.Area.DISK, "."));
+    own.copyPrepared(new RealPath(RealPath.Area.DISK, "."));
   }
 
-  /** Copies those below a folder, before the real kernel moves or deletes it. */
-  void copyPrepared(RealPath folder) throws IOException {
-    for (String name : prepared.below(folder).keySet()) {
-      find(new RealPath(folder.area(), folder.text() + "/" + name));
-    }
-  }
-
-  /** Returns the host's ids, which count on at each start since its files may hold earlier ones. */
+  /**
+   * Returns the ids for a program. Except in a container they count on, since files may hold
+   * earlier ones.
+   */
   ProcessIds ids() {
-    return ids;
+    return container
+        .map(files -> ProcessIds.inContainer(files.mounts().settings().init()))
+        .orElse(ids);
   }
 
   PreparedFiles prepared() {
-    return prepared;
+    return own.prepared();
   }
 
   /** Returns the programs, scripts and libraries of the real machine that have run on the host. */
@@ -91,10 +120,7 @@ public final class HostFiles {
    * vain.
    */
   public List<Path> inputs() {
-    Stream<RealPath> found =
-        byName.keySet().stream()
-            .filter(name -> name.area() == RealPath.Area.OUTSIDE && byName.get(name).isRegular());
-    return Stream.concat(found, missing.stream()).map(this::path).sorted().toList();
+    return own.inputs().map(this::path).sorted().toList();
   }
 
   void addBinary(RealPath name) {
@@ -109,28 +135,47 @@ public final class HostFiles {
         RealPath.Area.GENERATED, "../." + disk.directory().getFileName() + "-machine");
   }
 
-  void programStarted() throws IOException {
-    if (programs++ > 0) {
-      return;
-    }
-    missing.clear();
-    byName.keySet().removeIf(name -> !name.isOnDisk());
-    earlier.putAll(byName);
-    byName.clear();
-    byKey.clear();
-    Unsimulated.run(
-        () -> {
-          Files.createDirectories(disk.directory().resolve(Command.TEMPORARY));
-          try (Stream<Path> old = Files.walk(Files.createDirectories(path(machineFolder())))) {
-            for (Path file : old.sorted(Comparator.reverseOrder()).toList()) {
-              Files.delete(file);
-            }
-          }
-        });
+  /** Begins a use of the files, during which no fault changes them. */
+  void acquire() {
+    own.acquire();
+    layers().forEach(layer -> layer.inodes().acquire());
   }
 
+  void release() {
+    own.release();
+    layers().forEach(layer -> layer.inodes().release());
+  }
+
+  /** Empties what is in memory, unless another program runs. Returns the program's mounts. */
+  Mounts programStarted(Command command) throws IOException {
+    boolean isAlone = !own.isInUse();
+    acquire();
+    if (isAlone) {
+      Unsimulated.get(() -> RealFolders.delete(path(machineFolder())));
+    }
+    if (container.isPresent()) {
+      return Unsimulated.get(container.get().mounts()::start);
+    }
+    Unsimulated.get(() -> Files.createDirectories(disk.directory().resolve(Command.TEMPORARY)));
+    Mounts mounts = MachineMounts.of(this, command);
+    if (owner().equals(Owner.ROOT)) {
+      Stream.of("/tmp", "/dev/shm")
+          .forEach(path -> own.expect(mounts.real(path), Permissions.PUBLIC_FOLDER));
+    }
+    return mounts;
+  }
+
+  /** What the program has written to another host's disk must not be lost with that host. */
   void programEnded() {
-    programs--;
+    release();
+    layers().stream().filter(layer -> layer.inodes().disk() != disk).forEach(Layer::sync);
+  }
+
+  /** Call it before a power failure, which must not change files under the programs of others. */
+  public void spareSharedVolumes() {
+    layers().stream()
+        .filter(layer -> layer.inodes().disk() == disk && layer.inodes().isInUse())
+        .forEach(Layer::sync);
   }
 
   Path path(RealPath name) {
@@ -139,132 +184,30 @@ public final class HostFiles {
 
   /** Returns the number for an inode that has no real file on the disk. */
   long nextNumber() {
-    return nextNumber++;
+    return own.nextNumber();
   }
 
   /** Returns whether a file still has its {@link Inode#name}. */
   boolean isNamed(Inode file) {
-    return byName.get(file.name) == file;
+    return table(file.name).known(file.name).equals(Optional.of(file));
   }
 
   /** Returns the folder of a file that has a name; empty for a root. */
   Optional<Inode> folderOf(Inode file) {
-    String path = file.name.text();
-    return Optional.ofNullable(
-        byName.get(
-            new RealPath(file.name.area(), path.substring(0, Math.max(0, path.lastIndexOf('/'))))));
+    return table(file.name).known(file.name.parent());
   }
 
   Optional<Inode> find(RealPath name) throws IOException {
-    Inode known = byName.get(name);
-    if (known != null) {
-      return Optional.of(known);
-    }
-    if (missing.contains(name)) {
-      return Optional.empty();
-    }
-    Optional<Inode> found = Unsimulated.get(() -> read(name));
-    if (found.isEmpty() && name.area() == RealPath.Area.OUTSIDE) {
-      missing.add(name);
-    }
-    found.ifPresent(file -> name(file, name));
-    return found;
+    return table(name).find(name);
   }
 
-  private Optional<Inode> read(RealPath name) throws IOException {
-    Optional<Inode> before = Optional.ofNullable(earlier.remove(name));
-    Optional<PreparedFiles.Waiting> copied = prepared.copy(name);
-    copied.ifPresent(file -> formerModes.put(name, file.mode()));
-    Path path = path(name);
-    if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-      return Optional.empty();
-    }
-    Map<String, Object> real =
-        Files.readAttributes(path, "unix:fileKey,mode,size,nlink", LinkOption.NOFOLLOW_LINKS);
-    Object key = real.get("fileKey");
-    if (name.isWritable() && byKey.containsKey(key)) {
-      return Optional.of(byKey.get(key));
-    }
-    int mode = (int) real.get("mode");
-    int type = mode & Inode.S_IFMT;
-    before = before.filter(old -> type == old.realType());
-    long number =
-        before
-            .map(old -> old.number)
-            .or(() -> copied.map(PreparedFiles.Waiting::number))
-            .orElseGet(() -> nextNumber++);
-    Inode file = new Inode(key, number, name);
-    file.mode = before.map(old -> old.mode).orElse(firstMode(name, mode));
-    file.size = file.isFolder() ? Inode.BLOCK_BYTES : (long) real.get("size");
-    file.reserved =
-        before
-            .map(old -> file.size < old.size ? Math.min(old.reserved, file.size) : old.reserved)
-            .orElse(0L);
-    file.changedNanos = before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
-    if (name.isWritable() && !file.isFolder()) {
-      // The disk has a name of its own for each file that it follows.
-      file.links = (int) real.get("nlink") - (disk.changes().follows(key) ? 1 : 0);
-      byKey.put(key, file);
-    }
-    return Optional.of(file);
+  /** Puts a file of an image or of the user on the disk, so that it can be changed. */
+  void copyUp(Inode file) throws IOException {
+    table(file.name).copyUp(file);
   }
 
-  /** Leaves out what depends on the caller's umask, except that a private file stays so. */
-  private int firstMode(RealPath name, int real) {
-    int type = real & Inode.S_IFMT;
-    if (name.area() == RealPath.Area.OUTSIDE && (real & OF_OTHERS) == 0) {
-      return real;
-    }
-    return Optional.ofNullable(formerModes.get(name))
-        .filter(former -> (former & Inode.S_IFMT) == type)
-        .orElse(type | USUAL_PERMISSIONS | ((real & ALL_EXECUTE) == 0 ? 0 : ALL_EXECUTE));
-  }
-
-  private void name(Inode file, RealPath name) {
-    byName.put(name, file);
-    file.name = name;
-  }
-
-  // ---- each is called after the real change
-
-  void linked(Inode file, RealPath name) {
-    file.links++;
-    name(file, name);
-  }
-
-  void deleted(RealPath name) {
-    Inode file = byName.remove(name);
-    if (file == null) {
-      return;
-    }
-    formerModes.put(name, file.mode);
-    if (--file.links == 0) {
-      byKey.remove(file.key);
-    } else {
-      byName.forEach((other, each) -> file.name = each == file ? other : file.name);
-    }
-  }
-
-  void renamed(RealPath from, RealPath to) {
-    deleted(to);
-    Inode file = byName.remove(from);
-    formerModes.put(from, file.mode);
-    name(file, to);
-    if (file.isFolder()) {
-      moveAll(byName, from, to);
-      moveAll(earlier, from, to);
-    }
-  }
-
-  private void moveAll(Map<RealPath, Inode> files, RealPath from, RealPath to) {
-    for (RealPath name : List.copyOf(files.keySet())) {
-      if (RealPath.isWithin(name.text(), from.text())) {
-        Inode file = files.remove(name);
-        formerModes.put(name, file.mode);
-        file.name =
-            new RealPath(to.area(), to.text() + name.text().substring(from.text().length()));
-        files.put(file.name, file);
-      }
-    }
+  /** Returns the text of a symbolic link. */
+  String target(Inode link) throws IOException {
+    return Unsimulated.get(() -> RealPath.textOf(Files.readSymbolicLink(path(link.content()))));
   }
 }

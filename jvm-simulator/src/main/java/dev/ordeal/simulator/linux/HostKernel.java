@@ -8,8 +8,6 @@ import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinProbe;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
 import dev.ordeal.simulator.linux.ptrace.Struct;
-import dev.ordeal.simulator.linux.ptrace.Sys;
-import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.HostDisk;
@@ -18,6 +16,7 @@ import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,17 +49,19 @@ public final class HostKernel extends Kernel {
 
   private final ThreadLoop loop;
   private final SimulatedProcess owner;
-  private final Command command;
+  private final Optional<ContainerMounts> container;
+  private final boolean hasCapabilities;
+  private final Launches launches;
   private final IntConsumer whenEnded;
   private final ProgramOutput output;
   private final int processors;
   private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
   private final FileSystem files;
   private final List<PassedDescriptor> passedDescriptors = new ArrayList<>();
-  private boolean confined;
+
   private boolean closed;
   private String failure;
-  private Optional<LinuxProcess> first = Optional.empty();
+
   private boolean terminated;
 
   /** The calls of the process whose crash or exit is the {@link #failure}. */
@@ -81,7 +82,9 @@ public final class HostKernel extends Kernel {
       IntConsumer whenEnded)
       throws IOException {
     super(new SplittableRandom(seed), owner.clock(), hostFiles.ids());
-    this.command = command;
+    container = hostFiles.container().map(ContainerFiles::mounts);
+    hasCapabilities = hostFiles.owner().equals(Owner.ROOT);
+    launches = new Launches(this, hostFiles, command);
     this.whenEnded = whenEnded;
     this.loop = loop;
     this.owner = owner;
@@ -97,42 +100,28 @@ public final class HostKernel extends Kernel {
     TimeCalls.registerDescriptors(table);
     SignalCalls.registerDescriptors(table);
     new MachineCalls(this).registerIdentity(table);
+    UserCalls.register(table, hasCapabilities);
     sharedMemory.register(table);
   }
 
   /** Starts the first process with the next steps. It prints to the owner's output. */
   public void start() {
-    start(Collections.nCopies(3, new Console(this, output)));
+    start(Collections.nCopies(3, new Console(this, output::write)));
+  }
+
+  /** The same, with copies of what it prints. */
+  public void start(OutputCopies copies) {
+    start(copies.streams(this, output));
   }
 
   /** The same, with these descriptors 0, 1 and 2. */
   void start(List<Description> streams) {
-    startThread(
-        command.name(),
-        () -> {
-          if (!closed) {
-            new TaskRunner(launch(streams)).run();
-          }
-        });
+    launches.startFirst(streams, output);
   }
 
-  private Task launch(List<Description> streams) {
-    Tracing.watchdog();
-    Tracing.spawner().confine();
-    confined = true;
-    Tracee tracee = Tracing.spawn(disk().directory(), table().filter());
-    if (!Tracing.spawner().fixesAddresses()) {
-      loop.note(
-          "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unconfined");
-    }
-    LinuxProcess process = new LinuxProcess(this, nextId(), tracee.process());
-    first = Optional.of(process);
-    Task task = process.addTask(process.id(), tracee);
-    for (int number = 0; number < streams.size(); number++) {
-      process.descriptors().put(number, streams.get(number), false);
-    }
-    command.exec(files, new Call(task, Sys.EXECVE));
-    return task;
+  /** Starts another process with the next steps, and tells its exit code between steps. */
+  public Execution startBeside(Exec command, IntConsumer whenExited) {
+    return launches.start(command, code -> loop.at(loop.now(), () -> whenExited.accept(code)));
   }
 
   @Override
@@ -241,9 +230,15 @@ public final class HostKernel extends Kernel {
   AuxiliaryVector exec(Call call, String path, long arguments, long environment)
       throws IOException {
     Executable program = files.executable(call, path, arguments);
+    ElfLoader.RealExec real = file -> super.exec(call, file, program.arguments(), environment);
     AuxiliaryVector vector =
-        super.exec(call, program.file().name.text(), program.arguments(), environment);
-    vector.setUser(USER);
+        container.isPresent()
+            ? files.loader(call, program.file()).exec(path, real)
+            : real.of(program.file().name.text());
+    call.credentials().executed(program.file());
+    Ids users = call.credentials().users();
+    Ids groups = call.credentials().groups();
+    vector.setUser(users.real(), users.effective(), groups.real(), groups.effective());
     call.process().files().executed(program.file());
     return vector;
   }
@@ -266,6 +261,21 @@ public final class HostKernel extends Kernel {
   @Override
   String name() {
     return network().name();
+  }
+
+  @Override
+  String hostName() {
+    return container.map(ContainerMounts::hostName).orElse(name());
+  }
+
+  @Override
+  boolean hasCapabilities() {
+    return hasCapabilities;
+  }
+
+  @Override
+  Path programOf(LinuxProcess process) {
+    return files.content(process.files().program().orElseThrow());
   }
 
   HostDisk disk() {
@@ -299,7 +309,11 @@ public final class HostKernel extends Kernel {
   /** Remembers a crash, and ends the program if this was its first process. */
   @Override
   void ended(LinuxProcess process, ExitStatus status) {
-    boolean isFirst = first.equals(Optional.of(process));
+    if (process.origin() != launches.firstId()) {
+      launches.ended(process, status);
+      return;
+    }
+    boolean isFirst = process.id() == launches.firstId();
     if (status.isCrash() || (isFirst && status.isSignal() && failure == null)) {
       failure =
           process.name()
@@ -382,20 +396,28 @@ public final class HostKernel extends Kernel {
     return tasks().stream().map(task -> task.inWords() + "\n").collect(Collectors.joining());
   }
 
-  /** Sends SIGTERM to the first process, with the next steps. */
+  /**
+   * Sends SIGTERM, or the stop signal of its container, to the first process, with the next steps.
+   */
   public void terminate() {
     terminated = true;
+    int signal =
+        container
+            .map(mounts -> Signal.numberOf(mounts.settings().stopSignal()))
+            .orElse(Signal.SIGTERM);
     startThread(
         "SIGTERM",
         () -> {
-          if (!processes().isEmpty()) {
-            processes()
-                .get(0)
+          Optional<LinuxProcess> first =
+              processes().stream().filter(each -> each.id() == launches.firstId()).findFirst();
+          if (first.isPresent() && signal != Signal.SIGKILL) {
+            first
+                .get()
                 .signals()
-                .send(new Signal(Signal.SIGTERM, Signal.SI_USER, LinuxProcess.INIT, 0));
+                .send(new Signal(signal, Signal.SI_USER, first.get().parentId(), 0));
           } else if (!closed) {
             close();
-            whenEnded.accept(ExitStatus.killedBy(Signal.SIGTERM).shellCode());
+            whenEnded.accept(ExitStatus.killedBy(signal).shellCode());
           }
         });
   }
@@ -410,9 +432,7 @@ public final class HostKernel extends Kernel {
     List.copyOf(passedDescriptors).forEach(PassedDescriptor::release);
     sharedMemory.removeAll();
     files.programEnded();
-    if (confined) {
-      Tracing.spawner().release();
-    }
+    launches.close();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.ordeal.simulator.linux;
 
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** A file, folder or link as programs see it. Only its type and size come from the real one. */
 final class Inode {
@@ -10,22 +12,33 @@ final class Inode {
   static final int S_IFREG = 0x8000;
   static final int S_IFLNK = 0xa000;
   static final int PERMISSIONS = 07777;
+  static final int S_ISUID = 04000;
+  static final int S_ISGID = 02000;
+  static final int S_ISVTX = 01000;
+  static final int ALL_EXECUTE = 0111;
   static final int OWNER_READS = 0400;
   static final int OWNER_WRITES = 0200;
   static final int OWNER_EXECUTES = 0100;
   static final int BLOCK_BYTES = 4096;
 
-  /** The key of the real file system. */
-  final Object key;
-
   final long number;
   final FileLocks locks = new FileLocks();
+
+  /** The key of the real file system. */
+  Object key;
+
+  /** The file of an image or of the user that has its content, until it is copied to the disk. */
+  Optional<RealPath> original = Optional.empty();
 
   /** One of its names, or the last one that it had. */
   RealPath name;
 
+  /** Takes what is written to it, if it is a {@link Mount.Lines}. */
+  Optional<Consumer<String>> lineReader = Optional.empty();
+
   int links = 1;
   int mode;
+  Owner owner = Owner.ORDINARY;
   long size;
 
   /** Up to here, fallocate(2) has reserved space. */
@@ -66,15 +79,17 @@ final class Inode {
     return type() == S_IFREG;
   }
 
+  boolean isExecutable() {
+    return isRegular() && (mode & ALL_EXECUTE) != 0;
+  }
+
   boolean isLink() {
     return type() == S_IFLNK;
   }
 
-  /** Fails with EACCES unless its owner has these permissions, even if Ordeal runs as root. */
-  void require(int permissions) {
-    if ((mode & permissions) != permissions) {
-      throw Errno.EACCES.error();
-    }
+  /** Returns the real file that has its content. */
+  RealPath content() {
+    return original.orElse(name);
   }
 
   /**
@@ -84,6 +99,6 @@ final class Inode {
     return (mode & 0755)
         | OWNER_READS
         | OWNER_WRITES
-        | ((mode & S_IFMT) == S_IFDIR ? OWNER_EXECUTES : 0);
+        | ((mode & S_IFMT) == S_IFDIR || (mode & ALL_EXECUTE) != 0 ? OWNER_EXECUTES : 0);
   }
 }

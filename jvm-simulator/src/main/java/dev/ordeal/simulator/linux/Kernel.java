@@ -1,13 +1,13 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
-import dev.ordeal.simulator.linux.ptrace.GoClock;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.process.HostClock;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,6 +104,16 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
   /** Returns the name of its node. */
   abstract String name();
 
+  /** Returns the name that programs see. */
+  String hostName() {
+    return name();
+  }
+
+  /** Returns whether its program has started as root or in a container. */
+  boolean hasCapabilities() {
+    return false;
+  }
+
   abstract Spawner spawner();
 
   abstract SpinWatchdog watchdog();
@@ -119,9 +129,13 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     vector.seed(random);
     if (!spawner().trapsCycleCounter()) {
       note("programs can read this machine's cycle counter, unless they are in Go");
-      Unsimulated.run(() -> GoClock.stop(tracee.ptrace(), tracee.id()));
     }
     return vector;
+  }
+
+  /** Returns the real file of the program that a process runs. */
+  Path programOf(LinuxProcess process) {
+    return Path.of("/proc/" + process.realId() + "/exe");
   }
 
   /** Does several requests of ptrace with at most one change of threads. */

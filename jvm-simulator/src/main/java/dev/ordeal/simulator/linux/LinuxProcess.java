@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.ptrace.GoClock;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,11 @@ final class LinuxProcess {
   private final List<Task> tasks = new ArrayList<>();
   private final List<Runnable> atExit = new ArrayList<>();
   private LinuxProcess parent;
+  private Credentials credentials = new Credentials(Owner.ORDINARY, List.of());
+
+  /** The process of the command from which it descends. */
+  private int origin;
+
   private String name = "";
   private String shortName = "";
   private int group = FIRST_GROUP;
@@ -42,6 +48,7 @@ final class LinuxProcess {
     this.kernel = kernel;
     this.id = id;
     this.realId = realId;
+    origin = id;
     startTicks = kernel.clocks().ticks();
     kernel.processes().add(this);
   }
@@ -49,6 +56,8 @@ final class LinuxProcess {
   LinuxProcess fork(int childId, int realChildId) {
     LinuxProcess child = new LinuxProcess(kernel, childId, realChildId);
     child.parent = this;
+    child.origin = origin;
+    child.credentials = new Credentials(credentials);
     child.name = name;
     child.group = group;
     child.session = session;
@@ -109,6 +118,40 @@ final class LinuxProcess {
     return files;
   }
 
+  Credentials credentials() {
+    return credentials;
+  }
+
+  void setCredentials(Credentials next) {
+    credentials = next;
+  }
+
+  /** Returns the user who has sent it a signal; its own one if the sender is gone. */
+  int senderOf(Signal signal) {
+    return kernel.processes().stream()
+        .filter(each -> each.id == signal.sender())
+        .findFirst()
+        .orElse(this)
+        .credentials
+        .users()
+        .real();
+  }
+
+  int origin() {
+    return origin;
+  }
+
+  /**
+   * Returns whether it is process 1 of a container, which gets only the signals that it handles.
+   */
+  boolean isInit() {
+    return id == INIT;
+  }
+
+  private Optional<LinuxProcess> init() {
+    return kernel.processes().stream().filter(each -> each.isInit() && !each.isEnded()).findFirst();
+  }
+
   ProcessSignals signals() {
     return signals;
   }
@@ -122,7 +165,7 @@ final class LinuxProcess {
   }
 
   int parentId() {
-    return parent == null ? INIT : parent.id;
+    return parent != null ? parent.id : init().isPresent() ? 0 : INIT;
   }
 
   List<LinuxProcess> children() {
@@ -135,6 +178,10 @@ final class LinuxProcess {
    */
   boolean means(int target, LinuxProcess other) {
     return target > 0 ? other.id == target : other.group == (target == 0 ? group : -target);
+  }
+
+  Optional<Signal> parentDeathSignal() {
+    return parentDeathSignal;
   }
 
   void setParentDeathSignal(Optional<Signal> signal) {
@@ -202,7 +249,11 @@ final class LinuxProcess {
     name = Struct.printable(Command.nameOf(path));
     call.task().setName(Command.nameOf(path));
     hasExecuted = true;
-    isGo = Unsimulated.get(() -> GoClock.isGo(realId));
+    Path program = kernel.programOf(this);
+    isGo = Unsimulated.get(() -> GoClock.isGo(program));
+    if (isGo && !kernel.spawner().trapsCycleCounter()) {
+      Unsimulated.run(() -> GoClock.stop(call.task().tracee().ptrace(), realId, program));
+    }
     monitor = Optional.empty();
     descriptors.closeForExec();
     signals.forgetHandlers();
@@ -214,22 +265,27 @@ final class LinuxProcess {
     status = how;
     destroy();
     for (LinuxProcess child : children()) {
-      child.parent = null;
+      child.parent = init().orElse(null);
+      child.status().ifPresent(child::tellParent);
       child.parentDeathSignal.ifPresent(child.signals::send);
     }
+    if (parent != null && (how.isCrash() || (!how.isSignal() && how.shellCode() != 0))) {
+      parent.failedCalls.addOfChild(failedCalls.beforeEnd(kernel.now()), kernel.now());
+    }
+    tellParent(how);
+    kernel.processes().removeIf(process -> process.isEnded() && process.parent == null);
+    kernel.wakeReady();
+    kernel.ended(this, how);
+  }
+
+  private void tellParent(ExitStatus how) {
     if (parent != null) {
       parent.childExits++;
-      if (how.isCrash() || (!how.isSignal() && how.shellCode() != 0)) {
-        parent.failedCalls.addOfChild(failedCalls.beforeEnd(kernel.now()), kernel.now());
-      }
       parent.signals.send(Signal.ofChild(id, how));
       if (parent.signals.disownsChildren()) {
         parent = null;
       }
     }
-    kernel.processes().removeIf(process -> process.isEnded() && process.parent == null);
-    kernel.wakeReady();
-    kernel.ended(this, how);
   }
 
   /** The other threads of the process end too, so none of them may take the wake-up. */

@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.net.SocketOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -40,9 +39,9 @@ abstract class LinuxSocket extends Pollable {
    */
   @SuppressWarnings("ArrayRecordComponent") // It is never compared.
   record Message(
-      byte[] data, byte[] address, List<PassedDescriptor> descriptors, OptionalInt process) {
+      byte[] data, byte[] address, List<PassedDescriptor> descriptors, Optional<Peer> process) {
     Message(byte[] data, byte[] address) {
-      this(data, address, List.of(), OptionalInt.empty());
+      this(data, address, List.of(), Optional.empty());
     }
 
     /** Returns the data, for a receiver who takes no descriptors. */
@@ -83,9 +82,9 @@ abstract class LinuxSocket extends Pollable {
     awaitEvent(call, POLLOUT, flags);
   }
 
-  /** Returns the process at the other end; 0 if that is unknown, as Linux has it. */
-  int peerProcess() {
-    return 0;
+  /** Returns the process at the other end. */
+  Peer peerProcess() {
+    return Peer.UNKNOWN;
   }
 
   abstract boolean isConnected();
@@ -204,7 +203,7 @@ abstract class LinuxSocket extends Pollable {
                     data,
                     address,
                     done == 0 ? descriptors : List.of(),
-                    OptionalInt.of(call.process().id())));
+                    Optional.of(Peer.of(call))));
       } while (done < from.length());
     } catch (ErrnoException e) {
       if (done == 0) {

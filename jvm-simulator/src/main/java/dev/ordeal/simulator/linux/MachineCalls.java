@@ -9,12 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.OptionalLong;
 
-/**
- * Calls about the machine and the user, and for random numbers. No answer depends on the real
- * machine.
- */
+/** Calls about the machine, and for random numbers. No answer depends on the real machine. */
 final class MachineCalls {
   static final String RELEASE = "6.1.0";
   static final int RUSAGE_BYTES = 144;
@@ -27,12 +24,12 @@ final class MachineCalls {
   private static final int SYSINFO_MEMORY_UNIT = 104;
 
   private static final long UNLIMITED = -1;
-  private static final int UNCHANGED = -1;
 
   /** What {@code getpriority} returns for a nice value of 0. */
   private static final int USUAL_PRIORITY = 20;
 
   static final int PR_SET_PDEATHSIG = 1;
+  private static final int PR_GET_PDEATHSIG = 2;
   private static final int PR_GET_DUMPABLE = 3;
   private static final int PR_SET_DUMPABLE = 4;
   private static final int PR_SET_NAME = 15;
@@ -65,7 +62,7 @@ final class MachineCalls {
     table.ignore(Sys.SCHED_SETPARAM, Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
   }
 
-  /** Adds the calls that would show the real machine's name, memory, user and limits. */
+  /** Adds the calls that would show the real machine's name, memory and limits. */
   void registerIdentity(CallTable table) {
     table.simulate(Sys.UNAME, this::names);
     table.simulate(Sys.SYSINFO, this::information);
@@ -73,22 +70,12 @@ final class MachineCalls {
     table.simulate(Sys.SETRLIMIT, call -> checkLimits(call, 0));
     table.simulate(Sys.PRLIMIT64, this::exchangeLimits);
     table.simulate(Sys.PRCTL, this::control);
-    for (Sys sys : List.of(Sys.GETUID, Sys.GETEUID, Sys.GETGID, Sys.GETEGID)) {
-      table.simulate(sys, call -> Kernel.USER);
-    }
-    table.simulate(Sys.GETRESUID, call -> replyToEach(call, 3, Kernel.USER));
-    table.simulate(Sys.GETRESGID, call -> replyToEach(call, 3, Kernel.USER));
-    table.simulate(Sys.SETUID, call -> keepUser(call, 1));
-    table.simulate(Sys.SETGID, call -> keepUser(call, 1));
-    table.simulate(Sys.SETREUID, call -> keepUser(call, 2));
-    table.simulate(Sys.SETREGID, call -> keepUser(call, 2));
-    table.simulate(Sys.SETRESUID, call -> keepUser(call, 3));
-    table.simulate(Sys.SETRESGID, call -> keepUser(call, 3));
+
     table.harmless(Sys.BRK, Sys.ARCH_PRCTL, Sys.SCHED_GET_PRIORITY_MIN, Sys.SCHED_GET_PRIORITY_MAX);
-    table.ignore(Sys.MLOCK, Sys.MLOCK2, Sys.MUNLOCK, Sys.MLOCKALL, Sys.MUNLOCKALL, Sys.GETGROUPS);
-    table.fail(Errno.EPERM, Sys.SETGROUPS, Sys.PERF_EVENT_OPEN);
+    table.ignore(Sys.MLOCK, Sys.MLOCK2, Sys.MUNLOCK, Sys.MLOCKALL, Sys.MUNLOCKALL);
+    table.fail(Errno.EPERM, Sys.PERF_EVENT_OPEN);
     table.fail(Errno.ENOSYS, Sys.GET_MEMPOLICY, Sys.SET_MEMPOLICY, Sys.MBIND);
-    table.fail(Errno.ENOSYS, Sys.PKEY_ALLOC, Sys.CAPGET);
+    table.fail(Errno.ENOSYS, Sys.PKEY_ALLOC);
   }
 
   private long random(Call call) {
@@ -99,7 +86,7 @@ final class MachineCalls {
 
   private long names(Call call) {
     ByteArrayOutputStream struct = new ByteArrayOutputStream();
-    for (String field : List.of("Linux", kernel.name(), RELEASE, "#1", "x86_64", "(none)")) {
+    for (String field : List.of("Linux", kernel.hostName(), RELEASE, "#1", "x86_64", "(none)")) {
       struct.writeBytes(Arrays.copyOf(Struct.text(field), UTSNAME_FIELD_BYTES));
     }
     return call.reply(0, struct.toByteArray());
@@ -135,14 +122,6 @@ final class MachineCalls {
     return 0;
   }
 
-  private static long keepUser(Call call, int arguments) {
-    return IntStream.range(0, arguments)
-            .map(call::intArg)
-            .allMatch(id -> id == UNCHANGED || id == Kernel.USER)
-        ? 0
-        : Errno.EPERM.result();
-  }
-
   private static long limit(int resource) {
     return switch (resource) {
       case Spawner.RLIMIT_STACK -> Spawner.STACK_BYTES;
@@ -176,6 +155,13 @@ final class MachineCalls {
   }
 
   private long control(Call call) {
+    OptionalLong answer =
+        kernel.hasCapabilities()
+            ? call.credentials().capabilities().control(call)
+            : OptionalLong.empty();
+    if (answer.isPresent()) {
+      return answer.getAsLong();
+    }
     return switch (call.intArg(0)) {
       case PR_SET_NAME -> {
         call.task().setName(call.memory().readText(call.arg(1), Task.NAME_BYTES));
@@ -187,6 +173,9 @@ final class MachineCalls {
               Arrays.copyOf(
                   call.task().name().getBytes(StandardCharsets.ISO_8859_1), Task.NAME_BYTES + 1));
       case PR_SET_PDEATHSIG -> signalAtParentsEnd(call.process(), call.intArg(1));
+      case PR_GET_PDEATHSIG ->
+          call.reply(
+              1, Struct.ints(call.process().parentDeathSignal().map(Signal::number).orElse(0)));
       case PR_GET_DUMPABLE, PR_GET_NO_NEW_PRIVS -> 1;
       case PR_SET_DUMPABLE,
           PR_SET_TIMERSLACK,

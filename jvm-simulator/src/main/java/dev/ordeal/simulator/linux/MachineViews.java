@@ -17,13 +17,8 @@ final class MachineViews {
 
   private record Mount(String source, String path, String type, String options, int device) {}
 
-  private static final List<Mount> MOUNTS =
+  private static final List<Mount> OF_KERNEL =
       List.of(
-          new Mount("/dev/root", "/", "ext4", "ro", AttributeCalls.DEVICE),
-          new Mount("/dev/node", Mounts.HOME, "ext4", "rw", AttributeCalls.DEVICE),
-          new Mount("/dev/node", "/tmp", "ext4", "rw", AttributeCalls.DEVICE),
-          new Mount("tmpfs", "/dev/shm", "tmpfs", "rw", AttributeCalls.MEMORY_DEVICE),
-          new Mount("tmpfs", "/run", "tmpfs", "rw", AttributeCalls.MEMORY_DEVICE),
           new Mount("proc", "/proc", "proc", "ro", AttributeCalls.DEVICE),
           new Mount("sysfs", "/sys", "sysfs", "ro", AttributeCalls.DEVICE),
           new Mount("cgroup2", "/sys/fs/cgroup", "cgroup2", "ro", AttributeCalls.DEVICE));
@@ -57,8 +52,11 @@ final class MachineViews {
   }
 
   private Tree settings() {
-    return new Tree()
-        .line("kernel/hostname", kernel.name())
+    Tree tree = new Tree();
+    if (kernel.hasCapabilities()) {
+      tree.line("kernel/cap_last_cap", Capabilities.LAST);
+    }
+    return tree.line("kernel/hostname", kernel.hostName())
         .line("kernel/ostype", "Linux")
         .line("kernel/osrelease", MachineCalls.RELEASE)
         .line("kernel/pid_max", 4_194_304)
@@ -97,19 +95,36 @@ final class MachineViews {
     return sys;
   }
 
-  static String mounts() {
-    return MOUNTS.stream()
+  private static List<Mount> all(Mounts mounts) {
+    return Stream.concat(mounts.listed().stream().map(MachineViews::describe), OF_KERNEL.stream())
+        .toList();
+  }
+
+  private static Mount describe(Mounts.Entry entry) {
+    String options = entry.readOnly() ? "ro" : "rw";
+    String path = entry.seen().replace(" ", "\\040");
+    if (path.isEmpty()) {
+      return new Mount("/dev/root", "/", "ext4", options, entry.device());
+    }
+    return entry.real().isOnDisk()
+        ? new Mount("/dev/node", path, "ext4", options, entry.device())
+        : new Mount("tmpfs", path, "tmpfs", options, entry.device());
+  }
+
+  static String mounts(Mounts mounts) {
+    return all(mounts).stream()
         .map(each -> "%s %s %s %s 0 0\n".formatted(each.source, each.path, each.type, each.options))
         .collect(Collectors.joining());
   }
 
-  static String mountInfo() {
+  static String mountInfo(Mounts mounts) {
+    List<Mount> all = all(mounts);
     StringBuilder text = new StringBuilder();
-    for (Mount each : MOUNTS) {
+    for (Mount each : all) {
       text.append(
           "%s 1 0:%s / %s %s - %s %s %4$s\n"
               .formatted(
-                  MOUNTS.indexOf(each) + 1,
+                  all.indexOf(each) + 1,
                   each.device,
                   each.path,
                   each.options,

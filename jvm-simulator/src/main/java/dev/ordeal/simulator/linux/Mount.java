@@ -1,6 +1,6 @@
 package dev.ordeal.simulator.linux;
 
-import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** What a container has at a path in place of its image's files. */
 public sealed interface Mount {
@@ -14,8 +14,10 @@ public sealed interface Mount {
   record Tmpfs(String path) implements Mount {}
 
   /**
-   * A real folder of the harness, to which every user can write and which no fault harms. Whoever
-   * reads it must follow no links.
+   * A file that hands each line that is written to it to the harness, at once and whatever faults
+   * there are. Every user can open, truncate and chmod it, and it always seems empty.
+   *
+   * @param reader must not use the simulation, except for its time
    */
-  record Output(String path, Path folder) implements Mount {}
+  record Lines(String path, Consumer<String> reader) implements Mount {}
 }

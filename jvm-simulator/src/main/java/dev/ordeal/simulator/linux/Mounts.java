@@ -1,101 +1,113 @@
 package dev.ordeal.simulator.linux;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Maps the paths that a program sees, which are the same in every run, to real ones. */
 final class Mounts {
   static final String HOME = Command.HOME;
-  private static final String TEMPORARY = "/tmp";
-  private static final List<String> IN_MEMORY = List.of("/dev/shm", "/run");
-  private static final List<String> GENERATED = List.of("/proc", "/sys", "/dev");
-  private static final String REAL_TEMPORARY = "./" + Command.TEMPORARY;
-  private static final Pattern PRIVATE = Pattern.compile("^(/tmp|/run|/dev/shm)/[^/]+");
 
-  private final String machine;
+  /** A real file or folder that is seen at a path, which is empty for the root. */
+  record Entry(String seen, RealPath real, int device, boolean readOnly) {}
 
-  /**
-   * The real entries of private folders that hold files of the command, since programs are
-   * installed there too.
-   */
-  private final List<String> shown;
+  private final RealPath machine;
 
-  Mounts(HostFiles files, Command command) {
-    machine = files.machineFolder().text();
-    shown = Unsimulated.get(() -> shown(files, command));
+  /** Each hides what earlier ones have at its path. */
+  private final List<Entry> entries = new ArrayList<>();
+
+  /** Begins with a root, and the views and devices of the kernel. */
+  Mounts(RealPath machine, RealPath root, boolean readOnly) {
+    this.machine = machine;
+    add("", root, AttributeCalls.DEVICE, readOnly);
+    List.of("/proc", "/sys", "/dev").forEach(this::addGenerated);
+    Device.NAMES.forEach(this::addReal);
   }
 
-  private static List<String> shown(HostFiles files, Command command) {
-    Function<String, Path> real = path -> files.path(new RealPath(RealPath.Area.OUTSIDE, path));
-    // A text is a path, which may have blanks, or a line for a shell.
-    Stream<String> named =
-        command
-            .texts()
-            .flatMap(
-                text ->
-                    Stream.of("[=:]", "[=:,;\\s'\"]")
-                        .flatMap(between -> Stream.of(text.split(between, -1))))
-            .filter(PRIVATE.asPredicate())
-            .filter(path -> Files.isRegularFile(real.apply(path)));
-    return Stream.concat(
-            named, command.folders().filter(path -> Files.isDirectory(real.apply(path))))
-        .flatMap(path -> PRIVATE.matcher(path).results())
-        .map(MatchResult::group)
-        .distinct()
-        .toList();
+  void add(String seen, RealPath real, int device, boolean readOnly) {
+    entries.add(new Entry(seen, real, device, readOnly));
+  }
+
+  void addGenerated(String seen) {
+    add(
+        seen,
+        new RealPath(RealPath.Area.GENERATED, machine.text() + seen),
+        AttributeCalls.DEVICE,
+        true);
+  }
+
+  void addReal(String seen) {
+    add(seen, new RealPath(RealPath.Area.OUTSIDE, seen), AttributeCalls.DEVICE, true);
+  }
+
+  /** Adds what is gone at each start, and returns its real path. */
+  RealPath addInMemory(String seen) {
+    RealPath real = unlisted(seen.substring(1));
+    add(seen, real, AttributeCalls.MEMORY_DEVICE, false);
+    return real;
+  }
+
+  /** Returns the root and the mounts that hold data, as {@code /proc/mounts} lists them. */
+  List<Entry> listed() {
+    return entries.stream().filter(each -> each.seen.isEmpty() || each.real.isWritable()).toList();
+  }
+
+  private Entry entryAt(String seen) {
+    int index = entries.size() - 1;
+    while (!RealPath.isWithin(seen, entries.get(index).seen)) {
+      index--;
+    }
+    return entries.get(index);
   }
 
   /** Returns the real path for an absolute one without links and dots. */
   RealPath real(String seen) {
-    if (RealPath.isWithin(seen, HOME)) {
-      return new RealPath(RealPath.Area.DISK, "." + seen.substring(HOME.length()));
-    }
-    if (isWithin(seen, shown) || Device.NAMES.contains(seen)) {
-      return new RealPath(RealPath.Area.OUTSIDE, seen);
-    }
-    if (RealPath.isWithin(seen, TEMPORARY)) {
-      return new RealPath(RealPath.Area.DISK, REAL_TEMPORARY + seen.substring(TEMPORARY.length()));
-    }
-    if (isWithin(seen, IN_MEMORY)) {
-      return new RealPath(RealPath.Area.MEMORY, machine + seen);
-    }
-    return isWithin(seen, GENERATED) || GeneratedFiles.replaces(seen)
-        ? new RealPath(RealPath.Area.GENERATED, machine + seen)
-        : new RealPath(RealPath.Area.OUTSIDE, seen);
+    Entry entry = entryAt(seen);
+    return seen.equals("/") && entry.real.isInLayer()
+        ? entry.real
+        : new RealPath(entry.real.area(), entry.real.text() + seen.substring(entry.seen.length()));
   }
 
-  /** Returns whether a path is that of a folder which is empty at each start. */
-  static boolean isTopInMemory(String seen) {
-    return IN_MEMORY.contains(seen);
+  /** Returns whether something that holds data is mounted at a path or below it. */
+  boolean isBusy(String seen) {
+    return entries.stream()
+        .anyMatch(each -> each.real.isWritable() && RealPath.isWithin(each.seen, seen));
+  }
+
+  /** Returns whether something is mounted at this very path. */
+  boolean isTop(String seen) {
+    return entryAt(seen).seen.equals(seen);
   }
 
   /** Returns a name for a file in memory that no folder has. */
   RealPath unlisted(String name) {
-    return new RealPath(RealPath.Area.MEMORY, machine + "/" + name);
+    return new RealPath(RealPath.Area.MEMORY, machine.text() + "/" + name);
+  }
+
+  /** Of several mounts of one volume, it prefers one that can be written. */
+  private Entry entryOf(RealPath real) {
+    Optional<Entry> found = Optional.empty();
+    for (Entry each : entries) {
+      if (each.real.area() == real.area()
+          && RealPath.isWithin(real.text(), each.real.text())
+          && (found.isEmpty() || !each.readOnly)) {
+        found = Optional.of(each);
+      }
+    }
+    return found.orElseGet(() -> new Entry("", machine, AttributeCalls.MEMORY_DEVICE, false));
   }
 
   String seen(RealPath real) {
-    return switch (real.area()) {
-      case DISK ->
-          RealPath.isWithin(real.text(), REAL_TEMPORARY)
-              ? TEMPORARY + real.text().substring(REAL_TEMPORARY.length())
-              : HOME + real.text().substring(1);
-      case MEMORY, GENERATED -> real.text().substring(machine.length());
-      case OUTSIDE -> real.text();
-    };
+    Entry entry = entryOf(real);
+    String path = entry.seen + real.text().substring(entry.real.text().length());
+    return path.isEmpty() ? "/" : path;
   }
 
-  private static boolean isWithin(String path, List<String> folders) {
-    for (String folder : folders) {
-      if (RealPath.isWithin(path, folder)) {
-        return true;
-      }
-    }
-    return false;
+  int device(RealPath real) {
+    return entryOf(real).device;
+  }
+
+  boolean isWritable(RealPath real) {
+    return real.isWritable() && !(real.isInLayer() && entryOf(real).readOnly);
   }
 }

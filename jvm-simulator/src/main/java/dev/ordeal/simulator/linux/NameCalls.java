@@ -58,6 +58,7 @@ final class NameCalls {
     Location name = paths.name(call, path);
     int mode = Inode.S_IFDIR | call.process().files().masked(permissions);
     return changes.create(
+        call,
         name,
         mode,
         () -> call.run(Sys.MKDIR, call.scratch(name.real().text()), Inode.realPermissions(mode)));
@@ -66,6 +67,7 @@ final class NameCalls {
   private long makeLink(Call call, PathArgument path) throws IOException {
     Location name = paths.name(call, path);
     return changes.create(
+        call,
         name,
         Inode.S_IFLNK | ALL_PERMISSIONS,
         () -> call.run(Sys.SYMLINK, call.arg(0), call.scratch(name.real().text())));
@@ -87,6 +89,7 @@ final class NameCalls {
       throw Errno.EPERM.error();
     }
     return changes.create(
+        call,
         name,
         type | call.process().files().masked(mode),
         () ->
@@ -149,6 +152,9 @@ final class NameCalls {
   }
 
   private static long enter(Call call, Inode folder) {
+    if (folder.isFolder()) {
+      call.credentials().require(folder, Credentials.EXECUTE);
+    }
     call.process().files().setFolder(folder);
     return 0;
   }

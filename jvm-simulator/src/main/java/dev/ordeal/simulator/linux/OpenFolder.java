@@ -3,8 +3,6 @@ package dev.ordeal.simulator.linux;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -90,9 +88,11 @@ final class OpenFolder extends OpenFile {
       throw Errno.ENOENT.error(); // Its process is gone.
     }
     List<Entry> found = new ArrayList<>();
-    for (String name : Unsimulated.get(() -> names(files.path(inode.name)))) {
+    String seen = paths.seen(inode);
+    for (String name :
+        Stream.concat(DOTS.stream(), files.table(inode.name).names(inode).stream()).toList()) {
       paths
-          .name(call, new PathArgument(call.intArg(0), name))
+          .entry(call, seen, inode, name)
           .inode()
           .ifPresent(file -> found.add(new Entry(name, file.number, file.type())));
     }
@@ -112,12 +112,5 @@ final class OpenFolder extends OpenFile {
   /** Sorts numbers by their size, behind all other names. */
   private static int digits(Entry entry) {
     return Character.isDigit(entry.name.charAt(0)) ? entry.name.length() : 0;
-  }
-
-  private static List<String> names(Path folder) throws IOException {
-    try (Stream<Path> all = Files.list(folder)) {
-      return Stream.concat(DOTS.stream(), all.map(Path::getFileName).map(RealPath::textOf).sorted())
-          .toList();
-    }
   }
 }

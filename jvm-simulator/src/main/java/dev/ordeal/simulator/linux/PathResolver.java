@@ -1,7 +1,6 @@
 package dev.ordeal.simulator.linux;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -12,15 +11,15 @@ import java.util.Optional;
  */
 final class PathResolver {
   private static final String ROOT = "/";
-  private static final int MOST_LINKS = 40;
+  static final int MOST_LINKS = 40;
 
   private final HostFiles files;
   private final Mounts mounts;
   private final GeneratedFiles generated;
 
-  PathResolver(HostKernel kernel, HostFiles files, Command command) {
+  PathResolver(HostKernel kernel, HostFiles files, Mounts mounts) {
     this.files = files;
-    mounts = new Mounts(files, command);
+    this.mounts = mounts;
     generated = new GeneratedFiles(kernel, files, mounts);
   }
 
@@ -63,7 +62,7 @@ final class PathResolver {
     return at;
   }
 
-  private static void push(String path, Deque<String> rest) {
+  static void push(String path, Deque<String> rest) {
     String[] parts = path.split("/", -1);
     for (int i = parts.length - 1; i >= 0; i--) {
       if (!parts[i].isEmpty()) {
@@ -76,15 +75,24 @@ final class PathResolver {
     if (!from.existing().isFolder()) {
       throw Errno.ENOTDIR.error();
     }
+    call.credentials().require(from.existing(), Credentials.EXECUTE);
+    return name.equals(".") ? from : entry(call, from.seen(), from.existing(), name);
+  }
+
+  /** Returns an entry of a folder, which may be one of the dots. */
+  Location entry(Call call, String seen, Inode folder, String name) throws IOException {
+    return name.equals("..") ? locate(call, parent(seen)) : locate(call, child(seen, name), folder);
+  }
+
+  static String child(String seen, String name) {
     return switch (name) {
-      case "." -> from;
-      case ".." -> locate(call, parent(from.seen()));
-      default ->
-          locate(call, (from.seen().equals(ROOT) ? "" : from.seen()) + "/" + name, from.existing());
+      case "." -> seen;
+      case ".." -> parent(seen);
+      default -> (seen.equals(ROOT) ? "" : seen) + "/" + name;
     };
   }
 
-  private static String parent(String seen) {
+  static String parent(String seen) {
     return seen.substring(0, Math.max(1, seen.lastIndexOf('/')));
   }
 
@@ -97,7 +105,9 @@ final class PathResolver {
     RealPath real = mounts.real(seen);
     if (real.area() != RealPath.Area.GENERATED) {
       Optional<Inode> file =
-          Mounts.isTopInMemory(seen) ? generated.makeFolder(real) : files.find(real);
+          real.area() == RealPath.Area.MEMORY && mounts.isTop(seen)
+              ? generated.makeFolder(real)
+              : files.find(real);
       return new Location(seen, real, folder, file, Optional.empty());
     }
     Optional<GeneratedFile> file = generated.find(call.task(), seen);
@@ -110,6 +120,10 @@ final class PathResolver {
         folder,
         file.isEmpty() ? Optional.empty() : generated.write(seen, file.get()),
         file);
+  }
+
+  Mounts mounts() {
+    return mounts;
   }
 
   /** Returns a name for a file in memory that no folder has. */
@@ -126,8 +140,7 @@ final class PathResolver {
     }
     return at.inode().filter(Inode::isLink).isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            Unsimulated.get(() -> RealPath.textOf(Files.readSymbolicLink(files.path(at.real())))));
+        : Optional.of(files.target(at.existing()));
   }
 
   /** Returns the folder behind a descriptor or AT_FDCWD. */

@@ -166,7 +166,10 @@ final class ProcessCalls {
     call.reply(
         2,
         awaitChild(call, target, call.intArg(3))
-            .map(child -> Signal.ofChild(child.id(), child.status().orElseThrow()).info())
+            .map(
+                child ->
+                    Signal.ofChild(child.id(), child.status().orElseThrow())
+                        .info(child.credentials().users().real()))
             .orElse(new byte[Ptrace.SIGNAL_INFO_BYTES]));
     return call.reply(4, new byte[MachineCalls.RUSAGE_BYTES]);
   }

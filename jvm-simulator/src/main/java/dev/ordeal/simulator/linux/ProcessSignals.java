@@ -37,7 +37,8 @@ final class ProcessSignals {
   boolean ignores(int number) {
     SignalAction action = action(number);
     return action.ignores()
-        || (!action.hasHandler() && (Signal.bit(number) & Signal.IGNORED_BY_DEFAULT) != 0);
+        || (!action.hasHandler()
+            && (process.isInit() || (Signal.bit(number) & Signal.IGNORED_BY_DEFAULT) != 0));
   }
 
   /** Returns whether its children vanish without being waited for. */

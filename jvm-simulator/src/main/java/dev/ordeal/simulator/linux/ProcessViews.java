@@ -73,8 +73,8 @@ final class ProcessViews {
             .text("maps", () -> stack(process))
             .text("limits", ProcessViews::limits)
             .line("cgroup", "0::/")
-            .text("mounts", MachineViews::mounts)
-            .text("mountinfo", MachineViews::mountInfo)
+            .text("mounts", () -> MachineViews.mounts(mounts))
+            .text("mountinfo", () -> MachineViews.mountInfo(mounts))
             .folder("net", new SocketViews(kernel)::tree)
             .folder("fd", () -> descriptors(process))
             .folder("fdinfo", () -> positions(process));
@@ -158,9 +158,7 @@ final class ProcessViews {
         Pid:\t%s
         PPid:\t%s
         TracerPid:\t0
-        Uid:\t%6$s
-        Gid:\t%6$s
-        Groups:\t
+        %6$s
         VmSize:\t%7$s kB
         VmHWM:\t%7$s kB
         VmRSS:\t%7$s kB
@@ -169,16 +167,17 @@ final class ProcessViews {
         voluntary_ctxt_switches:\t0
         nonvoluntary_ctxt_switches:\t0
         """
-        .formatted(
-            subject.name,
-            subject.state,
-            subject.process.id(),
-            subject.id,
-            subject.process.parentId(),
-            (Kernel.USER + "\t").repeat(4).strip(),
-            PAGES * PAGE_KIB,
-            threadCount(subject.process),
-            kernel.processors() - 1);
+            .formatted(
+                subject.name,
+                subject.state,
+                subject.process.id(),
+                subject.id,
+                subject.process.parentId(),
+                subject.process.credentials().inWords(),
+                PAGES * PAGE_KIB,
+                threadCount(subject.process),
+                kernel.processors() - 1)
+        + (kernel.hasCapabilities() ? subject.process.credentials().capabilities().inWords() : "");
   }
 
   private static String limits() {

@@ -29,8 +29,21 @@ record RealPath(Area area, String text) {
     return area == Area.DISK || area == Area.MEMORY;
   }
 
+  /** Returns whether it is in a {@link Layer}, whose paths all hosts can use. */
+  boolean isInLayer() {
+    return isOnDisk() && text.startsWith("/");
+  }
+
   boolean isOnDisk() {
     return area == Area.DISK;
+  }
+
+  RealPath child(String name) {
+    return new RealPath(area, text + "/" + name);
+  }
+
+  RealPath parent() {
+    return new RealPath(area, text.substring(0, Math.max(0, text.lastIndexOf('/'))));
   }
 
   String fileName() {

@@ -25,9 +25,13 @@ final class RegularFile extends OpenFile {
   /** Whether several real descriptions stand for it, each with a position of its own. */
   private boolean isShared;
 
+  /** Whether its real descriptions are of a lower file, which a writer may have copied up since. */
+  private final boolean isLower;
+
   RegularFile(Kernel kernel, FileChanges changes, Inode inode, int flags) {
     super(kernel, inode, flags);
     this.changes = changes;
+    isLower = inode.original.isPresent() && !has(O_PATH);
   }
 
   @Override
@@ -44,9 +48,22 @@ final class RegularFile extends OpenFile {
 
   /** Gives the caller's real description the position and flags that all share. */
   private void align(Call call, int descriptor) {
+    followCopy(call, descriptor);
     if (isShared) {
       call.run(Sys.FCNTL, descriptor, F_SETFL, realFlags() & O_APPEND);
       call.run(Sys.LSEEK, descriptor, position, SEEK_SET);
+    }
+  }
+
+  /** Lets a reader of a lower file see what others have written since it was opened. */
+  private void followCopy(Call call, int descriptor) {
+    if (isLower && inode.original.isEmpty() && inode.links > 0) {
+      position = isShared ? position : call.run(Sys.LSEEK, descriptor, 0, SEEK_CUR);
+      isShared = true;
+      long copy = Errno.check(call.run(Sys.OPEN, call.scratch(inode.name.text()), O_NOFOLLOW));
+      call.run(
+          Sys.DUP3, copy, descriptor, call.descriptors().closesOnExec(descriptor) ? O_CLOEXEC : 0);
+      call.run(Sys.CLOSE, copy);
     }
   }
 
@@ -82,6 +99,7 @@ final class RegularFile extends OpenFile {
   @Override
   long readAt(Call call, IoVector into, long offset) {
     checkRead(into, offset);
+    followCopy(call, call.intArg(0));
     return call.pass();
   }
 

@@ -111,8 +111,8 @@ final class SharedMemoryCalls {
               2,
               Struct.of(SHMID_DS_BYTES)
                   .putInt(segment.key)
-                  .putInt(Kernel.USER)
-                  .putInt(Kernel.USER)
+                  .putInt(call.credentials().effective().user())
+                  .putInt(call.credentials().effective().group())
                   .putLong(SHM_SEGSZ, segment.size)
                   .putLong(SHM_NATTCH, attachments(call.kernel(), segment))
                   .array());

@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ record Signal(int number, int code, int sender, long value) {
   static final int SI_TIMER = -2;
   static final int SI_TKILL = -6;
 
+  private static final int SIGRTMIN = 34;
   private static final int CLD_EXITED = 1;
   private static final int CLD_KILLED = 2;
   private static final List<String> NAMES =
@@ -51,6 +53,20 @@ record Signal(int number, int code, int sender, long value) {
     return number <= NAMES.size() ? "SIG" + NAMES.get(number - 1) : "signal " + number;
   }
 
+  /** Returns the number of a signal such as {@code SIGINT}, {@code INT} or {@code 2}. */
+  static int numberOf(String text) {
+    String name = text.toUpperCase(Locale.ROOT).replaceFirst("^SIG", "");
+    int number = NAMES.indexOf(name) + 1;
+    if (name.matches("(RTMIN\\+)?\\d\\d?")) {
+      number = Integer.parseInt(name.replace("RTMIN", "")) + (name.startsWith("RT") ? SIGRTMIN : 0);
+    }
+    if (number < 1 || number > LAST) {
+      throw new IllegalArgumentException(
+          "there is no signal " + text + "; name one such as SIGTERM");
+    }
+    return number;
+  }
+
   private static long set(String... names) {
     return Stream.of(names).mapToLong(name -> 1L << NAMES.indexOf(name)).sum();
   }
@@ -72,14 +88,14 @@ record Signal(int number, int code, int sender, long value) {
   }
 
   /** Returns its {@code siginfo_t}. */
-  byte[] info() {
+  byte[] info(int user) {
     return Struct.of(Ptrace.SIGNAL_INFO_BYTES)
         .putInt(number)
         .putInt(0)
         .putInt(code)
         .putInt(0)
         .putInt(sender)
-        .putInt(code == SI_TIMER ? 0 : Kernel.USER)
+        .putInt(code == SI_TIMER ? 0 : user)
         .putLong(value)
         .array();
   }

@@ -52,7 +52,7 @@ final class SignalCalls {
               .putInt(0)
               .putInt(signal.code())
               .putInt(signal.sender())
-              .putInt(Kernel.USER)
+              .putInt(call.process().senderOf(signal))
               .putInt(SSI_STATUS, (int) signal.value())
               .array());
     }
@@ -132,11 +132,15 @@ final class SignalCalls {
             .filter(
                 each ->
                     target == ALL_PROCESSES
-                        ? each != call.process()
+                        ? each != call.process() && !each.isInit()
                         : call.process().means(target, each))
             .toList();
-    sent.ifPresent(signal -> receivers.forEach(each -> each.signals().send(signal)));
-    return receivers.isEmpty() ? Errno.ESRCH.result() : 0;
+    List<LinuxProcess> allowed =
+        receivers.stream()
+            .filter(each -> call.credentials().maySignal(each.credentials()))
+            .toList();
+    sent.ifPresent(signal -> allowed.forEach(each -> each.signals().send(signal)));
+    return allowed.isEmpty() ? (receivers.isEmpty() ? Errno.ESRCH : Errno.EPERM).result() : 0;
   }
 
   private long killThread(Call call, int index) {
@@ -161,7 +165,7 @@ final class SignalCalls {
     call.task()
         .await(() -> (signals.pendingSet() & set) != 0, TimeStruct.TIMESPEC.timeOut(call, 2));
     Signal signal = signals.take(set).orElseThrow(Errno.EAGAIN::error);
-    call.reply(1, signal.info());
+    call.reply(1, signal.info(call.process().senderOf(signal)));
     return signal.number();
   }
 

@@ -131,7 +131,7 @@ final class SocketCalls {
         && (type == LinuxSocket.SOCK_STREAM
             || type == LinuxSocket.SOCK_DGRAM
             || type == LinuxSocket.SOCK_SEQPACKET)) {
-      return new UnixSocket(kernel, type, call.process().id(), unixNames);
+      return new UnixSocket(kernel, type, Peer.of(call), unixNames);
     }
     if (isInternet
         && type == LinuxSocket.SOCK_STREAM

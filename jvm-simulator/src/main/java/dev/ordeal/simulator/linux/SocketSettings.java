@@ -138,7 +138,7 @@ final class SocketSettings {
       case SO_TYPE -> Struct.ints(socket.type);
       case SO_DOMAIN -> Struct.ints(socket.family);
       case SO_ACCEPTCONN -> Struct.ints(socket.listens() ? 1 : 0);
-      case SO_PEERCRED -> Struct.ints(socket.peerProcess(), Kernel.USER, Kernel.USER);
+      case SO_PEERCRED -> socket.peerProcess().bytes();
       default -> values.getOrDefault(option, usual(option));
     };
   }

@@ -207,7 +207,7 @@ public final class StdioKernel extends Kernel {
           Sys.RT_SIGQUEUEINFO,
           tracee.id(),
           signal.number(),
-          spawner().pages().put(0, signal.info()));
+          spawner().pages().put(0, signal.info(USER)));
       changed();
     }
   }

@@ -159,7 +159,7 @@ final class TaskRunner {
   private Stop resume() {
     Optional<Signal> signal = task.signals().takeNext();
     return signal.isPresent()
-        ? deliver(signal.get().number(), signal.get().info())
+        ? deliver(signal.get().number(), signal.get().info(task.process().senderOf(signal.get())))
         : letRun(Tracee::resume);
   }
 

@@ -38,7 +38,7 @@ final class TaskSignals {
   }
 
   void send(Signal signal) {
-    if (signal.number() == Signal.SIGKILL) {
+    if (signal.number() == Signal.SIGKILL && !task.process().isInit()) {
       task.process().exit(ExitStatus.killedBy(Signal.SIGKILL));
     } else if (signal.isIn(mask()) || !shared().ignores(signal.number())) {
       signal.addTo(pending);

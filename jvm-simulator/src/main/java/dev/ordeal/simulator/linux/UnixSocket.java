@@ -29,7 +29,7 @@ final class UnixSocket extends LinuxSocket {
   private final List<UnixSocket> senders = new ArrayList<>();
 
   private int receivedBytes;
-  private int process;
+  private Peer process;
   private String name = "";
   private UnixSocket peer;
   private boolean listens;
@@ -37,7 +37,7 @@ final class UnixSocket extends LinuxSocket {
   private boolean outputOver;
 
   /** Creates a socket for a process; {@code bound} holds those of its program that have names. */
-  UnixSocket(HostKernel kernel, int type, int process, Map<String, UnixSocket> bound) {
+  UnixSocket(HostKernel kernel, int type, Peer process, Map<String, UnixSocket> bound) {
     super(kernel, AF_UNIX, type);
     this.process = process;
     this.bound = bound;
@@ -97,7 +97,7 @@ final class UnixSocket extends LinuxSocket {
       throw Errno.EINVAL.error();
     }
     listens = true;
-    process = call.process().id();
+    process = Peer.of(call);
   }
 
   @Override
@@ -131,7 +131,7 @@ final class UnixSocket extends LinuxSocket {
     if (!server.listens) {
       throw Errno.ECONNREFUSED.error();
     }
-    process = call.process().id();
+    process = Peer.of(call);
     server.backlog.add(createPeer());
     peer.name = server.name;
     peer.process = server.process;
@@ -145,8 +145,8 @@ final class UnixSocket extends LinuxSocket {
   }
 
   @Override
-  int peerProcess() {
-    return peer == null ? 0 : peer.process;
+  Peer peerProcess() {
+    return peer == null ? Peer.UNKNOWN : peer.process;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.ordeal.simulator.linux;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,6 +12,8 @@ import java.util.Optional;
 public final class Volume {
   private final String name;
   private final Optional<Path> source;
+  private final List<HostFiles> hosts = new ArrayList<>();
+  private Optional<Layer> layer = Optional.empty();
 
   private Volume(String name, Optional<Path> source) {
     this.name = name;
@@ -26,14 +30,31 @@ public final class Volume {
    * or as an empty folder if that is missing.
    */
   public static Volume copyOf(Path source) {
-    return new Volume("bind", Optional.of(source.toAbsolutePath()));
+    return new Volume(source.toString(), Optional.of(source.toAbsolutePath()));
   }
 
-  String name() {
+  @Override
+  public String toString() {
     return name;
   }
 
   Optional<Path> source() {
     return source;
+  }
+
+  /** Returns its files; empty until it is first mounted. */
+  Optional<Layer> layer() {
+    return layer;
+  }
+
+  void mounted(HostFiles host, Layer files) {
+    layer = Optional.of(files);
+    if (!hosts.contains(host)) {
+      hosts.add(host);
+    }
+  }
+
+  boolean isShared() {
+    return hosts.size() > 1;
   }
 }

@@ -251,11 +251,18 @@ public final class HostDisk {
 
   /** Forces all files at once and in no time, as a machine does that is shut down in order. */
   public void sync() {
+    sync(directory);
+  }
+
+  /** The same for the files below a real path, and for all names. */
+  public void sync(Path top) {
     unchecked(
         () -> {
           changes.commit();
           for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
-            keep(file.getKey(), file.getValue().read());
+            if (file.getKey().startsWith(top)) {
+              keep(file.getKey(), file.getValue().read());
+            }
           }
         });
   }

@@ -7,9 +7,17 @@ import java.util.SplittableRandom;
 /** What the kernel tells a new program on its stack; see getauxval(3). */
 public final class AuxiliaryVector {
 
+  private static final int AT_PHDR = 3;
+  private static final int AT_PHNUM = 5;
+  private static final int AT_BASE = 7;
+  private static final int AT_ENTRY = 9;
   private static final int AT_UID = 11;
+  private static final int AT_EUID = 12;
+  private static final int AT_GID = 13;
   private static final int AT_EGID = 14;
+  private static final int AT_SECURE = 23;
   private static final int AT_RANDOM = 25;
+  private static final int AT_EXECFN = 31;
   private static final int AT_SYSINFO_EHDR = 33;
 
   private final Ptrace ptrace;
@@ -35,9 +43,7 @@ public final class AuxiliaryVector {
   public void seed(SplittableRandom random) {
     if (places.containsKey(AT_RANDOM)) {
       ptrace.writeMemory(
-          thread,
-          ptrace.peek(thread, places.get(AT_RANDOM) + Long.BYTES),
-          Struct.longs(random.nextLong(), random.nextLong()));
+          thread, get(AT_RANDOM), Struct.longs(random.nextLong(), random.nextLong()));
     }
   }
 
@@ -47,10 +53,31 @@ public final class AuxiliaryVector {
   }
 
   /** Sets the ids of its user and group. */
-  public void setUser(int id) {
-    for (int type = AT_UID; type <= AT_EGID; type++) {
-      replace(type, id);
-    }
+  public void setUser(int user, int effectiveUser, int group, int effectiveGroup) {
+    replace(AT_UID, user);
+    replace(AT_EUID, effectiveUser);
+    replace(AT_GID, group);
+    replace(AT_EGID, effectiveGroup);
+    replace(AT_SECURE, user == effectiveUser && group == effectiveGroup ? 0 : 1);
+  }
+
+  /** Overwrites the path by which it was executed with a text that is no longer. */
+  public void setFileName(byte[] text) {
+    ptrace.writeMemory(thread, get(AT_EXECFN), text);
+  }
+
+  /**
+   * Turns the executed file, whose header has {@code loaderEntry}, into the loader of a program.
+   */
+  public void setProgram(long headers, int count, long entry, long loaderEntry) {
+    replace(AT_BASE, get(AT_ENTRY) - loaderEntry);
+    replace(AT_PHDR, headers);
+    replace(AT_PHNUM, count);
+    replace(AT_ENTRY, entry);
+  }
+
+  private long get(int type) {
+    return ptrace.peek(thread, places.get(type) + Long.BYTES);
   }
 
   private void replace(int type, long value) {

@@ -30,20 +30,18 @@ public final class GoClock {
 
   private GoClock() {}
 
-  /** Returns whether the program of a process was written in Go. */
-  public static boolean isGo(int pid) throws IOException {
-    try (InputStream program = Files.newInputStream(Path.of("/proc/" + pid + "/exe"))) {
+  /** Returns whether a program was written in Go. */
+  public static boolean isGo(Path file) throws IOException {
+    try (InputStream program = Files.newInputStream(file)) {
       return find(NOTE, program.readNBytes(PAGE_BYTES), 0) >= 0;
     }
   }
 
-  /** Stops the clock in a process that has just begun a program, if this was written in Go. */
-  public static void stop(Ptrace ptrace, int pid) throws IOException {
+  /** Stops the clock in a process that has just begun this program in Go. */
+  public static void stop(Ptrace ptrace, int pid, Path file) throws IOException {
     Path process = Path.of("/proc/" + pid);
-    if (!isGo(pid)) {
-      return;
-    }
-    String path = process.resolve("exe").toRealPath().toString();
+
+    String path = file.toRealPath().toString();
     for (String area : Files.readAllLines(process.resolve("maps"))) {
       if (area.contains(" r-xp ") && area.endsWith(path)) {
         String[] bounds = area.substring(0, area.indexOf(' ')).split("-", -1);

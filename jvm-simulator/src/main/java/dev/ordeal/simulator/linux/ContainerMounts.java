@@ -1,0 +1,205 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.net.NameServer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Builds the mounts of a container, and the layers behind them. */
+final class ContainerMounts {
+  private static final String SHARED_MEMORY = "/dev/shm";
+
+  /** Each layer has so many bits for its inodes, and each host for its layers. */
+  private static final int INODE_BITS = 24;
+
+  private static final int LAYER_BITS = 12;
+  private static final int HOST_MASK = 0xffff;
+
+  private final HostFiles files;
+  private final Container settings;
+  private final HostNetwork network;
+  private final List<Layer> layers = new ArrayList<>();
+  private final List<RealPath> inMemory = new ArrayList<>();
+
+  /** The single files in memory, with their contents at each start. */
+  private final Map<RealPath, String> texts = new LinkedHashMap<>();
+
+  private final Map<RealPath, Consumer<String>> lineReaders = new LinkedHashMap<>();
+  private final Layer root;
+  private Mounts table;
+
+  ContainerMounts(HostFiles files, Container settings, HostNetwork network) throws IOException {
+    this.files = files;
+    this.settings = settings;
+    this.network = network;
+    RealPath top = onDisk("container");
+    root =
+        newLayer(
+            top,
+            Unsimulated.get(() -> LowerFiles.ofImage(top, settings.image(), "/")),
+            files.nextLayer());
+    Unsimulated.get(root::erase);
+    layers.add(root);
+  }
+
+  Container settings() {
+    return settings;
+  }
+
+  String hostName() {
+    return settings.hostName().orElse(network.name());
+  }
+
+  List<Layer> layers() {
+    return layers;
+  }
+
+  Mounts table() {
+    return table;
+  }
+
+  private RealPath onDisk(String name) {
+    return new RealPath(RealPath.Area.DISK, RealPath.textOf(files.disk().directory())).child(name);
+  }
+
+  /** The numbers of its inodes differ from those of all other layers, on any host. */
+  private Layer newLayer(RealPath top, Optional<LowerFiles> lower, int number) {
+    long host = ByteBuffer.wrap(network.address().getAddress()).getInt() & HOST_MASK;
+    return new Layer(
+        top, new InodeTable(files.disk(), lower, ((host << LAYER_BITS) + number) << INODE_BITS));
+  }
+
+  /** Mounts everything, and creates the names for that. Call it while the files are acquired. */
+  void mountAll(ContainerFiles paths) throws IOException {
+    table = new Mounts(files.machineFolder(), root.top(), settings.readOnly());
+    inMemory.clear();
+    texts.clear();
+    Inode top = files.find(root.top()).orElseThrow();
+    for (String name : List.of("proc", "sys", "dev")) {
+      paths.makeFolder(top, root.top().child(name));
+    }
+    inMemory.add(table.addInMemory(SHARED_MEMORY));
+    Owner user = paths.accountOrRoot(settings.user());
+    for (Mount mount :
+        settings.mounts().stream()
+            .sorted(Comparator.comparingInt(each -> each.path().length()))
+            .toList()) {
+      mount(mount, paths, user);
+    }
+    addNameFile(paths, "/etc/hostname", hostName() + "\n");
+    addNameFile(
+        paths,
+        "/etc/hosts",
+        "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n%s\t%s\n"
+            .formatted(network.address().getHostAddress(), hostName()));
+    addNameFile(
+        paths,
+        "/etc/resolv.conf",
+        "nameserver %s\noptions ndots:0\n".formatted(NameServer.ADDRESS));
+    paths.makeFolders(paths.resolve(settings.folder()));
+  }
+
+  private void addNameFile(ContainerFiles paths, String path, String text) throws IOException {
+    String seen = paths.resolve(path);
+    if (!table.isTop(seen)) {
+      paths.makeMountPoint(seen, false);
+      texts.put(table.addInMemory(seen), text);
+    }
+  }
+
+  private void mount(Mount mount, ContainerFiles paths, Owner user) throws IOException {
+    String seen = paths.resolve(mount.path());
+    if (seen.equals("/")) {
+      throw new IOException(
+          "nothing can be mounted at " + mount.path() + "; name a path below the root");
+    }
+    if (mount instanceof Mount.OfVolume given) {
+      attach(paths, seen, layerOf(given.volume(), seen, user), given.readOnly());
+    } else if (mount instanceof Mount.Lines given) {
+      paths.makeMountPoint(seen, false);
+      RealPath name = table.addInMemory(seen);
+      texts.put(name, "");
+      lineReaders.put(name, given.reader());
+    } else {
+      paths.makeMountPoint(seen, true);
+      inMemory.add(table.addInMemory(seen));
+    }
+  }
+
+  private void attach(ContainerFiles paths, String seen, Layer layer, boolean readOnly)
+      throws IOException {
+    if (!layers.contains(layer)) {
+      layers.add(layer);
+      layer.inodes().acquire();
+    }
+    paths.makeMountPoint(seen, files.find(layer.top()).orElseThrow().isFolder());
+    table.add(seen, layer.top(), AttributeCalls.MEMORY_DEVICE + layers.indexOf(layer), readOnly);
+  }
+
+  private Layer layerOf(Volume volume, String seen, Owner user) throws IOException {
+    Layer layer;
+    if (volume.layer().isPresent()) {
+      layer = volume.layer().get();
+    } else {
+      int number = files.nextLayer();
+      // The volume's own name may hold that of the project's folder, which no trace may show.
+      RealPath top = onDisk("volumes").child(String.valueOf(number)).child(Command.nameOf(seen));
+      layer =
+          newLayer(
+              top,
+              volume.source().isPresent()
+                  ? LowerFiles.ofUser(top, volume.source().get(), user)
+                  : LowerFiles.ofImage(top, settings.image(), seen),
+              number);
+      layer.erase();
+    }
+    volume.mounted(files, layer);
+    return layer;
+  }
+
+  /** Creates what is in memory, for a program that starts. */
+  Mounts start() throws IOException {
+    for (RealPath folder : inMemory) {
+      Files.createDirectories(files.path(folder));
+      files.table(folder).expect(folder, Permissions.PUBLIC_FOLDER);
+    }
+    for (Mounts.Entry mount : table.listed()) {
+      RealPath folder =
+          table.real(PathResolver.parent(mount.seen().isEmpty() ? "/" : mount.seen()));
+      if (folder.area() == RealPath.Area.MEMORY
+          && !folder.isInLayer()
+          && mount.real().isInLayer()) {
+        Files.createDirectories(files.path(folder.child(Command.nameOf(mount.seen()))));
+      }
+    }
+    for (Map.Entry<RealPath, String> file : texts.entrySet()) {
+      Files.createDirectories(files.path(file.getKey().parent()));
+      Files.writeString(files.path(file.getKey()), file.getValue());
+    }
+    for (Map.Entry<RealPath, Consumer<String>> sink : lineReaders.entrySet()) {
+      Inode file = files.find(sink.getKey()).orElseThrow();
+      file.lineReader = Optional.of(sink.getValue());
+      file.mode = Inode.S_IFREG | 0666;
+    }
+    return table;
+  }
+
+  /** Erases the root and the volumes that no other host mounts; returns the number of files. */
+  int erase() throws IOException {
+    int count = root.erase();
+    for (Mount mount : settings.mounts()) {
+      if (mount instanceof Mount.OfVolume given && !given.volume().isShared()) {
+        count += given.volume().layer().orElseThrow().erase();
+      }
+    }
+    return count;
+  }
+}

@@ -1,0 +1,144 @@
+package dev.ordeal.simulator.linux;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The files with which a {@link Layer} begins. They are read where they are, and never changed. A
+ * name is copied up to the disk before it is written, moved or deleted, and counts only there from
+ * then on. So a power failure can undo each of these changes as for any other file.
+ */
+final class LowerFiles {
+  private static final List<Integer> TYPES = List.of(Inode.S_IFREG, Inode.S_IFDIR, Inode.S_IFLNK);
+  private static final int OTHERS_WRITE = 2;
+
+  /** A file that has not been copied. */
+  record Original(RealPath path, long size, Permissions permissions, OptionalLong changedNanos) {}
+
+  /** Tells what programs see of a real file; {@code below} is empty or begins with a slash. */
+  private interface View {
+    Original of(String below, RealPath path, int mode, long size);
+  }
+
+  private final RealPath top;
+  private final Path source;
+  private final View view;
+  private final Set<RealPath> copied = new HashSet<>();
+
+  /** Only names in these are looked up, so the real kernel follows no link. */
+  private final Set<RealPath> folders = new HashSet<>();
+
+  private LowerFiles(RealPath top, Path source, View view) {
+    this.top = top;
+    this.source = source;
+    this.view = view;
+  }
+
+  /** Shows a folder of an image at {@code top}; empty if no folder has that very path. */
+  static Optional<LowerFiles> ofImage(RealPath top, ImageFiles image, String folder)
+      throws IOException {
+    Path source = image.root().toRealPath();
+    for (String name : folder.split("/", -1)) {
+      source = new RealPath(RealPath.Area.OUTSIDE, name).toPath(source);
+      if (!Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)) {
+        return Optional.empty();
+      }
+    }
+    View view =
+        (below, path, mode, size) -> {
+          ImageFiles.Attributes given =
+              image
+                  .attributes()
+                  .getOrDefault(
+                      folder.equals("/") && !below.isEmpty() ? below : folder + below,
+                      new ImageFiles.Attributes(Permissions.usualMode(mode), 0, 0, 0));
+          return new Original(
+              path,
+              size,
+              new Permissions(
+                  (mode & Inode.S_IFMT) | (given.mode() & Inode.PERMISSIONS),
+                  new Owner(given.user(), given.group())),
+              OptionalLong.of(TimeUnit.SECONDS.toNanos(given.modifiedSeconds())));
+        };
+    return Optional.of(new LowerFiles(top, source, view));
+  }
+
+  /** Shows a file or folder of the user at {@code top}; empty if there is none. */
+  static Optional<LowerFiles> ofUser(RealPath top, Path source, Owner owner) throws IOException {
+    View view =
+        (below, path, mode, size) -> {
+          // Servers insist on private keys, and users open folders for data to all.
+          boolean isMeant =
+              (mode & Inode.S_IFMT) == Inode.S_IFREG
+                  ? Permissions.isPrivate(mode)
+                  : (mode & OTHERS_WRITE) != 0;
+          return new Original(
+              path,
+              size,
+              new Permissions(isMeant ? mode : Permissions.usualMode(mode), owner),
+              OptionalLong.empty());
+        };
+    return Files.exists(source)
+        ? Optional.of(new LowerFiles(top, source.toRealPath(), view))
+        : Optional.empty();
+  }
+
+  private String below(RealPath name) {
+    return name.text().substring(top.text().length());
+  }
+
+  private RealPath original(RealPath name) {
+    return new RealPath(RealPath.Area.OUTSIDE, RealPath.textOf(source) + below(name));
+  }
+
+  /**
+   * Returns the file for a name whose folder has been found before. It hides devices and sockets.
+   */
+  Optional<Original> find(RealPath name) throws IOException {
+    if (copied.contains(name) || !(name.equals(top) || folders.contains(name.parent()))) {
+      return Optional.empty();
+    }
+    RealPath original = original(name);
+    Map<String, Object> real;
+    try {
+      real =
+          Files.readAttributes(
+              original.toPath(source), "unix:mode,size", LinkOption.NOFOLLOW_LINKS);
+    } catch (FileSystemException missing) {
+      return Optional.empty();
+    }
+    int mode = (int) real.get("mode");
+    if ((mode & Inode.S_IFMT) == Inode.S_IFDIR) {
+      folders.add(name);
+    }
+    return TYPES.contains(mode & Inode.S_IFMT)
+        ? Optional.of(view.of(below(name), original, mode, (long) real.get("size")))
+        : Optional.empty();
+  }
+
+  /** Returns the names that a folder had at first. */
+  List<String> names(RealPath folder) throws IOException {
+    return folders.contains(folder)
+        ? RealFolders.names(original(folder).toPath(source))
+        : List.of();
+  }
+
+  void copied(RealPath name) {
+    copied.add(name);
+  }
+
+  /** Shows all files again, after their copies were erased. */
+  void restore() {
+    copied.clear();
+  }
+}
