@@ -1,11 +1,15 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOptions;
 import dev.ordeal.harness.runner.FittingWorkloads;
 import dev.ordeal.harness.runner.TrialLifecycle;
 import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
@@ -147,6 +151,17 @@ public final class Trial implements Cloneable {
    * @throws IllegalArgumentException with one line if it has no such setting
    */
   public Trial environmentSettings(Map<String, Object> changes) {
+    if (environment instanceof SimEnvironment
+        && !changes.isEmpty()
+        && ComposeTarget.OPTIONS.containsAll(changes.keySet())) {
+      if (target == null
+          || (!changes.containsKey(DockerEnvironment.COMPOSE)
+              && ComposeTarget.of(target).isEmpty())) {
+        throw new IllegalArgumentException(
+            "name the target first, then the Compose file, and then its services");
+      }
+      return target(ComposeTarget.configured(target, changes));
+    }
     return on(environment.with(changes));
   }
 
@@ -250,7 +265,8 @@ public final class Trial implements Cloneable {
    * role, as in {@code kill:shop}, choose the target first.
    */
   public Trial nemesis(String text, Faults known) {
-    return nemesis(NemesisText.parse(text, known, RoleTarget.aims(target)));
+    return nemesis(
+        NemesisText.parse(text, known, RoleTarget.aims(TrialSimulator.withRoles(target))));
   }
 
   /** Says what goes wrong. */
@@ -332,13 +348,14 @@ public final class Trial implements Cloneable {
           "no environment: choose one with on(local()), on(docker()) or on(sim())");
     }
     NemesisText.checkWithin(nemesis, timeLimit);
+    Target system = TrialSimulator.withRoles(target);
     long decided = seed == null ? anySeed() : seed;
     TrialPlan plan =
         new TrialPlan(
             name,
-            target,
-            environment,
-            nodes == null ? usualNodes(target) : nodes,
+            system,
+            ComposeTarget.environmentFor(system, environment),
+            nodes == null ? usualNodes(system) : nodes,
             chosenWorkload(),
             nemesis,
             heal,

@@ -2,6 +2,9 @@ package dev.ordeal.harness;
 
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Fault;
@@ -12,7 +15,9 @@ import dev.ordeal.workload.WorkloadPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * Everything that decides how a trial goes. {@link dev.ordeal.harness.plan.TrialOptions} has the
@@ -81,7 +86,12 @@ public record TrialPlan(
 
   /** Returns the same plan for another environment. */
   public TrialPlan with(Environment newEnvironment) {
-    return change().on(newEnvironment).plan();
+    Map<String, Object> compose = new TreeMap<>(environment.settings());
+    compose.keySet().retainAll(ComposeTarget.OPTIONS);
+    Trial there = change().on(newEnvironment);
+    boolean simulatesFile =
+        newEnvironment instanceof SimEnvironment && compose.containsKey(DockerEnvironment.COMPOSE);
+    return (simulatesFile ? there.environmentSettings(compose) : there).plan();
   }
 
   /** Returns the command that repeats the trial, with every option written out. */

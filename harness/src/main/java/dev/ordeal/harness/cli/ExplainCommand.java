@@ -16,12 +16,11 @@ import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.shell.Shell;
-import dev.ordeal.history.text.Limits;
-import dev.ordeal.history.text.TextFile;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunState;
@@ -151,7 +150,7 @@ final class ExplainCommand implements Callable<Integer> {
   }
 
   private Scenario scenario(Path file) throws IOException, ScenarioException {
-    String text = TextFile.readWhole(file, Limits.SCENARIO_BYTES);
+    String text = ScenarioSource.read(file, Optional.empty());
     return ScenarioReader.read(text, classPath.registry(), new SimEnvironment());
   }
 

@@ -4,6 +4,8 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SpaceOptions;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -13,10 +15,23 @@ final class ExplorationOptions {
   @Option(
       names = "--target",
       paramLabel = "NAME",
-      defaultValue = "paxos",
       description =
-          "System under test: a name from `ordeal list targets`, or a target file (default: ${DEFAULT-VALUE}).")
+          "System under test: a name from `ordeal list targets`, or a target file (default: paxos; with --compose, the services' test commands).")
   private String target;
+
+  @Option(
+      names = "--compose",
+      paramLabel = "FILE",
+      description =
+          "Compose file whose images are simulated; the target supplies only the clients.")
+  private String compose;
+
+  @Option(
+      names = "--services",
+      paramLabel = "NAMES",
+      description =
+          "Services of that file that get faults, comma-separated (default: all servers).")
+  private String services;
 
   @Option(
       names = {"--node", "--bin"},
@@ -48,6 +63,10 @@ final class ExplorationOptions {
 
   @Mixin private ClassPathOption classPath;
 
+  Optional<String> compose() {
+    return Optional.ofNullable(compose);
+  }
+
   Registry registry() {
     return classPath.registry();
   }
@@ -59,12 +78,14 @@ final class ExplorationOptions {
 
   private SpaceOptions chosen(String bug) {
     return new SpaceOptions(
-        target,
+        Objects.requireNonNullElse(target, compose == null ? "paxos" : TestCommandsTarget.NAME),
         Optional.ofNullable(node),
         Optional.ofNullable(workload)
             .map(name -> node == null ? name : TrialArguments.workload(name)),
         nemesis,
-        Optional.ofNullable(bug));
+        Optional.ofNullable(bug),
+        compose(),
+        Optional.ofNullable(services));
   }
 
   /**

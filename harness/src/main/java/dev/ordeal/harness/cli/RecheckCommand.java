@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
@@ -115,7 +116,11 @@ final class RecheckCommand implements Callable<Integer> {
 
   private ScenarioFile read() {
     try {
-      return ScenarioFile.read(path, classPath.registry());
+      ScenarioFile file = ScenarioFile.read(path, classPath.registry());
+      ComposeTarget.of(file.scenario().plan().target())
+          .ifPresent(
+              compose -> compose.differences().forEach(spec.commandLine().getErr()::println));
+      return file;
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     }

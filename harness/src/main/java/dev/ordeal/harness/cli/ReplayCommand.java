@@ -9,6 +9,7 @@ import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
@@ -25,12 +26,11 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.walk.TimeText;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;
-import dev.ordeal.history.text.Limits;
-import dev.ordeal.history.text.TextFile;
 import dev.ordeal.nemesis.TimedSchedule;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -70,7 +70,7 @@ import picocli.CommandLine.Parameters;
 final class ReplayCommand implements Callable<Integer> {
   /** Options that apply only to a seed; a recorded trial contains these choices. */
   private static final List<String> OF_SEEDS =
-      List.of("--target", "--workload", "--nemesis", "--set", "--plant", "--nodes");
+      List.of("--target", "--workload", "--nemesis", "--set", "--plant", "--nodes", "--services");
 
   @Parameters(index = "0", paramLabel = "SEED|RUN|FILE", description = "The trial to repeat.")
   private String what;
@@ -205,6 +205,9 @@ final class ReplayCommand implements Callable<Integer> {
 
   private static String compared(Repetition again, TrialResult result) {
     StringBuilder text = new StringBuilder();
+    ComposeTarget.of(again.plan().target())
+        .ifPresent(
+            compose -> compose.differences().forEach(line -> text.append(line).append('\n')));
 
     if (again.trace().isPresent() && result.trace().isPresent()) {
       text.append(
@@ -307,7 +310,8 @@ final class ReplayCommand implements Callable<Integer> {
   private Optional<SimulatedFailure> failure()
       throws IOException, ScenarioException, TrialException {
     if (!SeedPath.isOne(what)) {
-      return SimulatedFailure.read(Path.of(what), registry, store.path(), simulator);
+      return SimulatedFailure.read(
+          Path.of(what), options.compose(), registry, store.path(), simulator);
     }
     FailureStore failures = new FailureStore(options.space(registry, plant), store.path(), 0);
     return Optional.of(SimulatedFailure.of(failures.plan(SeedPath.parse(what)), simulator));
@@ -323,14 +327,14 @@ final class ReplayCommand implements Callable<Integer> {
       steps = path.resolveSibling(ScenarioTrial.STEPS);
     }
     if (Files.isRegularFile(steps)) {
-      return scenario(Files.readString(steps));
+      return scenario(ScenarioSource.read(steps, options.compose()));
     }
     if (Files.isDirectory(path)) {
       return trial(path.resolve("trial.json"));
     }
     return path.getFileName().toString().endsWith(".json")
         ? trial(path)
-        : scenario(TextFile.readWhole(path, Limits.SCENARIO_BYTES));
+        : scenario(ScenarioSource.read(path, options.compose()));
   }
 
   private Repetition seed(SeedPath path) throws TrialException {
@@ -366,6 +370,9 @@ final class ReplayCommand implements Callable<Integer> {
   private Repetition trial(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new IOException("the directory contains no trial.json");
+    }
+    if (options.compose().isPresent()) {
+      throw new IOException("--compose applies only to a seed or a scenario");
     }
     TrialPlan recorded = TrialJson.read(Files.readString(file), registry);
     TrialPlan plan = recorded.change().store(store.path()).plan();

@@ -14,10 +14,9 @@ import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.JsonlHistory;
-import dev.ordeal.history.text.Limits;
-import dev.ordeal.history.text.TextFile;
 import dev.ordeal.report.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +41,7 @@ record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
 
   /** Reads a scenario, a run or its {@code trial.json}; empty if that was not simulated. */
   static Optional<SimulatedFailure> read(
-      Path path, Registry registry, Path store, TrialSimulator simulator)
+      Path path, Optional<String> compose, Registry registry, Path store, TrialSimulator simulator)
       throws IOException, ScenarioException, TrialException {
     boolean isFolder = Files.isDirectory(path);
     Path folder = isFolder ? path : path.toAbsolutePath().getParent();
@@ -58,7 +57,7 @@ record SimulatedFailure(Scenario scenario, Optional<RunDirectory> stored) {
                 .findFirst()
             : Optional.of(path);
     if (file.isPresent()) {
-      String text = TextFile.readWhole(file.get(), Limits.SCENARIO_BYTES);
+      String text = ScenarioSource.read(file.get(), compose);
       Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
       TrialPlan plan = scenario.plan().change().store(store).plan();
       return Optional.of(new SimulatedFailure(scenario.with(plan), run));

@@ -174,9 +174,17 @@ final class TestCommand implements Callable<Integer> {
     for (String option : List.of("compose", "project")) {
       if (TrialArguments.given(spec, option) != null) {
         String on = TrialArguments.given(spec, "on");
-        if (on != null && !on.equals("docker")) {
+        List<String> possible =
+            option.equals("compose") ? List.of("docker", "sim") : List.of("docker");
+        if (on != null && !possible.contains(on)) {
           throw new CommandFailure(
-              ExitCode.BAD_ARGUMENTS, "--" + option + " runs on docker: leave out --on " + on);
+              ExitCode.BAD_ARGUMENTS,
+              "--"
+                  + option
+                  + " runs on "
+                  + String.join(" or ", possible)
+                  + ": leave out --on "
+                  + on);
         }
         if (TrialArguments.given(spec, "target") == null) {
           throw new CommandFailure(

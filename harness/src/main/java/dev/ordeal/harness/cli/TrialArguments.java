@@ -11,6 +11,7 @@ import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,7 +89,10 @@ final class TrialArguments {
    */
   static Trial apply(CommandSpec command, Trial trial, Registry registry) {
     Trial changed = trial;
-    for (TrialOption<?> option : TrialOptions.ALL) {
+    // A simulated Compose file wraps the target.
+    Comparator<TrialOption<?>> targetFirst =
+        Comparator.comparing(option -> !option.name().equals("target"));
+    for (TrialOption<?> option : TrialOptions.ALL.stream().sorted(targetFirst).toList()) {
       String text = given(command, option.name());
       if (text != null) {
         try {

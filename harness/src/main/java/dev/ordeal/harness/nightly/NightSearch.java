@@ -7,6 +7,7 @@ import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,7 @@ record NightSearch(
     int stopAfter,
     int threads) {
   private static final List<String> WORDS =
-      List.of("target", "node", "workload", "nemesis", "plant", "known");
+      List.of("target", "node", "workload", "nemesis", "plant", "known", "compose", "services");
   private static final List<String> KEYS =
       Stream.concat(
               WORDS.stream(),
@@ -82,11 +83,13 @@ record NightSearch(
   ExplorationSpace space(Registry registry) {
     SpaceOptions options =
         new SpaceOptions(
-            word("target").orElse("paxos"),
+            word("target").orElse(word("compose").isPresent() ? TestCommandsTarget.NAME : "paxos"),
             word("node"),
             word("workload"),
             word("nemesis").orElse("all"),
-            word("plant"));
+            word("plant"),
+            word("compose"),
+            word("services"));
     fields.optional("target").ifPresent(value -> at(value, () -> registry.target(value.text())));
     fields
         .optional("workload")

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.example.fragile.MendedTarget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -53,7 +54,7 @@ class FollowUpTests {
     Needs.tool(SimulatorJvm::find);
     Path file = file("target mended version=\"" + version + "\"\n" + EMPTIED);
     SimulatedFailure failure =
-        SimulatedFailure.read(file, registry, store, simulator).orElseThrow();
+        SimulatedFailure.read(file, Optional.empty(), registry, store, simulator).orElseThrow();
     return new FollowUp(failure, simulator, new PrintWriter(out), false);
   }
 

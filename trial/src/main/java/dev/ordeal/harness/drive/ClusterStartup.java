@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.file.TargetFile;
@@ -59,7 +60,10 @@ public final class ClusterStartup {
 
   /** Begins, and runs {@code ready} once clients can begin. */
   public void begin(Target target, Workload workload, Runnable ready) {
-    if (TargetFile.hasBuiltInClient(target)) { // Its probe may create what the client needs.
+    // A built-in probe, or a job of Compose, may create what the client needs.
+    boolean isOfServices = TargetAbilities.of(target).has(ServicesTarget.class);
+    if (TargetFile.hasBuiltInClient(target)
+        || (isOfServices && TargetFile.describes(ServicesTarget.clientsOf(target)))) {
       awaitNodes(scheduler.now() + limitNanos, () -> checkClient(target, workload, ready));
     } else if (TargetAbilities.of(target).has(CheckedTarget.class)
         && (deployment.trace().isEmpty() || TargetFile.describes(target))) {

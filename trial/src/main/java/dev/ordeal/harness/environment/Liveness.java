@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -123,6 +124,7 @@ public record Liveness(Settings settings) {
     // Roles are seldom built on majorities, so each with several nodes must say so itself.
     boolean mayUseMajorities =
         target.messageProgram().isEmpty()
+            && (!abilities.has(ServicesTarget.class) || abilities.nodesOfRoles().size() == 1)
             && abilities.roles().stream()
                 .allMatch(
                     role ->

@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
@@ -452,6 +453,14 @@ public record ExplorationSpace(
           .forEach(each -> settings.put(each.name(), target.settings().toJson().get(each.name())));
     }
     settings.remove(PLANT);
+    if (ComposeTarget.of(target).isPresent()) {
+      ComposeTarget.RECORDED.forEach(settings::remove);
+      for (String option : ComposeTarget.OPTIONS) {
+        Optional.ofNullable(settings.remove(option))
+            .ifPresent(
+                value -> command.append(" --" + option + " " + Shell.quoted(value.toString())));
+      }
+    }
     settings.putAll(workload.settings().changes());
     settings.putAll(WorkloadDraw.given(workload));
 

@@ -1,7 +1,10 @@
 package dev.ordeal.harness.plan;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.StartScript;
 import dev.ordeal.harness.environment.jvm.StartsItsNodes;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -9,7 +12,9 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.RecordedHistory;
@@ -104,9 +109,17 @@ public final class RealCheck {
           + environment
           + "()) and nemesis(\"none\")";
     }
+    Environment real = Registry.load().environment(environment);
+    Trial there =
+        ComposeTarget.of(plan.target())
+            .map(
+                compose ->
+                    plan.change()
+                        .target(compose.clients())
+                        .on(real.with(compose.options(compose.servingNodes()))))
+            .orElseGet(() -> plan.change().on(real));
     return DECIDES
-        + plan.change()
-            .on(Registry.load().environment(environment))
+        + there
             .nemesis("none")
             .heal(Heal.ALL)
             .timeLimit(length)
@@ -124,6 +137,7 @@ public final class RealCheck {
   private static boolean hasName(Target target) {
     return TargetFile.isPath(target.name())
         || Registry.load().targets().stream()
-            .anyMatch(each -> each.getClass() == target.getClass());
+            .anyMatch(each -> each.getClass() == ServicesTarget.clientsOf(target).getClass())
+        || TestCommandsTarget.isIn(target);
   }
 }

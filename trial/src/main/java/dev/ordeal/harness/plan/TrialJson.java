@@ -10,6 +10,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.Version;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -173,11 +174,13 @@ public final class TrialJson {
    */
   public static TrialPlan read(String text, Registry registry) {
     JsonNode json = parsed(text);
-    Target target = registry.target(text(json, "target"));
+    Target target =
+        ComposeTarget.configured(
+            registry.target(text(json, "target")), settings(json.path("targetSettings")));
     Environment environment = registry.environment(text(json, "environment"));
     Trial trial =
         Trial.named(text(json, "name"))
-            .target(target.with(settings(json.path("targetSettings"))))
+            .target(target)
             .on(environment.with(settings(json.path("environmentSettings"))))
             .workload(workload(json, registry))
             .nodes(nodes(target, field(json, "nodes")));

@@ -6,6 +6,7 @@ import static dev.ordeal.harness.plan.TrialOption.Kind.SETTING;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.nemesis.Heal;
@@ -48,7 +49,7 @@ public final class TrialOptions {
               DockerEnvironment.ENGINES,
               "URLS",
               "Container engines of the machines that run the nodes, comma-separated"),
-          ofDocker(
+          ofCompose(
               DockerEnvironment.COMPOSE,
               "FILE",
               "Compose file whose services are started for the trial, and removed afterwards"),
@@ -56,7 +57,7 @@ public final class TrialOptions {
               DockerEnvironment.PROJECT,
               "NAME",
               "Running Compose project to test in place of a file; it is left running"),
-          ofDocker(
+          ofCompose(
               DockerEnvironment.SERVICES,
               "NAMES",
               "Services of Compose that are nodes, comma-separated; the others take the larger side of a partition"),
@@ -216,6 +217,25 @@ public final class TrialOptions {
         (trial, value, registry) -> trial.environmentSettings(Map.of(name, value)));
   }
 
+  /**
+   * Returns the flag of a setting that the environment has on Docker, and the target in the
+   * simulation.
+   */
+  private static TrialOption<String> ofCompose(String name, String label, String description) {
+    return new TrialOption<>(
+        name,
+        SETTING,
+        ValueType.text(label),
+        description,
+        plan ->
+            (String)
+                ComposeTarget.of(plan.target())
+                    .map(target -> target.settings().changes())
+                    .orElseGet(plan.environment()::settings)
+                    .get(name),
+        (trial, value, registry) -> trial.environmentSettings(Map.of(name, value)));
+  }
+
   /** Returns the flag of a setting; only plans whose target or workload declares it have it. */
   private static <T> TrialOption<T> setting(String name, ValueType<T> type, String description) {
     return new TrialOption<>(
@@ -307,6 +327,8 @@ public final class TrialOptions {
     of(plan)
         .filter(option -> option.kind() == SETTING && option.get().apply(plan) != null)
         .forEach(option -> settings.remove(option.name()));
+    ComposeTarget.of(plan.target())
+        .ifPresent(any -> ComposeTarget.RECORDED.forEach(settings::remove));
     return settings;
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -37,7 +38,17 @@ final class PlanRefusals {
     if (impossible.isPresent()) {
       return impossible;
     }
+    boolean isOfCompose = ComposeTarget.of(plan.target()).isPresent();
+    if (isOfCompose && plan.environment() instanceof LocalEnvironment) {
+      return Optional.of("a Compose file runs on sim or docker, not on local");
+    }
+    if (isOfCompose && plan.nodes() != plan.nodeNames().size()) {
+      return Optional.of(
+          "the services have %d containers, not %d: leave out --nodes, or choose with --services"
+              .formatted(plan.nodeNames().size(), plan.nodes()));
+    }
     if (ChosenImage.name(plan.target().settings()).isPresent()
+        && !(isOfCompose && plan.environment() instanceof SimEnvironment)
         && (!(plan.environment() instanceof DockerEnvironment) || usesCompose(plan))) {
       return Optional.of(
           "the setting 'image' is for containers that Ordeal starts: use --on docker, without Compose");

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
@@ -7,9 +8,14 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.compose.ServiceRoles;
+import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
@@ -161,6 +167,34 @@ public final class TrialSimulator implements AutoCloseable {
         .state();
   }
 
+  /**
+   * Returns a target whose roles are known. For a Compose file with several kinds of services, that
+   * takes one simulated start.
+   *
+   * @throws IllegalArgumentException with one line, if the file cannot be simulated
+   */
+  public static Target withRoles(Target target) {
+    return ComposeTarget.of(target)
+        .map(compose -> ServiceRoles.decide(compose, TrialSimulator::survey))
+        .orElse(target);
+  }
+
+  private static List<ServiceState> survey(Target target) {
+    TrialPlan plan = Trial.named("survey").target(target).on(new SimEnvironment()).seed(1).plan();
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      return simulator
+          .withWorker(
+              worker ->
+                  worker.call(
+                      new WorkerChannel.Survey(asText(plan)),
+                      WorkerChannel.Surveyed.class,
+                      TrialListener.NONE))
+          .states();
+    } catch (TrialException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
   private Recording search(SimulatorWorker worker, WorkerChannel.TrialText trial)
       throws TrialException, IOException {
     WorkDirectory directory = WorkDirectory.create("trial", HarnessId.own());
@@ -258,8 +292,9 @@ public final class TrialSimulator implements AutoCloseable {
     return new WorkerChannel.TrialText(
         reader.getName(),
         text,
-        Portable.of(plan.target()),
+        Portable.of(ServicesTarget.clientsOf(plan.target())),
         Portable.of(plan.workload()),
+        ComposeTarget.of(plan.target()).map(ComposeTarget::snapshot).stream().toList(),
         Inspection.NONE);
   }
 

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.environment.compose.ComposeSnapshot;
+import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.BufferedReader;
@@ -57,9 +59,14 @@ final class WorkerChannel {
 
   /** A trial as text, with the class of its {@link TrialSimulator.Reader}. */
   record TrialText(
-      String reader, String text, Portable target, Portable workload, Inspection inspection) {
+      String reader,
+      String text,
+      Portable target,
+      Portable workload,
+      List<ComposeSnapshot> compose,
+      Inspection inspection) {
     TrialText with(Inspection other) {
-      return new TrialText(reader, text, target, workload, other);
+      return new TrialText(reader, text, target, workload, compose, other);
     }
   }
 
@@ -79,6 +86,11 @@ final class WorkerChannel {
   record Look(TrialText trial, long atNanos, boolean keepsClasses) implements Message {}
 
   record Looked(SimulatedState state) implements Message {}
+
+  /** Asks what the containers of a Compose file do without clients or faults. */
+  record Survey(TrialText trial) implements Message {}
+
+  record Surveyed(List<ServiceState> states) implements Message {}
 
   /** Asks to run a trial, and to write its history and logs to the directory of its run. */
   record Run(TrialText trial, String directory) implements Message {}

@@ -3,10 +3,14 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.compose.ComposeSnapshot;
+import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.WorkerChannel.Failed;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.HistoryWriter;
@@ -72,6 +76,11 @@ final class WorkerMain implements TrialListener {
       if (request instanceof WorkerChannel.Look look) {
         return new WorkerChannel.Looked(look(look));
       }
+      if (request instanceof WorkerChannel.Survey survey) {
+        TrialPlan plan = read(survey.trial()).plan();
+        return new WorkerChannel.Surveyed(
+            JvmDeployment.survey(plan.target(), plan.cluster("survey")));
+      }
       if (request instanceof WorkerChannel.Run run) {
         TrialSimulator.Scripted trial = read(run.trial()).with(run.trial().inspection());
         last =
@@ -100,6 +109,7 @@ final class WorkerMain implements TrialListener {
             .asSubclass(TrialSimulator.Reader.class)
             .getDeclaredConstructor();
     reader.setAccessible(true);
+    trial.compose().forEach(ComposeSnapshot::remember);
     Registry known = Registry.load();
     List<IllegalArgumentException> unmade = new ArrayList<>();
     Registry registry =
@@ -119,7 +129,7 @@ final class WorkerMain implements TrialListener {
     // What is registered may return an object of that class once it has its settings.
     try {
       TrialSimulator.Scripted named = reader.newInstance().read(trial.text(), registry);
-      if (trial.target().isOf(named.plan().target())
+      if (trial.target().isOf(ServicesTarget.clientsOf(named.plan().target()))
           && trial.workload().isOf(named.plan().workload())) {
         return named;
       }

@@ -10,7 +10,6 @@ import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
-import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.StepReader;
@@ -287,7 +286,7 @@ public record Scenario(
   }
 
   boolean hasRoles() {
-    return TargetAbilities.of(plan.target()).has(RoleTarget.class);
+    return !TargetAbilities.of(plan.target()).nodesOfRoles().isEmpty();
   }
 
   /** Returns the same lines with other names for the plan's nodes, if the lines allow that. */

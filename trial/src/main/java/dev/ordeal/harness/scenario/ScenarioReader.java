@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.plan.TrialOption;
@@ -280,7 +281,7 @@ public final class ScenarioReader {
     Trial trial =
         Trial.named("scenario")
             .nemesis(NemesisPlan.random("none", List.of()))
-            .target(target.with(settings(system.substring(name.length()))));
+            .target(ComposeTarget.configured(target, settings(system.substring(name.length()))));
     String[] clients =
         optional("workload", TestCommandsTarget.isIn(target) ? TestCommandsTarget.NAME : "register")
             .split(" +", 2);
@@ -455,15 +456,16 @@ public final class ScenarioReader {
   private static int thread(String client, TrialPlan plan) {
     int hash = client.indexOf('#');
     String node = hash < 0 ? client : client.substring(0, hash);
-    int index = plan.nodeNames().indexOf(node);
+    List<String> nodes = ScenarioText.clientNodes(plan);
+    int index = nodes.indexOf(node);
     int thread =
         index
-            + plan.nodes()
+            + nodes.size()
                 * (hash < 0 ? 0 : whole("a client's number", client.substring(hash + 1)));
     if (index < 0 || thread >= plan.clients()) {
       throw new IllegalArgumentException(
           "unknown client '%s': there are %d clients on %s"
-              .formatted(client, plan.clients(), String.join(" ", plan.nodeNames())));
+              .formatted(client, plan.clients(), String.join(" ", nodes)));
     }
     return thread;
   }

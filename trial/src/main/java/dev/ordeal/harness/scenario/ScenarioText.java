@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.TrialOption;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
@@ -149,9 +151,17 @@ public final class ScenarioText {
     return lines;
   }
 
+  /** Returns the nodes after which clients are named, in turn. */
+  static List<String> clientNodes(TrialPlan plan) {
+    return TargetAbilities.of(plan.target())
+        .find(ServicesTarget.class)
+        .map(ServicesTarget::servingNodes)
+        .orElseGet(plan::nodeNames);
+  }
+
   private static String client(TrialPlan plan, TimedOperation each) {
-    int nodes = plan.nodes();
-    String node = plan.nodeNames().get(each.thread() % nodes);
+    int nodes = clientNodes(plan).size();
+    String node = clientNodes(plan).get(each.thread() % nodes);
     return each.thread() < nodes ? node : node + "#" + each.thread() / nodes;
   }
 

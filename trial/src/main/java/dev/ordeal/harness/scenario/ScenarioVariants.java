@@ -1,7 +1,6 @@
 package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialPlan;
-import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.TargetAbilities;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,17 +39,16 @@ public final class ScenarioVariants {
   static Scenario permuted(Scenario scenario, int number) {
     TrialPlan plan = scenario.plan();
     List<String> nodes = plan.nodeNames();
-    List<Role> named = TargetAbilities.of(plan.target()).roles();
-    List<List<String>> roles =
-        named.isEmpty() ? List.of(nodes) : named.stream().map(Role::nodeNames).toList();
-    List<String> others = new ArrayList<>();
+    List<List<String>> named = TargetAbilities.of(plan.target()).nodesOfRoles();
+    List<List<String>> roles = named.isEmpty() ? List.of(nodes) : named;
+    List<String> others = new ArrayList<>(nodes);
     for (List<String> role : roles) {
       List<String> permuted = new ArrayList<>(role);
       Collections.rotate(permuted, number);
       if (number / role.size() % 2 == 1) {
         Collections.reverse(permuted);
       }
-      others.addAll(permuted);
+      role.forEach(node -> others.set(nodes.indexOf(node), permuted.get(role.indexOf(node))));
     }
     return scenario.withNodesRenamed(others);
   }

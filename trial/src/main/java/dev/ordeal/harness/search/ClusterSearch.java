@@ -3,6 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
@@ -115,6 +116,8 @@ public final class ClusterSearch {
 
   private Result run(List<SeedPath> earlier)
       throws TrialException, IOException, InterruptedException {
+    ComposeTarget.of(plan.space().target())
+        .ifPresent(compose -> compose.notes().forEach(progress::say));
     changed();
     if (plan.known().isPresent()) {
       progress.say("running the scenarios in " + plan.known().get());

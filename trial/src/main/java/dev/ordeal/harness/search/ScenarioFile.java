@@ -1,11 +1,13 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.target.PartitionedTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.text.Limits;
@@ -47,7 +49,9 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
         throw new IOException("no such file");
       }
       String text = TextFile.readWhole(path, Limits.SCENARIO_BYTES);
-      Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
+      Scenario scenario =
+          ScenarioReader.read(
+              ScenarioSource.read(path, Optional.empty()), registry, new SimEnvironment());
       if (scenario.length() == 0 && scenario.expected().isEmpty()) {
         throw new IOException("it has no steps");
       }
@@ -119,6 +123,7 @@ public record ScenarioFile(Path path, String text, Scenario scenario) {
   List<String> differences(Scenario other) {
     Map<String, Object> own = scenario.plan().target().settings().toJson();
     return Secrets.masked(other.plan().target().settings().toJson()).entrySet().stream()
+        .filter(each -> !ComposeTarget.RECORDED.contains(each.getKey()))
         .filter(each -> !Objects.equals(each.getValue(), own.get(each.getKey())))
         .map(Object::toString)
         .toList();

@@ -1,9 +1,12 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.check.transaction.IsolationLevel;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
+import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.stdio.StdioTarget;
@@ -18,11 +21,29 @@ public record SpaceOptions(
     Optional<String> node,
     Optional<String> workload,
     String nemesis,
-    Optional<String> plant) {
+    Optional<String> plant,
+    Optional<String> compose,
+    Optional<String> services) {
   /** Returns the system under test without a planted bug. */
   public Target system(Registry registry) {
-    return node.map(program -> registry.target(StdioTarget.NAME).with(Map.of("node", program)))
-        .orElseGet(() -> registry.target(target));
+    Target named =
+        node.map(program -> registry.target(StdioTarget.NAME).with(Map.of("node", program)))
+            .orElseGet(() -> registry.target(target));
+    if (compose.isEmpty() && services.isPresent()) {
+      throw new IllegalArgumentException(
+          "--services names services of a Compose file: give it with --compose");
+    }
+    return compose
+        .map(
+            files ->
+                ComposeTarget.configured(
+                    named,
+                    Map.of(
+                        DockerEnvironment.COMPOSE,
+                        files,
+                        DockerEnvironment.SERVICES,
+                        services.orElse(""))))
+        .orElse(named);
   }
 
   /**
@@ -31,7 +52,7 @@ public record SpaceOptions(
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   public ExplorationSpace space(Registry registry, UnaryOperator<ExplorationSpace> settings) {
-    Target clean = system(registry);
+    Target clean = TrialSimulator.withRoles(system(registry));
     String name =
         workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));
     ExplorationSpace usual =
@@ -44,8 +65,9 @@ public record SpaceOptions(
     ExplorationSpace space =
         settings.apply(
             strict ? usual.set("level", IsolationLevel.STRICT_SERIALIZABLE.word()) : usual);
-    if (ChosenImage.name(space.target().settings()).isPresent()) {
-      throw new IllegalArgumentException("an image cannot be simulated: use --set version");
+    if (ChosenImage.name(space.target().settings()).isPresent() && compose.isEmpty()) {
+      throw new IllegalArgumentException(
+          "a simulated image needs a Compose file (--compose) or a target file; or use --set version");
     }
     Optional<String> refusal =
         FittingWorkloads.refusal(space.target(), space.workload()).or(space::actionRefusal);

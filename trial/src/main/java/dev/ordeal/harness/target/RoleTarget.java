@@ -37,11 +37,20 @@ public interface RoleTarget extends Target {
       aims.put(role.name(), role.nodeNames());
       role.nodeNames().forEach(node -> aims.put(node, List.of(node)));
     }
+    TargetAbilities.of(target)
+        .find(ServicesTarget.class)
+        .map(ServicesTarget::aims)
+        .ifPresent(aims::putAll);
     return aims;
   }
 
   /** Filters these nodes to the ones that clients talk to. */
   static List<String> servingClients(Target target, List<String> nodes) {
+    Optional<ServicesTarget> services = TargetAbilities.of(target).find(ServicesTarget.class);
+    if (services.isPresent()) {
+      return nodes.stream().filter(services.get().servingNodes()::contains).toList();
+    }
+
     List<Role> roles = TargetAbilities.of(target).roles();
     return roles.isEmpty()
         ? nodes
@@ -50,6 +59,11 @@ public interface RoleTarget extends Target {
 
   /** Returns the ports on which this node serves clients. */
   static List<Port> clientPorts(Target target, String node) {
+    Optional<ServicesTarget> services = TargetAbilities.of(target).find(ServicesTarget.class);
+    if (services.isPresent()) {
+      return services.get().clientPorts(node);
+    }
+
     List<Role> roles = TargetAbilities.of(target).roles();
     return roles.isEmpty()
         ? target.ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList()

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * What a target can do and what it promises. No other code tests the type of a target, because a
- * target may wrap others: its roles, the built-in target of a target file, or the original of a
- * {@link JoinedTarget} or a {@link Server}.
+ * target may wrap others: its roles, the built-in target of a target file, the clients of a Compose
+ * file, or the original of a {@link JoinedTarget} or a {@link Server}.
  *
  * <p>This type is internal.
  */
@@ -28,6 +28,7 @@ public final class TargetAbilities {
           PartitionedTarget.class,
           RoleTarget.class,
           SearchableTarget.class,
+          ServicesTarget.class,
           UpgradableTarget.class);
 
   private final Target target;
@@ -48,6 +49,9 @@ public final class TargetAbilities {
   private static Optional<Target> original(Target target) {
     if (target instanceof DescribedTarget file) {
       return file.borrowedClients();
+    }
+    if (target instanceof ServicesTarget services) {
+      return Optional.of(services.clients());
     }
     if (target instanceof JoinedTarget joined) {
       return Optional.of(joined.usual());
@@ -76,6 +80,13 @@ public final class TargetAbilities {
   /** Returns its roles; none if all nodes run the same program. */
   public List<Role> roles() {
     return roles;
+  }
+
+  /** Returns the nodes of each role; none unless the target decides which nodes there are. */
+  public List<List<String>> nodesOfRoles() {
+    return target instanceof ServicesTarget services
+        ? services.nodesOfRoles()
+        : roles.stream().map(Role::nodeNames).toList();
   }
 
   public List<Variation<?>> variations() {
@@ -130,6 +141,9 @@ public final class TargetAbilities {
       return Optional.of(own.servesWithMajority() ? Survives.MINORITY : Survives.NOTHING);
     }
     // Roles that each serve with a majority need not do so together.
+    if (target instanceof ServicesTarget && nodesOfRoles().size() > 1) {
+      return find(PromisingTarget.class).flatMap(PromisingTarget::survivedLoss);
+    }
     return roles.isEmpty()
         ? wrapped.stream().findFirst().flatMap(TargetAbilities::survives)
         : Optional.empty();

@@ -7,11 +7,11 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /** Computes the SHA-256 of files, which identifies an image by its content. */
-final class ContentHash {
+public final class ContentHash {
   private ContentHash() {}
 
   /** Returns the hash of a text as 64 hexadecimal digits. */
-  static String of(String text) {
+  public static String of(String text) {
     return hex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
   }
 

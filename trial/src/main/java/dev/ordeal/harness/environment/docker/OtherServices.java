@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * node, they would never start a failover. The nodes hold all rules, so these containers are not
  * touched.
  */
-final class OtherServices {
+public final class OtherServices {
   private static final int PROBES = 3;
 
   /**
@@ -92,7 +92,7 @@ final class OtherServices {
    * Returns the node that most nodes hear. Of two equal sides, it is on the one that the fault does
    * not aim at. A grudge names its aim first, or last if it cuts clients too.
    */
-  static String beside(List<String> nodes, Grudge grudge) {
+  public static String beside(List<String> nodes, Grudge grudge) {
     List<String> order = List.copyOf(grudge.deaf().keySet());
     boolean aimIsLast =
         grudge.deaf().values().stream().flatMap(Set::stream).anyMatch(Grudge::isClients);

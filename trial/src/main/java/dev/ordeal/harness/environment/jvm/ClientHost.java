@@ -7,7 +7,9 @@ import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.Operation;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.workload.Client;
@@ -54,11 +56,12 @@ final class ClientHost {
   }
 
   private ClientView view(String node) {
+    Optional<ServicesTarget> services = TargetAbilities.of(target).find(ServicesTarget.class);
     Map<String, Map<String, HostPort>> addresses = new LinkedHashMap<>();
     nodes.forEach(
         (name, machine) -> {
           Map<String, HostPort> ports = new LinkedHashMap<>();
-          for (Port port : target.ports()) {
+          for (Port port : services.map(own -> own.clientPorts(name)).orElseGet(target::ports)) {
             if (port.role() == Port.Role.CLIENT) {
               ports.put(
                   port.name(), new HostPort(machine.address().getHostAddress(), port.number()));
@@ -103,7 +106,7 @@ final class ClientHost {
 
   /** Runs a task in a new thread, in which libraries find their classes by name. */
   private void run(String name, Runnable task) {
-    ClassLoader classes = target.getClass().getClassLoader();
+    ClassLoader classes = ServicesTarget.clientsOf(target).getClass().getClassLoader();
     host.run(
         name,
         () -> {

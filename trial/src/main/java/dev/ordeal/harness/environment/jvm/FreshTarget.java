@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -58,6 +59,10 @@ public final class FreshTarget {
    * @param libraries what its clients need besides this JVM's class path
    */
   static Target of(Target target, List<Path> libraries) throws EnvironmentException {
+    Optional<ComposeTarget> compose = ComposeTarget.of(target);
+    if (compose.isPresent()) {
+      return compose.get().withClients(of(compose.get().clients(), libraries)).joining();
+    }
     Class<?> type = target.getClass();
     Optional<DescribedTarget> file = described(target);
     Optional<Target> borrowed = file.flatMap(DescribedTarget::borrowedClients);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
@@ -13,19 +14,24 @@ import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.compose.ServiceState;
+import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Launch;
-import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.simulator.race.Switcher;
@@ -41,7 +47,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
@@ -60,6 +68,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final ClientHost clients;
   private final Map<String, JvmMachine> machines = new LinkedHashMap<>();
   private final Map<String, Host> hosts = new LinkedHashMap<>();
+
+  /** The nodes, and the services of a Compose file that are no nodes. */
+  private final Map<String, JvmMachine> everyMachine = new LinkedHashMap<>();
+
+  private final Optional<ComposeUp> compose;
   private final Host clientHost;
   private final JvmNetwork network;
   private final JvmCluster cluster;
@@ -68,7 +81,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final Optional<TestBed> testBed;
   private final Map<String, Path> ownAssertions;
   private final Set<String> suspects = new LinkedHashSet<>();
-  private boolean settled;
+  private OptionalLong firstReadyAt = OptionalLong.empty();
   private boolean closed;
 
   private boolean spinsFail = true;
@@ -118,7 +131,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         fresh = roles;
       } else {
         clientHost.start(System.out, variables);
-        Optional<DescribedTarget> described = FreshTarget.described(target);
+        Optional<DescribedTarget> described =
+            FreshTarget.described(ServicesTarget.clientsOf(target));
         described
             .map(DescribedTarget::clientPrograms)
             .filter(programs -> !programs.isEmpty())
@@ -140,7 +154,15 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
               clients,
               new ClusterActions(
                   loop, target, new SimulatedNodes(commands, directory, machines, clients)));
-      start(target, nodes);
+      this.compose =
+          ComposeTarget.of(target)
+              .map(services -> new ComposeUp(loop, services, everyMachine::get));
+      create(target, nodes);
+      if (compose.isPresent()) {
+        startServices(ComposeTarget.of(target).orElseThrow());
+      } else {
+        machines.values().forEach(JvmMachine::start);
+      }
     } catch (EnvironmentException | IOException | RuntimeException e) {
       simulation.close();
       throw e;
@@ -149,32 +171,60 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   private void addHosts(List<String> nodes) throws IOException {
     for (String node : nodes) {
-      Host host = simulation.addHost(node, directory.nodeDirectory(node));
-      if (!tracksFiles) {
-        host.disk().neverLosesPower();
-      }
-      world.prepare(host);
-      hosts.put(node, host);
+      hosts.put(node, newHost(node));
     }
   }
 
-  private void start(Target target, List<String> nodes) throws EnvironmentException, IOException {
-    Map<String, String> addresses = new LinkedHashMap<>();
-    hosts.forEach((node, host) -> addresses.put(node, host.address().getHostAddress()));
-    for (String node : nodes) {
-      Path home = directory.nodeDirectory(node);
-      SimulatedView view = new SimulatedView(node, addresses, target.ports(), home);
-      NodeCommand command = commands.of(target, view, hosts.get(node));
-      directory.makeNode(node, command.launch().files());
-      simulation.outside(
-          () -> {
-            command.prepareData(hosts.get(node));
-            return null;
-          });
-      List<Port> ports = RoleTarget.clientPorts(target, node);
-      machines.put(node, new JvmMachine(loop, hosts.get(node), command, home, ports, clients));
+  private Host newHost(String name) throws IOException {
+    Host host = simulation.addHost(name, directory.nodeDirectory(name));
+    if (!tracksFiles) {
+      host.disk().neverLosesPower();
     }
-    nodes.forEach(node -> machines.get(node).start());
+    world.prepare(host);
+    return host;
+  }
+
+  private void create(Target target, List<String> nodes) throws EnvironmentException, IOException {
+    for (String node : nodes) {
+      machines.put(node, newMachine(target, hosts.get(node)));
+    }
+  }
+
+  private JvmMachine newMachine(Target target, Host host) throws EnvironmentException, IOException {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    hosts.forEach((node, other) -> addresses.put(node, other.address().getHostAddress()));
+    String name = host.name();
+    Path home = directory.nodeDirectory(name);
+    NodeCommand command =
+        commands.of(target, new SimulatedView(name, addresses, target.ports(), home), host);
+    directory.makeNode(name, command.launch().files());
+    simulation.outside(
+        () -> {
+          command.prepareData(host);
+          return null;
+        });
+    JvmMachine machine =
+        new JvmMachine(loop, host, command, home, RoleTarget.clientPorts(target, name), clients);
+    everyMachine.put(name, machine);
+    return machine;
+  }
+
+  private void startServices(ComposeTarget services) throws EnvironmentException, IOException {
+    for (String other : services.layout().others().keySet()) {
+      newMachine(services, newHost(other));
+    }
+    compose.orElseThrow().connect(clientHost, network);
+    publishNames();
+    compose.orElseThrow().start();
+  }
+
+  /** Starts a Compose file without clients or faults, and returns what its containers did. */
+  public static List<ServiceState> survey(Target target, ClusterPlan plan) throws TrialException {
+    try (JvmDeployment deployment = launch(target, plan, ProgramWorld.DEFAULT)) {
+      return deployment.compose.orElseThrow().survey();
+    } catch (EnvironmentException e) {
+      throw e.ofTrial();
+    }
   }
 
   /** Ends a node's process, and leaves its connections silently dead. */
@@ -184,9 +234,15 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   /** Starts more nodes. */
   void grow(Target target, List<String> nodes) throws EnvironmentException, IOException {
+    add(target, nodes);
+    nodes.forEach(node -> machines.get(node).start());
+  }
+
+  /** Adds nodes without starting them. */
+  void add(Target target, List<String> nodes) throws EnvironmentException, IOException {
     addHosts(nodes);
     publishNames();
-    start(target, nodes);
+    create(target, nodes);
   }
 
   private void publishNames() throws IOException {
@@ -225,6 +281,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
    * @throws EnvironmentException with one line that says why not
    */
   public static void checkCommand(Target target) throws EnvironmentException {
+    if (TargetAbilities.of(target).has(ContainerTarget.class)) {
+      LinuxCommand.checkMachine(target);
+      return;
+    }
     Optional<DescribedTarget> described = FreshTarget.described(target);
     Optional<String> lacking = described.flatMap(DescribedTarget::whyNoNodeStarts);
     if (lacking.isPresent()) {
@@ -401,7 +461,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public void retransmit() {
-    hosts.values().forEach(host -> host.network().retransmit());
+    everyMachine.values().forEach(machine -> machine.host().network().retransmit());
     clientHost.network().retransmit();
   }
 
@@ -425,9 +485,19 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
         assertions().violations().stream()
             .limit(1)
             .map(violation -> new ObservedViolation(violation, loop.now(), 0));
-    return Stream.concat(ProgramDefects.of(simulation, machines.keySet()).stream(), asserted)
+    return Stream.concat(ProgramDefects.of(simulation, this::isOfSystem).stream(), asserted)
         .filter(each -> spinsFail || !ProgramDefects.isSpin(each))
         .toList();
+  }
+
+  /**
+   * Many containers wait for another one by crashing until it is there, and rely on their restart
+   * policy.
+   */
+  private boolean isOfSystem(ProgramDefect defect) {
+    boolean isAtStart = defect.atNanos() < firstReadyAt.orElse(Long.MAX_VALUE);
+    return machines.containsKey(defect.host())
+        && !(isAtStart && machines.get(defect.host()).restartsAfterFailure());
   }
 
   @Override
@@ -442,16 +512,26 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public CompletionStage<Map<String, String>> unready(List<String> nodes) {
-    return Unready.among(nodes, clients::unready).thenApply(this::settled);
+    Optional<String> pending =
+        compose.filter(any -> firstReadyAt.isEmpty()).flatMap(ComposeUp::pending);
+    return Unready.among(
+            nodes,
+            node ->
+                pending.isPresent()
+                    ? CompletableFuture.completedFuture(pending)
+                    : machines.get(node).unready())
+        .thenApply(this::settled);
   }
 
   /**
    * A trial usually begins with a cluster that has run for a while, so all its files are on disk.
    */
   private Map<String, String> settled(Map<String, String> unready) {
-    if (unready.isEmpty() && !settled && world.settled()) {
-      settled = true;
-      machines.values().forEach(JvmMachine::syncDisk);
+    if (unready.isEmpty() && firstReadyAt.isEmpty()) {
+      firstReadyAt = OptionalLong.of(loop.now());
+      if (world.settled()) {
+        everyMachine.values().forEach(JvmMachine::syncDisk);
+      }
     }
     return unready;
   }
@@ -466,7 +546,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   @Override
   public List<String> endings() {
-    return machines.values().stream().flatMap(machine -> machine.endings().stream()).toList();
+    return Stream.concat(
+            machines.values().stream().map(JvmMachine::endings),
+            compose.stream().map(ComposeUp::failures))
+        .flatMap(List::stream)
+        .toList();
   }
 
   @Override
@@ -477,7 +561,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
                 node ->
                     machines.get(node).failedCalls().stream()
                         .map(words -> "on " + node + ", " + words));
-    return Stream.of(simulation.notes().stream(), network.notes().stream(), ofSuspects)
+    return Stream.of(
+            compose.stream().flatMap(services -> services.notes().stream()),
+            simulation.notes().stream(),
+            network.notes().stream(),
+            ofSuspects)
         .flatMap(each -> each)
         .toList();
   }
@@ -509,7 +597,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
           JvmMachine.log(directory.nodeDirectory(TestBed.HOST)),
           Files.createDirectories(to.resolve(TestBed.HOST)).resolve(NODE_LOG));
     }
-    for (JvmMachine machine : machines.values()) {
+    for (JvmMachine machine : everyMachine.values()) {
       Path folder = Files.createDirectories(to.resolve(machine.name()));
       machine.copyLogs(folder);
       if (testBed.isPresent() && hasFailed(machine.name())) {

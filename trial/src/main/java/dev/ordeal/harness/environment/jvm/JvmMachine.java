@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
 final class JvmMachine implements Machine {
@@ -125,6 +126,10 @@ final class JvmMachine implements Machine {
     return halted && exitCode != 0;
   }
 
+  boolean restartsAfterFailure() {
+    return command.container().filter(container -> container.restart().afterFailure()).isPresent();
+  }
+
   /** Returns the exit code of its last process; empty before the first one, and while one runs. */
   OptionalInt exitCode() {
     return starts == 0 || host.isRunning() ? OptionalInt.empty() : OptionalInt.of(exitCode);
@@ -152,6 +157,12 @@ final class JvmMachine implements Machine {
         isListening()
             ? " listens"
             : host.isRunning() ? " does not listen on all its client ports" : " has ended";
+    List<Integer> open = host.network().openPorts();
+    if (command.container().isPresent() && clientPorts.isEmpty() && runs()) {
+      state = " runs";
+    } else if (command.container().isPresent() && !isListening() && !open.isEmpty()) {
+      state += ", but on " + open + " (a target file can give other 'ports')";
+    }
     String label =
         host.isLastExceptionOfSimulator()
             ? "its last exception, which the simulator threw: "
@@ -189,6 +200,13 @@ final class JvmMachine implements Machine {
   @Override
   public boolean isListening() {
     return runs() && clientPorts.stream().allMatch(port -> host.network().listens(port.number()));
+  }
+
+  /** Asks why the node cannot serve. A container that no client talks to must only run. */
+  CompletableFuture<Optional<String>> unready() {
+    return command.container().isPresent() && clientPorts.isEmpty() && !runs()
+        ? CompletableFuture.completedFuture(Optional.of("it does not run"))
+        : clients.unready(name());
   }
 
   /** Returns the last answer of the node, and asks it again after a while. */

@@ -1,10 +1,12 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.docker.OtherServices;
 import dev.ordeal.harness.environment.machine.FaultyNetwork;
 import dev.ordeal.harness.environment.machine.MachineWorld;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.simulator.Host;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -13,11 +15,20 @@ final class JvmNetwork extends FaultyNetwork {
   private static final double MILLION = 1_000_000;
 
   private final Map<String, Host> hosts;
+  private final List<Host> others = new ArrayList<>();
   private boolean wasDisordered;
 
   JvmNetwork(MachineWorld world, Map<String, Host> hosts) {
     super(world);
     this.hosts = hosts;
+  }
+
+  /**
+   * Adds a service that is no node. As on Docker, it has the links of a node on the larger side of
+   * each partition.
+   */
+  void addOther(Host host) {
+    others.add(host);
   }
 
   private interface Change {
@@ -43,22 +54,36 @@ final class JvmNetwork extends FaultyNetwork {
   public void cut(Grudge asked) {
     super.cut(asked);
     applyCuts();
+    if (!others.isEmpty()) {
+      cutOthersLike(OtherServices.beside(List.copyOf(hosts.keySet()), asked));
+    }
   }
 
   @Override
   public void mend() {
     super.mend();
     applyCuts();
+    hosts.keySet().stream().findFirst().ifPresent(this::cutOthersLike);
   }
 
   private void applyCuts() {
-    forEachLink(
-        (from, to) -> {
-          boolean cut = !reaches(from.name(), to.name());
-          if (from.network().isCut(to.network()) != cut) {
-            from.network().setCut(to.network(), cut);
-          }
-        });
+    forEachLink((from, to) -> setCut(from, to, !reaches(from.name(), to.name())));
+  }
+
+  private void cutOthersLike(String beside) {
+    for (Host other : others) {
+      hosts.forEach(
+          (node, host) -> {
+            setCut(other, host, !reaches(beside, node));
+            setCut(host, other, !reaches(node, beside));
+          });
+    }
+  }
+
+  private static void setCut(Host from, Host to, boolean cut) {
+    if (from.network().isCut(to.network()) != cut) {
+      from.network().setCut(to.network(), cut);
+    }
   }
 
   @Override

@@ -2,7 +2,9 @@ package dev.ordeal.harness.environment.jvm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -20,6 +22,9 @@ public record ProbedClasses(Path folder) {
 
   /** Returns the programs of those nodes of a target that Java runs. */
   public static List<JavaNode> nodesOf(Target target) {
+    if (TargetAbilities.of(target).has(ContainerTarget.class)) {
+      return List.of();
+    }
     Map<String, String> addresses = new LinkedHashMap<>();
     target.nodeNames(1).forEach(node -> addresses.put(node, "10.0.0." + (addresses.size() + 1)));
     Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");

@@ -7,19 +7,19 @@ import dev.ordeal.simulator.event.ProgramDefect;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What has gone wrong within simulated nodes, as violations of invariants of any program. */
 final class ProgramDefects {
   private ProgramDefects() {}
 
   /** Returns the first of each kind, in order. Those of the clients say nothing of the system. */
-  static List<ObservedViolation> of(Simulation simulation, Set<String> nodes) {
+  static List<ObservedViolation> of(Simulation simulation, Predicate<ProgramDefect> isOfSystem) {
     Set<ProgramDefect.Kind> seen = EnumSet.noneOf(ProgramDefect.Kind.class);
     return simulation.defects().stream()
         .filter(
             defect ->
-                (nodes.contains(defect.host()) || isDeadlockOfTest(defect))
-                    && seen.add(defect.kind()))
+                (isOfSystem.test(defect) || isDeadlockOfTest(defect)) && seen.add(defect.kind()))
         .map(
             defect ->
                 new ObservedViolation(

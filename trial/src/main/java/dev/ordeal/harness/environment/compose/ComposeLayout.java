@@ -1,0 +1,107 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.workload.settings.Nearest;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The part that each container has in a trial.
+ *
+ * @param nodes by their names n1, n2 and so on
+ * @param others the containers that faults spare, by their own names
+ * @param serving the nodes that clients talk to
+ * @param jobs the services that end by themselves
+ */
+public record ComposeLayout(
+    Map<String, Replica> nodes,
+    Map<String, Replica> others,
+    List<String> serving,
+    List<String> jobs) {
+  static ComposeLayout of(ComposeSystem system, Settings settings) {
+    List<String> all = system.services().stream().map(ComposeService::name).toList();
+    for (Setting<String> setting :
+        List.of(ComposeSettings.NODES, ComposeSettings.SERVING, ComposeSettings.JOBS)) {
+      for (String service : ComposeSettings.names(settings, setting)) {
+        if (!all.contains(service)) {
+          throw new IllegalArgumentException(
+              settings.get(ComposeSettings.FILES)
+                  + ": "
+                  + Nearest.unknown("service", service, all));
+        }
+      }
+    }
+    List<String> jobs =
+        Stream.concat(
+                system.awaited(ComposeService.Condition.SERVICE_COMPLETED_SUCCESSFULLY).stream(),
+                ComposeSettings.names(settings, ComposeSettings.JOBS).stream())
+            .distinct()
+            .toList();
+    List<String> chosen = ComposeSettings.names(settings, ComposeSettings.NODES);
+    Map<String, Replica> nodes = new LinkedHashMap<>();
+    for (String service : chosen.isEmpty() ? all : chosen) {
+      if (!jobs.contains(service)) {
+        system.replicas().stream()
+            .filter(replica -> replica.service().name().equals(service))
+            .forEach(replica -> nodes.put("n" + (nodes.size() + 1), replica));
+      } else if (!chosen.isEmpty()) {
+        throw new IllegalArgumentException(
+            "service " + service + " ends by itself, so it is no node: leave it out of --services");
+      }
+    }
+    Map<String, Replica> others = new LinkedHashMap<>();
+    system.replicas().stream()
+        .filter(replica -> !nodes.containsValue(replica))
+        .forEach(replica -> others.put(replica.name(), replica));
+    List<String> asked = ComposeSettings.names(settings, ComposeSettings.SERVING);
+    List<String> serving =
+        nodes.keySet().stream()
+            .filter(node -> asked.isEmpty() || asked.contains(nodes.get(node).service().name()))
+            .toList();
+    if (serving.isEmpty()) {
+      throw new IllegalArgumentException(
+          "clients have no node to talk to: name one of the services in client-services with --services too");
+    }
+    return new ComposeLayout(nodes, others, serving, jobs);
+  }
+
+  /** Returns all containers by the names of their hosts, nodes first. */
+  public Map<String, Replica> all() {
+    Map<String, Replica> all = new LinkedHashMap<>(nodes);
+    all.putAll(others);
+    return all;
+  }
+
+  /** Groups some nodes by a name of their services. */
+  Map<String, List<String>> group(Collection<String> some, Function<ComposeService, String> name) {
+    return some.stream()
+        .collect(
+            Collectors.groupingBy(
+                node -> name.apply(nodes.get(node).service()),
+                LinkedHashMap::new,
+                Collectors.toList()));
+  }
+
+  /** Says which container each node is. */
+  String inWords() {
+    return nodes.entrySet().stream()
+            .map(node -> node.getKey() + " is " + shortName(node.getValue()))
+            .collect(Collectors.joining(", "))
+        + (serving.size() < nodes.size() ? "; clients talk to " + String.join(", ", serving) : "")
+        + (others.isEmpty()
+            ? ""
+            : others.values().stream()
+                .map(ComposeLayout::shortName)
+                .collect(Collectors.joining(", ", "; faults spare ", "")));
+  }
+
+  private static String shortName(Replica replica) {
+    return replica.service().replicas() == 1 ? replica.service().name() : replica.name();
+  }
+}

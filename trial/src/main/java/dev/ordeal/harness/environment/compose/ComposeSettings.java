@@ -1,0 +1,86 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import dev.ordeal.workload.settings.ValueType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The settings that a {@link ComposeTarget} adds to those of its clients. Scenarios and stored runs
+ * keep them.
+ */
+final class ComposeSettings {
+  static final Setting<String> FILES = text(DockerEnvironment.COMPOSE, "FILE", "Compose file");
+  static final Setting<String> NODES =
+      text(DockerEnvironment.SERVICES, "NAMES", "Services that are nodes");
+  static final Setting<String> SERVING =
+      text("client-services", "NAMES", "Services that clients talk to");
+  static final Setting<String> JOBS =
+      text("jobs", "NAMES", "Services that must have ended before a trial begins");
+  static final Setting<String> IMAGES =
+      text("images", "DIGESTS", "Images with which the trial was recorded");
+  static final Setting<String> CONFIG =
+      text("config-hash", "HASH", "Configuration with which the trial was recorded");
+
+  static final Settings NONE =
+      Settings.of(
+          FILES,
+          NODES,
+          SERVING,
+          JOBS,
+          ChosenImage.SETTING,
+          UpgradableTarget.UPGRADE_TO,
+          IMAGES,
+          CONFIG);
+
+  private ComposeSettings() {}
+
+  private static Setting<String> text(String name, String label, String description) {
+    return new Setting<>(name, ValueType.of(label, same -> same, same -> same), "", description);
+  }
+
+  static Optional<String> given(Settings own, Setting<String> setting) {
+    return Optional.of(own.get(setting)).filter(value -> !value.equals(setting.standard()));
+  }
+
+  static List<String> names(Settings own, Setting<String> setting) {
+    return given(own, setting).stream()
+        .flatMap(names -> Stream.of(names.split(" *, *", -1)))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * Returns both kinds of settings as one. Ours hide those of the clients that have the same name.
+   */
+  static Settings merged(Settings own, Settings ofClients) {
+    Stream<Setting<?>> visible =
+        ofClients.declared().stream().filter(setting -> NONE.find(setting.name()).isEmpty());
+    Settings all =
+        Settings.of(Stream.concat(visible, own.declared().stream()).toArray(Setting<?>[]::new));
+    return all.with(ofClients(ofClients)).with(own.changes());
+  }
+
+  static Settings own(Settings merged) {
+    Map<String, Object> own = new LinkedHashMap<>(merged.changes());
+    own.keySet().removeIf(name -> NONE.find(name).isEmpty());
+    return NONE.with(own);
+  }
+
+  static Map<String, Object> ofClients(Settings merged) {
+    Map<String, Object> theirs = new LinkedHashMap<>(merged.toJson());
+    theirs
+        .keySet()
+        .removeIf(
+            name ->
+                NONE.find(name).isPresent() || !merged.isGiven(merged.find(name).orElseThrow()));
+    return theirs;
+  }
+}

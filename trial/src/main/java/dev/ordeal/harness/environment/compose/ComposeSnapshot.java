@@ -1,0 +1,115 @@
+package dev.ordeal.harness.environment.compose;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.docker.ImageFinder;
+import dev.ordeal.harness.environment.docker.ResolvedCompose;
+import dev.ordeal.history.text.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What Compose and the engine have said about Compose files. A command asks them once, and passes
+ * the answer to its workers, so that all its trials run the same system.
+ *
+ * @param files as the user has named them, with commas between them
+ * @param config the output of {@code compose config} as JSON. It may hold passwords, so it is never
+ *     stored
+ * @param digests of the image of each service
+ * @param otherImages the digests of the images that settings name
+ * @param mountedFiles a hash of the files that services mount
+ */
+public record ComposeSnapshot(
+    String files,
+    String config,
+    Map<String, String> digests,
+    Map<String, String> otherImages,
+    String mountedFiles,
+    List<String> notes) {
+  private static final Map<String, ComposeSnapshot> KNOWN = new HashMap<>();
+
+  /** Lets this JVM use it in place of asking Compose. */
+  public void remember() {
+    synchronized (KNOWN) {
+      KNOWN.put(files, this);
+    }
+  }
+
+  /**
+   * Reads the files unless this JVM knows them, and has these other images too.
+   *
+   * @throws IllegalArgumentException with one line, if they cannot be simulated
+   */
+  static ComposeSnapshot of(String files, List<String> images) {
+    synchronized (KNOWN) {
+      try {
+        ComposeSnapshot snapshot = KNOWN.containsKey(files) ? KNOWN.get(files) : read(files);
+        for (String image : images) {
+          snapshot = snapshot.otherImages.containsKey(image) ? snapshot : snapshot.with(image);
+        }
+        snapshot.remember();
+        return snapshot;
+      } catch (EnvironmentException e) {
+        throw new IllegalArgumentException(e.getMessage(), e);
+      } catch (IOException | UncheckedIOException e) {
+        throw new IllegalArgumentException(
+            "cannot read a file that " + files + " mounts: " + e.getMessage(), e);
+      }
+    }
+  }
+
+  private static ComposeSnapshot read(String files) throws EnvironmentException, IOException {
+    ResolvedCompose compose = ResolvedCompose.of(paths(files));
+    JsonNode config = compose.tree();
+    List<String> notes = new ArrayList<>(compose.unreadOverride().stream().toList());
+    ComposeKeys.check(config).ifPresent(notes::add);
+    // The system is read before the images, so that a refusal costs no build.
+    String mounted = MountedFiles.hash(ComposeSystem.of(config).mountedPaths());
+    Map<String, String> digests = new TreeMap<>();
+    compose.images(progress()).forEach((service, image) -> digests.put(service, image.digest()));
+    return new ComposeSnapshot(files, config.toString(), digests, Map.of(), mounted, notes);
+  }
+
+  private static List<Path> paths(String files) {
+    return Stream.of(files.split(" *, *", -1)).map(Path::of).toList();
+  }
+
+  private ComposeSnapshot with(String image) throws EnvironmentException {
+    Map<String, String> more = new TreeMap<>(otherImages);
+    more.put(
+        image,
+        ImageFinder.in(paths(files).get(0).toAbsolutePath().getParent(), progress())
+            .get(image)
+            .digest());
+    return new ComposeSnapshot(files, config, digests, more, mountedFiles, notes);
+  }
+
+  /** No trial exists yet whose listener could show a build, which may take minutes. */
+  private static LaunchProgress progress() {
+    Set<String> shown = new HashSet<>();
+    return (phase, detail) -> {
+      if (shown.add(phase)) {
+        System.err.println(phase);
+      }
+    };
+  }
+
+  ComposeSystem system() {
+    try {
+      return ComposeSystem.of(Json.JSON.readTree(config));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a snapshot holds the JSON that it has written", e);
+    }
+  }
+}

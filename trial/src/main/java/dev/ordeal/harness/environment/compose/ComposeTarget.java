@@ -1,0 +1,425 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.ContainerTarget;
+import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.ClientView;
+import dev.ordeal.harness.target.HostPort;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.NodePortsTarget;
+import dev.ordeal.harness.target.NodeView;
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.nemesis.Fault;
+import dev.ordeal.simulator.linux.Mount;
+import dev.ordeal.workload.Client;
+import dev.ordeal.workload.settings.Setting;
+import dev.ordeal.workload.settings.Settings;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The services of a Compose file as a target. It has the name, the clients and the settings of
+ * another target, and its {@link ComposeSettings}.
+ */
+public final class ComposeTarget implements ServicesTarget, ContainerTarget, UpgradableTarget {
+  /** The settings that only record what ran, and that a printed command leaves out. */
+  public static final List<String> RECORDED =
+      List.of(ComposeSettings.IMAGES.name(), ComposeSettings.CONFIG.name());
+
+  /** The settings that are options of the command line. On Docker, the environment has them. */
+  public static final List<String> OPTIONS =
+      List.of(DockerEnvironment.COMPOSE, DockerEnvironment.SERVICES);
+
+  private final Target clients;
+  private final Settings given;
+  private final Settings own;
+  private final ComposeSnapshot snapshot;
+  private final ComposeSystem system;
+  private final ComposeLayout layout;
+  private final ComposeImages images;
+  private final List<Port> ports;
+
+  private ComposeTarget(Target clients, Settings given) {
+    this.clients = clients;
+    this.given = given;
+    snapshot = read(clients, given);
+    system = snapshot.system();
+    layout = ComposeLayout.of(system, given);
+    ComposeImages ofFile = new ComposeImages(snapshot.digests());
+    images =
+        ChosenImage.name(given)
+            .map(image -> ofFile.replacing(servingServices(), snapshot.otherImages().get(image)))
+            .orElse(ofFile);
+    String upgrade =
+        ComposeSettings.given(given, UPGRADE_TO)
+            .map(
+                image ->
+                    ",upgrade-to@" + ComposeImages.shortened(snapshot.otherImages().get(image)))
+            .orElse("");
+    own =
+        given
+            .with(ComposeSettings.IMAGES, images.text() + upgrade)
+            .with(ComposeSettings.CONFIG, images.configHash(system, snapshot.mountedFiles()));
+    ports =
+        TargetAbilities.of(clients).joining().ports().stream()
+            .filter(port -> port.role() == Port.Role.CLIENT)
+            .toList();
+  }
+
+  private static ComposeSnapshot read(Target clients, Settings given) {
+    String files = given.get(ComposeSettings.FILES);
+    if (clients.messageProgram().isPresent() || TargetAbilities.of(clients).has(RoleTarget.class)) {
+      throw new IllegalArgumentException(
+          "target " + clients.name() + " has no client for the services of a Compose file");
+    }
+    try {
+      return ComposeSnapshot.of(
+          files,
+          Stream.of(ChosenImage.SETTING, UPGRADE_TO)
+              .flatMap(image -> ComposeSettings.given(given, image).stream())
+              .toList());
+    } catch (NotSimulatedException e) {
+      String target =
+          TestCommandsTarget.isIn(clients) ? "" : " --target " + Shell.quoted(clients.name());
+      throw new IllegalArgumentException(
+          "%s cannot be simulated: %s; this runs it on Docker: %s%s"
+              .formatted(files, e.getMessage(), Shell.ordeal("test", "--compose", files), target),
+          e);
+    }
+  }
+
+  public static Optional<ComposeTarget> of(Target target) {
+    return TargetAbilities.of(target).find(ComposeTarget.class);
+  }
+
+  /**
+   * Changes the settings of any target. If they name a Compose file, the target supplies only the
+   * clients.
+   *
+   * @throws IllegalArgumentException with one line, if a setting is wrong or the file cannot be
+   *     simulated
+   */
+  public static Target configured(Target target, Map<String, Object> settings) {
+    String files = ComposeSettings.FILES.name();
+    return settings.containsKey(files) && target.settings().find(files).isEmpty()
+        ? create(
+            target, ComposeSettings.merged(ComposeSettings.NONE, target.settings()).with(settings))
+        : target.with(settings);
+  }
+
+  private static ComposeTarget create(Target clients, Settings merged) {
+    Map<String, Object> ofClients = ComposeSettings.ofClients(merged);
+    return new ComposeTarget(
+        ofClients.isEmpty() ? clients : clients.with(ofClients), ComposeSettings.own(merged));
+  }
+
+  @Override
+  public Settings settings() {
+    return ComposeSettings.merged(own, clients.settings());
+  }
+
+  @Override
+  public Target with(Settings chosen) {
+    return create(clients, chosen);
+  }
+
+  /** Returns it with the same clients, as a simulation has loaded them again. */
+  public ComposeTarget withClients(Target loaded) {
+    return new ComposeTarget(loaded, given);
+  }
+
+  @Override
+  public Target joining() {
+    return withClients(TargetAbilities.of(clients).joining());
+  }
+
+  public ComposeSnapshot snapshot() {
+    return snapshot;
+  }
+
+  public ComposeLayout layout() {
+    return layout;
+  }
+
+  public ComposeNetworks networks() {
+    return system.networks();
+  }
+
+  /** Says which container each node is, and what the simulation leaves out. */
+  public List<String> notes() {
+    return Stream.concat(Stream.of(layout.inWords()), snapshot.notes().stream()).toList();
+  }
+
+  /**
+   * Says how the system differs from what the scenario or run has recorded, from which this target
+   * was read.
+   */
+  public List<String> differences() {
+    Function<Setting<String>, Stream<String>> changed =
+        setting ->
+            ComposeSettings.given(given, setting)
+                .filter(recorded -> !recorded.equals(own.get(setting)))
+                .stream();
+    return Stream.concat(
+            changed
+                .apply(ComposeSettings.IMAGES)
+                .map(
+                    recorded ->
+                        "NOT the same images as recorded: %s then, and %s now"
+                            .formatted(recorded, own.get(ComposeSettings.IMAGES))),
+            changed
+                .apply(ComposeSettings.CONFIG)
+                .map(
+                    any ->
+                        "NOT the same configuration as recorded: a command, a variable, a mounted file or another setting of a service differs"))
+        .toList();
+  }
+
+  /** Tells Docker the file and the nodes of a target that was made for the simulation. */
+  public static Environment environmentFor(Target target, Environment environment) {
+    return of(target)
+        .filter(any -> environment instanceof DockerEnvironment && environment.settings().isEmpty())
+        .map(compose -> environment.with(compose.options(compose.layout.nodes().keySet())))
+        .orElse(environment);
+  }
+
+  /** Returns the {@link #OPTIONS} that make just these containers the nodes. */
+  public Map<String, Object> options(Collection<String> nodes) {
+    return Map.of(
+        DockerEnvironment.COMPOSE,
+        snapshot.files(),
+        DockerEnvironment.SERVICES,
+        String.join(",", layout.group(nodes, ComposeService::name).keySet()));
+  }
+
+  private List<String> servingServices() {
+    return List.copyOf(layout.group(layout.serving(), ComposeService::name).keySet());
+  }
+
+  // ---- its nodes
+
+  @Override
+  public ContainerSpec container(NodeView view, Volumes volumes) {
+    return system.container(layout.all().get(view.node()), images::of, volumes);
+  }
+
+  @Override
+  public Launch launch(NodeView view) {
+    throw new IllegalStateException("the services of a Compose file run on sim or docker");
+  }
+
+  @Override
+  public Set<NodeView.World> worlds() {
+    return Set.of(NodeView.World.CONTAINER);
+  }
+
+  @Override
+  public List<String> nodeNames(int ignored) {
+    return List.copyOf(layout.nodes().keySet());
+  }
+
+  @Override
+  public List<String> servingNodes() {
+    return layout.serving();
+  }
+
+  /** The nodes behind the clients' port keep the same data, whatever their services are called. */
+  @Override
+  public List<List<String>> nodesOfRoles() {
+    List<String> behindPort = ports.isEmpty() ? List.of() : layout.serving();
+    List<String> rest =
+        layout.nodes().keySet().stream().filter(node -> !behindPort.contains(node)).toList();
+    return Stream.concat(
+            Stream.of(behindPort), layout.group(rest, ComposeService::kind).values().stream())
+        .filter(role -> !role.isEmpty())
+        .toList();
+  }
+
+  @Override
+  public List<List<String>> groups(List<String> nodes) {
+    return nodesOfRoles();
+  }
+
+  @Override
+  public Map<String, List<String>> aims() {
+    Map<String, List<String>> aims = layout.group(layout.nodes().keySet(), ComposeService::kind);
+    aims.putAll(layout.group(layout.nodes().keySet(), ComposeService::name));
+    aims.keySet().removeAll(layout.nodes().keySet());
+    return aims;
+  }
+
+  @Override
+  public List<Port> ports() {
+    return ports;
+  }
+
+  @Override
+  public List<Port> clientPorts(String node) {
+    return layout.serving().contains(node) ? portsOf(node) : List.of();
+  }
+
+  /** Returns the ports on which a container would serve clients. */
+  List<Port> portsOf(String host) {
+    Map<String, Integer> named =
+        TargetAbilities.of(clients)
+            .find(NodePortsTarget.class)
+            .map(NodePortsTarget::nodePorts)
+            .orElse(Map.of());
+    // A service may have the name of another node; the name then means the service.
+    boolean byNode = named.containsKey(host) && !snapshot.digests().containsKey(host);
+    String name = byNode ? host : layout.all().get(host).service().name();
+    return ports.stream()
+        .map(
+            port ->
+                port.equals(ports.get(0))
+                    ? new Port(port.name(), named.getOrDefault(name, port.number()), port.role())
+                    : port)
+        .toList();
+  }
+
+  /** Adds the time that Compose may spend waiting for health checks. */
+  @Override
+  public Duration startLimit() {
+    List<String> awaited = system.awaited(ComposeService.Condition.SERVICE_HEALTHY);
+    return system.services().stream()
+        .filter(service -> awaited.contains(service.name()))
+        .flatMap(service -> service.healthCheck(images.of(service.name()).config()).stream())
+        .map(ImageConfig.HealthCheck::interval)
+        .reduce(clients.startLimit(), Duration::plus);
+  }
+
+  @Override
+  public Optional<Target> upgraded() {
+    return upgradeTo()
+        .map(
+            next ->
+                with(
+                    Map.of(
+                        ChosenImage.SETTING.name(),
+                        next,
+                        UPGRADE_TO.name(),
+                        UPGRADE_TO.standard())));
+  }
+
+  @Override
+  public Optional<String> upgradeRefusal() {
+    return upgradeTo()
+        .flatMap(
+            any ->
+                layout.serving().stream()
+                    .map(layout.nodes()::get)
+                    .filter(
+                        replica ->
+                            system
+                                .container(replica, images::of, new Volumes())
+                                .container()
+                                .mounts()
+                                .stream()
+                                .noneMatch(
+                                    mount ->
+                                        mount instanceof Mount.OfVolume volume
+                                            && !volume.readOnly()))
+                    .findFirst()
+                    .map(
+                        replica ->
+                            "an upgrade replaces the containers, so service %s would lose its data: give it a volume"
+                                .formatted(replica.service().name())));
+  }
+
+  @Override
+  public boolean rollsBack() {
+    return false;
+  }
+
+  // ---- its clients
+
+  @Override
+  public Target clients() {
+    return clients;
+  }
+
+  @Override
+  public String name() {
+    return clients.name();
+  }
+
+  @Override
+  public String description() {
+    return "the services of " + snapshot.files();
+  }
+
+  @Override
+  public boolean replicates() {
+    return clients.replicates() || layout.serving().size() == 1;
+  }
+
+  private ClientView ofServing(ClientView view) {
+    Map<String, Map<String, HostPort>> addresses = new LinkedHashMap<>(view.addresses());
+    addresses.keySet().retainAll(layout.serving());
+    return new ClientView(view.node(), view.workload(), addresses);
+  }
+
+  @Override
+  public CompletionStage<Boolean> ready(ClientView view) {
+    return layout.serving().contains(view.node())
+        ? clients.ready(ofServing(view))
+        : CompletableFuture.completedFuture(true);
+  }
+
+  @Override
+  public CompletionStage<Map<String, String>> leaders(ClientView view) {
+    return layout.serving().contains(view.node())
+        ? clients.leaders(ofServing(view))
+        : CompletableFuture.completedFuture(Map.of());
+  }
+
+  @Override
+  public Client client(int process, ClientView view) {
+    return clients.client(process, ofServing(view));
+  }
+
+  @Override
+  public Client executing(String workload, Client client) {
+    return clients.executing(workload, client);
+  }
+
+  @Override
+  public Set<String> functions() {
+    return clients.functions();
+  }
+
+  @Override
+  public boolean storesAnyValue() {
+    return clients.storesAnyValue();
+  }
+
+  @Override
+  public Optional<String> refusal(String workload) {
+    return clients.refusal(workload);
+  }
+
+  @Override
+  public Optional<String> refusal(Fault fault) {
+    return clients.refusal(fault);
+  }
+}

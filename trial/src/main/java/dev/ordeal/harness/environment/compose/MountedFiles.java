@@ -1,0 +1,46 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.harness.environment.docker.ContentHash;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Hashes the user's files that containers mount, so that a replay can say when they have changed.
+ */
+final class MountedFiles {
+  /** A larger folder is a project's whole tree or its data, which change all the time. */
+  private static final int MOST_FILES = 200;
+
+  /** Of a larger file, only the size counts. */
+  private static final long MOST_BYTES = 1 << 20;
+
+  private MountedFiles() {}
+
+  static String hash(List<Path> sources) throws IOException {
+    StringBuilder all = new StringBuilder();
+    for (Path source : sources.stream().filter(Files::exists).toList()) {
+      Path root = source.toRealPath();
+      List<Path> files;
+      try (Stream<Path> found = Files.walk(root)) {
+        files =
+            found
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .limit(MOST_FILES + 1)
+                .sorted()
+                .toList();
+      }
+      for (Path file : files.size() > MOST_FILES ? List.<Path>of() : files) {
+        all.append(root.relativize(file)).append(' ').append(Files.size(file));
+        if (Files.size(file) <= MOST_BYTES) {
+          all.append(ContentHash.of(Files.readString(file, StandardCharsets.ISO_8859_1)));
+        }
+      }
+    }
+    return ContentHash.of(all.toString());
+  }
+}

@@ -1,0 +1,22 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.harness.environment.docker.ContentHash;
+
+/** One container of a service, numbered from 1. */
+public record Replica(ComposeService service, int number) {
+  private static final int ID_DIGITS = 12;
+
+  /** Returns its name in the logs of Compose, such as {@code db-1}. */
+  public String name() {
+    return service.name() + "-" + number;
+  }
+
+  /** Stands for the id that Docker draws. */
+  String id() {
+    return ContentHash.of(name()).substring(0, ID_DIGITS);
+  }
+
+  String hostName() {
+    return service.text("hostname").orElse(id());
+  }
+}

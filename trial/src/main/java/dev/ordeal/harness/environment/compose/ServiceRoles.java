@@ -1,0 +1,138 @@
+package dev.ordeal.harness.environment.compose;
+
+import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.Target;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which services are jobs, which are nodes and which serve clients, by what their
+ * containers did.
+ */
+public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
+  private static final Map<String, List<ServiceState>> SURVEYED = new ConcurrentHashMap<>();
+
+  /**
+   * Returns the target with the decision in its settings. A Compose file does not say who listens
+   * on which port.
+   *
+   * @param survey starts a target, and is called at most once for each system
+   */
+  public static Target decide(ComposeTarget target, Function<Target, List<ServiceState>> survey) {
+    if (!areOpen(target)) {
+      return target;
+    }
+    String system = target.name() + ComposeSettings.own(target.settings());
+    return new ServiceRoles(
+            target, SURVEYED.computeIfAbsent(system, any -> survey.apply(provisional(target))))
+        .decided();
+  }
+
+  private static boolean areOpen(ComposeTarget target) {
+    ComposeLayout layout = target.layout();
+    long kinds =
+        layout.all().values().stream()
+            .map(Replica::service)
+            .filter(service -> !layout.jobs().contains(service.name()))
+            .map(ComposeService::kind)
+            .distinct()
+            .count();
+    return kinds > 1 && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty();
+  }
+
+  /** Returns a target that can start before the decision: all its nodes serve clients. */
+  private static Target provisional(ComposeTarget target) {
+    return target.with(
+        Map.of(
+            ComposeSettings.SERVING.name(),
+            names(target.layout().nodes().values().stream().map(Replica::service))));
+  }
+
+  /**
+   * Returns whether all containers have shown what they are, so that a longer wait changes nothing.
+   */
+  public boolean areClear() {
+    return states.stream()
+        .allMatch(state -> state.finished() || state.hasTestCommands() || serves(state));
+  }
+
+  /** Returns whether some container serves clients, and no other one may still be a job at work. */
+  public boolean areLikely() {
+    return states.stream().anyMatch(this::serves)
+        && states.stream()
+            .allMatch(
+                state ->
+                    state.finished() || state.hasTestCommands() || !state.openPorts().isEmpty());
+  }
+
+  private boolean serves(ServiceState state) {
+    return !state.openPorts().isEmpty()
+        && target.portsOf(state.host()).stream()
+            .map(Port::number)
+            .allMatch(state.openPorts()::contains);
+  }
+
+  private Target decided() {
+    boolean hasClients = !target.ports().isEmpty();
+    Predicate<ComposeService> listens = kindsWith(state -> !state.openPorts().isEmpty());
+    List<ComposeService> nodes =
+        target.layout().nodes().values().stream().map(Replica::service).toList();
+    List<ComposeService> jobs =
+        servicesWith(ServiceState::finished).filter(listens.negate()).toList();
+    Predicate<ComposeService> serves = hasClients ? kindsWith(this::serves) : any -> true;
+    if (nodes.stream().noneMatch(serves) || jobs.containsAll(nodes)) {
+      // The trial will not start, and will then have the logs that say why.
+      return provisional(target);
+    }
+    if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isEmpty()) {
+      List<ComposeService> testing = servicesWith(ServiceState::hasTestCommands).toList();
+      List<ComposeService> running =
+          nodes.stream().filter(service -> !jobs.contains(service)).toList();
+      nodes =
+          running.stream()
+              .filter(
+                  hasClients
+                      ? listens
+                      : service -> !testing.contains(service) || testing.containsAll(running))
+              .sorted(Comparator.comparing(serves.negate()::test))
+              .toList();
+    }
+    Stream<ComposeService> knownJobs =
+        target.layout().others().values().stream()
+            .map(Replica::service)
+            .filter(service -> target.layout().jobs().contains(service.name()));
+    return target.with(
+        Map.of(
+            ComposeSettings.NODES.name(),
+            names(nodes.stream()),
+            ComposeSettings.SERVING.name(),
+            names(nodes.stream().filter(serves)),
+            ComposeSettings.JOBS.name(),
+            names(Stream.concat(knownJobs, jobs.stream()))));
+  }
+
+  private Stream<ComposeService> servicesWith(Predicate<ServiceState> property) {
+    return states.stream()
+        .filter(property)
+        .map(state -> target.layout().all().get(state.host()).service());
+  }
+
+  /**
+   * One container decides for its whole kind, so that another which fails to listen is not left out
+   * in silence.
+   */
+  private Predicate<ComposeService> kindsWith(Predicate<ServiceState> property) {
+    List<String> kinds = servicesWith(property).map(ComposeService::kind).toList();
+    return service -> kinds.contains(service.kind());
+  }
+
+  private static String names(Stream<ComposeService> services) {
+    return services.map(ComposeService::name).distinct().collect(Collectors.joining(","));
+  }
+}

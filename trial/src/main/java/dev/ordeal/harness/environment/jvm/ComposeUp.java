@@ -1,0 +1,216 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.compose.ComposeNetworks;
+import dev.ordeal.harness.environment.compose.ComposeService;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.compose.Replica;
+import dev.ordeal.harness.environment.compose.ServiceRoles;
+import dev.ordeal.harness.environment.compose.ServiceState;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Starts the containers of a Compose file in the order of {@code depends_on}, and waits for its
+ * jobs.
+ */
+final class ComposeUp {
+  private static final long POLL_NANOS = 100_000_000L;
+
+  /** Servers may open their ports one after the other, with an election in between. */
+  private static final long QUIET_NANOS = 20_000_000_000L;
+
+  private final SimulationLoop loop;
+  private final ComposeTarget target;
+  private final Map<String, Replica> replicas;
+  private final Function<String, JvmMachine> machines;
+  private Optional<String> failure = Optional.empty();
+
+  ComposeUp(SimulationLoop loop, ComposeTarget target, Function<String, JvmMachine> machines) {
+    this.loop = loop;
+    this.target = target;
+    this.replicas = target.layout().all();
+    this.machines = machines;
+  }
+
+  /**
+   * Gives the hosts their addresses, and the services that are no nodes their side in partitions.
+   */
+  void connect(Host clients, JvmNetwork network) {
+    setAddress(clients, target.networks().gateway());
+    replicas.forEach(
+        (name, replica) ->
+            setAddress(machines.apply(name).host(), target.networks().address(replica)));
+    // Test commands reach all nodes, as clients do.
+    states().stream()
+        .filter(
+            state -> target.layout().others().containsKey(state.host()) && !state.hasTestCommands())
+        .forEach(state -> network.addOther(machines.apply(state.host()).host()));
+  }
+
+  private static void setAddress(Host host, ComposeNetworks.Address address) {
+    host.network().setAddress(address.inet(), address.prefixBits());
+  }
+
+  List<String> notes() {
+    return target.notes();
+  }
+
+  /** Starts each container whose dependencies allow it, now and later. */
+  void start() {
+    List<String> ready = unstarted().filter(host -> awaitedBy(host).isEmpty()).toList();
+    ready.forEach(host -> machines.apply(host).start());
+    if (failure.isEmpty() && unstarted().findAny().isPresent()) {
+      loop.after(POLL_NANOS, this::start);
+    }
+  }
+
+  private Stream<String> unstarted() {
+    return replicas.keySet().stream().filter(host -> machines.apply(host).starts() == 0);
+  }
+
+  private List<JvmMachine> containers(String service) {
+    return replicas.keySet().stream()
+        .filter(host -> replicas.get(host).service().name().equals(service))
+        .map(machines)
+        .toList();
+  }
+
+  /** Describes the first dependency that a container still waits for. */
+  private Optional<String> awaitedBy(String host) {
+    ComposeService service = replicas.get(host).service();
+    for (ComposeService.Dependency dependency : service.dependencies()) {
+      for (JvmMachine other : containers(dependency.service())) {
+        Optional<String> never = whyNever(dependency.condition(), other);
+        if (!holds(dependency.condition(), other) && (never.isEmpty() || dependency.required())) {
+          String waits = "service " + service.name() + " waits for " + dependency.service();
+          failure = failure.or(() -> never.map(why -> waits + ", which " + why));
+          return Optional.of(waits);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean holds(ComposeService.Condition condition, JvmMachine container) {
+    return switch (condition) {
+      case SERVICE_STARTED -> container.starts() > 0;
+      case SERVICE_HEALTHY ->
+          container.runs()
+              && container
+                  .health()
+                  .filter(check -> check.health() == HealthMonitor.Health.HEALTHY)
+                  .isPresent();
+      case SERVICE_COMPLETED_SUCCESSFULLY -> hasFinished(container);
+    };
+  }
+
+  private static boolean hasFinished(JvmMachine container) {
+    return container.hasHalted() && !container.hasCrashed();
+  }
+
+  private static Optional<String> whyNever(
+      ComposeService.Condition condition, JvmMachine container) {
+    if (container.hasHalted()) {
+      return Optional.of("ended with " + container.lastWords() + ". " + container.symptoms());
+    }
+    if (condition != ComposeService.Condition.SERVICE_HEALTHY || container.starts() == 0) {
+      return Optional.empty();
+    }
+    return container.health().isEmpty()
+        ? Optional.of("has no health check")
+        : container
+            .health()
+            .filter(check -> check.health() == HealthMonitor.Health.UNHEALTHY)
+            .map(check -> "is unhealthy" + check.lastLine().map(line -> ": " + line).orElse(""));
+  }
+
+  /** Says what must still happen before a trial can begin. */
+  Optional<String> pending() {
+    Stream<String> waiting =
+        unstarted().map(host -> awaitedBy(host).orElse(host + " has not started"));
+    Stream<String> working =
+        target.layout().jobs().stream()
+            .filter(job -> !containers(job).stream().allMatch(JvmMachine::hasHalted))
+            .map(job -> "service " + job + " has not ended");
+    Stream<String> restarting =
+        replicas.keySet().stream()
+            .map(machines)
+            .filter(container -> container.lives() && container.exitCode().orElse(0) != 0)
+            .map(JvmMachine::symptoms);
+    return Stream.of(restarting, waiting, working, failures().stream())
+        .flatMap(Function.identity())
+        .findFirst();
+  }
+
+  /**
+   * Describes a dependency that has failed, and each container besides the nodes that has ended
+   * with an error.
+   */
+  List<String> failures() {
+    Stream<String> ended =
+        target.layout().others().keySet().stream()
+            .filter(host -> !isOptional(replicas.get(host).service().name()))
+            .map(machines)
+            .filter(JvmMachine::hasCrashed)
+            .map(container -> container.endings().get(0) + ". " + container.symptoms());
+    return Stream.concat(failure.stream(), ended).toList();
+  }
+
+  private boolean isOptional(String service) {
+    return replicas.values().stream()
+        .flatMap(replica -> replica.service().dependencies().stream())
+        .anyMatch(dependency -> dependency.service().equals(service) && !dependency.required());
+  }
+
+  /** Runs the simulation until the containers have shown their roles. */
+  List<ServiceState> survey() {
+    loop.execute(() -> watch(List.of(), 0));
+    loop.run();
+    return states();
+  }
+
+  private void watch(List<ServiceState> before, long changedAt) {
+    ServiceRoles roles = new ServiceRoles(target, states());
+    long since = roles.states().equals(before) ? changedAt : loop.now();
+    long limit = target.startLimit().toNanos();
+    boolean isQuiet =
+        loop.now() - since >= (roles.areLikely() ? QUIET_NANOS : limit)
+            && unstarted().findAny().isEmpty();
+    if (roles.areClear()
+        || isQuiet
+        || !failures().isEmpty()
+        || loop.now() >= Liveness.CONFIRMING_FACTOR * limit) {
+      loop.stop();
+    } else {
+      loop.after(POLL_NANOS, () -> watch(roles.states(), since));
+    }
+  }
+
+  private List<ServiceState> states() {
+    List<ServiceState> states = new ArrayList<>();
+    for (String name : replicas.keySet()) {
+      JvmMachine container = machines.apply(name);
+      try {
+        states.add(
+            new ServiceState(
+                name,
+                hasFinished(container),
+                container.host().network().openPorts(),
+                !new LinuxHost(container.host()).list(TestCommandsTarget.TEMPLATES).isEmpty()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return states;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.ordeal.harness.scenario;
+
+import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.history.text.Json;
+import dev.ordeal.history.text.Limits;
+import dev.ordeal.history.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the text of a scenario file, and finds the Compose project that it names. */
+public final class ScenarioSource {
+  private static final Pattern TARGET_LINE =
+      Pattern.compile("(?m)^(target +)(\\S+)(.* compose=)\"([^\"\\\\]+)\"");
+
+  private ScenarioSource() {}
+
+  /**
+   * Returns the text, with paths that work in the present folder. A path in a scenario is relative
+   * to the folder in which it was recorded, and that is usually above the file.
+   *
+   * @param compose replaces the scenario's Compose files
+   */
+  public static String read(Path file, Optional<String> compose) throws IOException {
+    String text = TextFile.readWhole(file, Limits.SCENARIO_BYTES);
+    Matcher line = TARGET_LINE.matcher(text);
+    if (!line.find()) {
+      if (compose.isPresent()) {
+        throw new IOException(
+            "--compose applies only to a seed, or to a scenario of a Compose file");
+      }
+      return text;
+    }
+    String target =
+        TargetFile.isPath(line.group(2))
+            ? Json.JSON.writeValueAsString(find(line.group(2), file))
+            : line.group(2);
+    String files =
+        compose.orElseGet(
+            () ->
+                Stream.of(line.group(4).split(" *, *", -1))
+                    .map(name -> find(name, file))
+                    .collect(Collectors.joining(",")));
+    return line.replaceFirst(
+        Matcher.quoteReplacement(
+            line.group(1) + target + line.group(3) + Json.JSON.writeValueAsString(files)));
+  }
+
+  private static String find(String name, Path scenario) {
+    Stream<Path> above =
+        Stream.iterate(
+            scenario.toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent);
+    return Stream.concat(Stream.of(Path.of(name)), above.map(folder -> folder.resolve(name)))
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .map(Path::toString)
+        .orElse(name);
+  }
+}

@@ -1,0 +1,34 @@
+package dev.ordeal.harness.target;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The services of a Compose file, with the clients of another target. Its nodes are called n1, n2
+ * and so on, whatever their roles.
+ *
+ * <p>This type is internal.
+ */
+public interface ServicesTarget extends JoiningTarget {
+  /** Returns the target that supplies the clients of a target, which is usually the same one. */
+  static Target clientsOf(Target target) {
+    return TargetAbilities.of(target)
+        .find(ServicesTarget.class)
+        .map(ServicesTarget::clients)
+        .orElse(target);
+  }
+
+  Target clients();
+
+  /** Returns the nodes of each role. */
+  List<List<String>> nodesOfRoles();
+
+  /** Returns the nodes that clients talk to. */
+  List<String> servingNodes();
+
+  /** Returns the ports on which a node serves clients; none if it has another role. */
+  List<Port> clientPorts(String node);
+
+  /** Returns the nodes of each service, and of each kind of service. */
+  Map<String, List<String>> aims();
+}
