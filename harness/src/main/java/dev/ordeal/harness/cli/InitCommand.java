@@ -66,12 +66,14 @@ final class InitCommand implements Callable<Integer> {
         }
       }
       TargetDraft draft = TargetDraft.of(services, nodes, Registry.load().targets());
-      String command = draft.command(file, target);
+      String command = draft.command("explore", file, target);
       Files.writeString(target, draft.text(command), StandardOpenOption.CREATE_NEW);
       PrintWriter out = spec.commandLine().getOut();
       out.println("wrote " + target);
       draft.notes().forEach(note -> out.println("to do: " + note));
-      out.println("then run");
+      out.println("then run one trial on Docker with");
+out.println("  " + draft.command("test", file, target));
+out.println("or search for failures in the simulation with");
       out.println("  " + command);
       out.flush();
       return ExitCode.VALID;

@@ -88,8 +88,9 @@ record TargetDraft(
     return services.stream().map(DraftService::name).collect(Collectors.joining(","));
   }
 
-  String command(Path compose, Path target) {
-    return Shell.ordeal("test", "--compose", compose, "--target", target)
+  /** Returns the command line of {@code test} or {@code explore}. */
+String command(String name, Path compose, Path target) {
+    return Shell.ordeal(name, "--compose", compose, "--target", target)
         + (system.equals(Optional.of(KnownSystem.REDIS)) ? " --workload set" : "")
         + (others.isEmpty() ? "" : " --services " + Shell.quoted(names(nodes)));
   }

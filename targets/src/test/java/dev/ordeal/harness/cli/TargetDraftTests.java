@@ -1,5 +1,7 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.cli.DraftService;
+import dev.ordeal.harness.cli.TargetDraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.file.Yaml;
@@ -71,12 +73,12 @@ class TargetDraftTests {
   void the_user_can_choose_the_nodes() {
     TargetDraft draft = draft("a: {image: apache/kafka}, z: {image: zookeeper}", "z");
 
-    assertThat(draft.text(draft.command(Path.of("c.yml"), Path.of("t.yml"))))
-        .contains("built-in: zookeeper", "test --compose c.yml --target t.yml --services z");
+    assertThat(draft.text(draft.command("explore", Path.of("c.yml"), Path.of("t.yml"))))
+        .contains("built-in: zookeeper", "explore --compose c.yml --target t.yml --services z");
   }
 
   @Test
   void the_command_names_a_workload_where_the_target_has_no_default() {
-    assertThat(draft("a: {image: redis}").command(folder, folder)).endsWith("--workload set");
+    assertThat(draft("a: {image: redis}").command("test", folder, folder)).endsWith("--workload set");
   }
 }
