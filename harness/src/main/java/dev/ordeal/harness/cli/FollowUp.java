@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.harness.confirm.VersionRange;
 import dev.ordeal.harness.confirm.VersionSweep;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.confirmed.Confirmation;
@@ -31,6 +32,8 @@ record FollowUp(SimulatedFailure failure, TrialSimulator simulator, PrintWriter 
   int confirm(Confirming confirming, String environment, int tries)
       throws TrialException, IOException {
     say("simulated: " + confirming.failure().words().lines().findFirst().orElse(""));
+    ComposeTarget.of(failure.scenario().plan().target())
+        .ifPresent(compose -> compose.differences().forEach(this::say));
     RunDirectory run = failure.run(simulator);
     simulator.close(); // Real nodes need its memory.
     List<String> obstacles = confirming.obstacles();

@@ -72,8 +72,8 @@ final class InitCommand implements Callable<Integer> {
       out.println("wrote " + target);
       draft.notes().forEach(note -> out.println("to do: " + note));
       out.println("then run one trial on Docker with");
-out.println("  " + draft.command("test", file, target));
-out.println("or search for failures in the simulation with");
+      out.println("  " + draft.command("test", file, target));
+      out.println("or search for failures in the simulation with");
       out.println("  " + command);
       out.flush();
       return ExitCode.VALID;

@@ -89,7 +89,7 @@ record TargetDraft(
   }
 
   /** Returns the command line of {@code test} or {@code explore}. */
-String command(String name, Path compose, Path target) {
+  String command(String name, Path compose, Path target) {
     return Shell.ordeal(name, "--compose", compose, "--target", target)
         + (system.equals(Optional.of(KnownSystem.REDIS)) ? " --workload set" : "")
         + (others.isEmpty() ? "" : " --services " + Shell.quoted(names(nodes)));

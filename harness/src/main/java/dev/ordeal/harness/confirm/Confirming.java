@@ -12,6 +12,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.docker.WatchedContainers;
 import dev.ordeal.harness.environment.local.LocalEnvironment;
@@ -26,6 +27,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -65,7 +67,7 @@ public final class Confirming {
       Scenario scenario, ReplayPlan replayPlan, Environment environment, Faults faults) {
     this.scenario = scenario;
     this.replayPlan = replayPlan;
-    this.environment = environment;
+    this.environment = ComposeTarget.environmentFor(scenario.plan().target(), environment);
     this.faults = faults;
   }
 
@@ -95,12 +97,14 @@ public final class Confirming {
     List<String> obstacles = new ArrayList<>();
     Set<Capability> possible = environment.capabilities(scenario.plan().target());
     for (Move.Begin begin : begins().toList()) {
-      String name = RealFaults.name(begin.fault());
+      String name = realName(begin);
       if (!faults.parse(name).stream().allMatch(fault -> possible.containsAll(fault.needs()))) {
-        obstacles.add("it has no fault %s (%s)".formatted(name, begin.fault().what()));
+        String lacks =
+            isOfCompose() ? "the containers of a Compose file cannot get the" : "it has no";
+        obstacles.add("%s fault %s (%s)".formatted(lacks, name, begin.fault().what()));
       }
     }
-    if (!canWatch()) {
+    if (!canWatch() && !isOfCompose()) {
       replayPlan.holds().stream()
           .filter(Hold::isTrap)
           .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs local or docker"));
@@ -123,8 +127,19 @@ public final class Confirming {
         .map(Move.Begin.class::cast);
   }
 
+  /** Returns whether the nodes are the user's containers, whose disks and commands are not ours. */
+  private boolean isOfCompose() {
+    return ComposeTarget.of(scenario.plan().target()).isPresent();
+  }
+
+  private String realName(Move.Begin begin) {
+    String name = RealFaults.name(begin.fault());
+    return isOfCompose() && name.equals("power") ? "kill" : name;
+  }
+
   private boolean canWatch() {
     return (environment instanceof LocalEnvironment || environment instanceof DockerEnvironment)
+        && !isOfCompose()
         && scenario.plan().target().messageProgram().isEmpty();
   }
 
@@ -152,13 +167,14 @@ public final class Confirming {
     List<String> names =
         begins()
             .filter(begin -> !(canWatch() && RealFaults.slowsDisks(begin)))
-            .map(begin -> RealFaults.name(begin.fault()))
+            .map(this::realName)
             .distinct()
             .toList();
     List<Fault> used = names.stream().flatMap(name -> faults.parse(name).stream()).toList();
     TrialPlan plan = scenario.plan();
     // Round up: any real node may stand in for the node with the most clients.
-    int clients = (plan.clients() + plan.nodes() - 1) / plan.nodes() * plan.nodes();
+    int serving = RoleTarget.servingClients(plan.target(), plan.nodeNames()).size();
+    int clients = (plan.clients() + serving - 1) / serving * serving;
     return plan.change()
         .name("confirm")
         .on(where)

@@ -97,7 +97,7 @@ final class RealFaults {
   }
 
   /** Peers must not see connections close, so the process is stopped until the power returns. */
-  private static FaultInjection silentPower(FaultInjection fault) {
+  static FaultInjection silentPower(FaultInjection fault) {
     Set<String> nodes = new LinkedHashSet<>(Victims.of(fault));
     return new InPlaceOf(
         fault,

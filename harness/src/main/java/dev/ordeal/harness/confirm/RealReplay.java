@@ -5,10 +5,12 @@ import dev.ordeal.harness.confirm.HeldThreads.Armed;
 import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.runner.Director;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.Stage;
 import dev.ordeal.harness.scenario.NodeMapping;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Evidence;
@@ -58,6 +60,7 @@ final class RealReplay implements Director {
   private final Liveness.Serving whoServes;
   private final Optional<HeldThreads> threads;
   private final boolean hurries;
+  private final boolean isOfCompose;
   private boolean nodesAreAlike;
   private final int clientThreads;
   private final List<Made> pending = new ArrayList<>();
@@ -111,8 +114,17 @@ final class RealReplay implements Director {
     this.whoServes = whoServes;
     this.threads = threads;
     this.clientThreads = plan.clients();
-    this.mapping = new NodeMapping(plan.nodeNames(), plan.nodeNames());
-    this.nodesAreAlike = plan.target().groups(plan.nodeNames()).size() == 1;
+    List<String> serving = RoleTarget.servingClients(plan.target(), plan.nodeNames());
+    List<List<String>> groups = plan.target().groups(plan.nodeNames());
+    this.isOfCompose = ComposeTarget.of(plan.target()).isPresent();
+    this.mapping = new NodeMapping(serving, serving);
+    this.nodesAreAlike = groups.size() == 1 || (isOfCompose && groups.contains(serving));
+    if (threads.isEmpty()) {
+      replayPlan.holds().stream()
+          .filter(Hold::isTrap)
+          .forEach(
+              trap -> differences.add("the fault " + trap.words() + " was timed by the clock"));
+    }
   }
 
   /** Returns where the real nodes did not do what the simulated ones did. */
@@ -336,7 +348,7 @@ final class RealReplay implements Director {
     CompletableFuture<Void> done;
     if (move instanceof Move.Begin begin) {
       begin.replaces().ifPresent(this::endUnhealed);
-      FaultInjection fault = RealFaults.of(mapping.fault(begin.fault(), faults), threads);
+      FaultInjection fault = real(mapping.fault(begin.fault(), faults));
       if (fault instanceof OperatorAction action) {
         nodesAreAlike &= action.verb() == OperatorAction.Verb.MAINTAIN;
         fault = RealFaults.observed(action, seen -> acted(action, seen));
@@ -355,6 +367,14 @@ final class RealReplay implements Director {
                   over.forEach(each -> threads.orElseThrow().release(each));
                   return System.nanoTime();
                 })));
+  }
+
+  private FaultInjection real(FaultInjection fault) {
+    if (isOfCompose && fault.family().equals("power")) {
+      differences.add("a kill took the place of each power failure, so no unsynced data was lost");
+      return RealFaults.silentPower(faults.repeat("kill", fault.what(), fault.details()));
+    }
+    return RealFaults.of(fault, threads);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The fault that takes its place is waited for.

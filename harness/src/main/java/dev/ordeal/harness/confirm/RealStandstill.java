@@ -29,7 +29,9 @@ record RealStandstill(Deployment deployment, RealClients clients, NodeMapping ma
   Optional<Seen> watch(Violation simulated, List<Move.Call> unanswered)
       throws InterruptedException {
     List<String> nodes =
-        LivenessFailure.nodes(simulated, mapping.from()).stream().map(mapping::map).toList();
+        LivenessFailure.nodes(simulated, deployment.cluster().nodes()).stream()
+            .map(mapping::map)
+            .toList();
     String names = String.join(" ", nodes);
     if (simulated.invariant().equals(LivenessFailure.CANNOT_START)) {
       return keepsExiting(nodes)

@@ -1,7 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.harness.cli.DraftService;
-import dev.ordeal.harness.cli.TargetDraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.file.Yaml;
@@ -79,6 +77,7 @@ class TargetDraftTests {
 
   @Test
   void the_command_names_a_workload_where_the_target_has_no_default() {
-    assertThat(draft("a: {image: redis}").command("test", folder, folder)).endsWith("--workload set");
+    assertThat(draft("a: {image: redis}").command("test", folder, folder))
+        .endsWith("--workload set");
   }
 }

@@ -15,14 +15,14 @@ import java.util.stream.IntStream;
  * Maps each node of a cluster to the node that takes its place: in a variant of a scenario, or when
  * real nodes replay a simulated failure.
  *
- * @param from the nodes, in order
+ * @param from the nodes that clients talk to, in order; any other node keeps its place
  * @param to the same nodes in another order
  */
 public record NodeMapping(List<String> from, List<String> to) {
   private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
   public String map(String node) {
-    return to.get(from.indexOf(node));
+    return from.contains(node) ? to.get(from.indexOf(node)) : node;
   }
 
   public String original(String mapped) {
@@ -70,11 +70,7 @@ public record NodeMapping(List<String> from, List<String> to) {
   }
 
   private String words(String text) {
-    return WORD.matcher(text)
-        .replaceAll(
-            word ->
-                Matcher.quoteReplacement(
-                    from.contains(word.group()) ? map(word.group()) : word.group()));
+    return WORD.matcher(text).replaceAll(word -> Matcher.quoteReplacement(map(word.group())));
   }
 
   private Map<String, Object> json(Map<?, ?> object) {

@@ -26,6 +26,9 @@ public interface ServicesTarget extends JoiningTarget {
   /** Returns the nodes that clients talk to. */
   List<String> servingNodes();
 
+  /** Returns the services that must have ended before a trial begins. */
+  List<String> jobs();
+
   /** Returns the ports on which a node serves clients; none if it has another role. */
   List<Port> clientPorts(String node);
 

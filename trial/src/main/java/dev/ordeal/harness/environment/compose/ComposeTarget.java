@@ -243,6 +243,11 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     return layout.serving();
   }
 
+  @Override
+  public List<String> jobs() {
+    return layout.jobs();
+  }
+
   /** The nodes behind the clients' port keep the same data, whatever their services are called. */
   @Override
   public List<List<String>> nodesOfRoles() {

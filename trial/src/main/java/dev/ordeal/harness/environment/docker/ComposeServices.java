@@ -8,7 +8,9 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.settings.Nearest;
 import java.nio.file.Path;
@@ -164,6 +166,14 @@ final class ComposeServices {
       }
       List<String> notes =
           start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
+      for (String job :
+          TargetAbilities.of(target)
+              .find(ServicesTarget.class)
+              .map(ServicesTarget::jobs)
+              .orElse(List.of())) {
+        progress.at("waiting for the end of service " + job, "");
+        own.awaitEnd(job, target.startLimit());
+      }
       return new Borrower(engine, target, plan, progress, hint, commands)
           .borrow(
               ComposeProject.created(engine.client(), own.name(), services),

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.model.ExposedPort;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.NodePortsTarget;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.workload.settings.Nearest;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** The ports on which borrowed containers accept clients. */
 final class NodePorts {
   private final List<Port> usual;
+  private final List<String> serving;
 
   /** The number of the first port, by node. */
   private final Map<String, Integer> first = new HashMap<>();
@@ -25,6 +27,7 @@ final class NodePorts {
   /** Refuses a target file that gives a port to something that is not a node. */
   NodePorts(Target target, List<Loan> loans) throws EnvironmentException {
     usual = ContainerFactory.clientPorts(target);
+    serving = RoleTarget.servingClients(target, loans.stream().map(Loan::node).toList());
     Map<String, Integer> given =
         TargetAbilities.of(target)
             .find(NodePortsTarget.class)
@@ -54,8 +57,11 @@ final class NodePorts {
     return port.equals(usual.get(0)) ? first.get(node) : port.number();
   }
 
+  /** Returns none for a node that clients do not talk to. */
   List<Integer> of(String node) {
-    return usual.stream().map(port -> number(node, port)).toList();
+    return !serving.contains(node)
+        ? List.of()
+        : usual.stream().map(port -> number(node, port)).toList();
   }
 
   /** Returns the ports that a container's image or service declares. */

@@ -8,6 +8,7 @@ import com.github.dockerjava.api.model.Network;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Leftover;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ record OwnProject(DockerClient client, String name) implements Leftover {
   private static final Pattern NAME = Pattern.compile("ordeal-(\\d+)-(\\w+)-(\\w{8})-\\d+");
   private static final Logger log = LoggerFactory.getLogger(OwnProject.class);
   private static final int LOGGED_LINES = 200;
+  private static final int POLL_MILLIS = 200;
   private static final AtomicInteger STARTED = new AtomicInteger();
 
   /** Names a new project of this harness. */
@@ -95,6 +97,26 @@ record OwnProject(DockerClient client, String name) implements Leftover {
     }
     if (!left.isEmpty()) {
       throw new EnvironmentException("not removed: " + String.join("; ", left));
+    }
+  }
+
+  /** Waits until the containers of a service have exited for good. */
+  void awaitEnd(String service, Duration limit) throws EnvironmentException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    Map<String, String> labels =
+        Map.of(ComposeProject.PROJECT, name, ComposeProject.SERVICE, service);
+    while (!client.listContainersCmd().withLabelFilter(labels).exec().isEmpty()) {
+      if (System.nanoTime() > deadline) {
+        throw new EnvironmentException(
+            "service %s ends in the simulation, but still runs after %d s"
+                .formatted(service, limit.toSeconds()));
+      }
+      try {
+        Thread.sleep(POLL_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new EnvironmentException("interrupted while waiting for service " + service, e);
+      }
     }
   }
 
