@@ -98,8 +98,9 @@ final class ContainerMounts {
     addNameFile(
         paths,
         "/etc/hosts",
-        "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n%s\t%s\n"
-            .formatted(network.address().getHostAddress(), hostName()));
+        "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n%s%s\t%s\n"
+            .formatted(
+                network.names().extraHostsText(), network.address().getHostAddress(), hostName()));
     addNameFile(
         paths,
         "/etc/resolv.conf",

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,14 @@ public final class HostNames {
   public void attach(Attachment place, BooleanSupplier isRunning) {
     attachment = Optional.of(place);
     runs = isRunning;
+  }
+
+  /** Returns the lines that the container's extra hosts add to its hosts file. */
+  public String extraHostsText() {
+    return attachment.stream()
+        .flatMap(own -> own.extraHosts().entrySet().stream())
+        .map(entry -> entry.getValue().getHostAddress() + "\t" + entry.getKey() + "\n")
+        .collect(Collectors.joining());
   }
 
   boolean sees(HostNetwork other) {

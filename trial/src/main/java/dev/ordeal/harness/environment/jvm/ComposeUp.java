@@ -42,14 +42,8 @@ final class ComposeUp {
     this.machines = machines;
   }
 
-  /**
-   * Gives the hosts their addresses, and the services that are no nodes their side in partitions.
-   */
-  void connect(Host clients, JvmNetwork network) {
-    setAddress(clients, target.networks().gateway());
-    replicas.forEach(
-        (name, replica) ->
-            setAddress(machines.apply(name).host(), target.networks().address(replica)));
+  /** Gives the services that are no nodes their side in partitions. */
+  void connect(JvmNetwork network) {
     // Test commands reach all nodes, as clients do.
     states().stream()
         .filter(
@@ -57,7 +51,12 @@ final class ComposeUp {
         .forEach(state -> network.addOther(machines.apply(state.host()).host()));
   }
 
-  private static void setAddress(Host host, ComposeNetworks.Address address) {
+  /** Moves a host into the project's subnet, before its container writes its hosts file. */
+  void setAddress(Host host) {
+    ComposeNetworks.Address address =
+        Optional.ofNullable(replicas.get(host.name()))
+            .map(target.networks()::address)
+            .orElse(target.networks().gateway());
     host.network().setAddress(address.inet(), address.prefixBits());
   }
 

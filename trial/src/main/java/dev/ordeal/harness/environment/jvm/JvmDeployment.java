@@ -108,11 +108,15 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       // A full disk must know the holes of its files.
       this.tracksFiles =
           isTest || plan.losesPower() || plan.faults().contains(Capability.DISK_FULL);
+      this.compose =
+          ComposeTarget.of(target)
+              .map(services -> new ComposeUp(loop, services, everyMachine::get));
       addHosts(nodes);
       String own = isTest ? TestBed.HOST : "clients";
       this.clientHost = simulation.addHost(own, directory.nodeDirectory(own));
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
+      compose.ifPresent(services -> services.setAddress(clientHost));
       publishNames();
       Path asserted = JvmMachine.assertions(directory.nodeDirectory(own));
       Files.createDirectories(asserted.getParent());
@@ -154,9 +158,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
               clients,
               new ClusterActions(
                   loop, target, new SimulatedNodes(commands, directory, machines, clients)));
-      this.compose =
-          ComposeTarget.of(target)
-              .map(services -> new ComposeUp(loop, services, everyMachine::get));
+
       create(target, nodes);
       if (compose.isPresent()) {
         startServices(ComposeTarget.of(target).orElseThrow());
@@ -181,6 +183,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       host.disk().neverLosesPower();
     }
     world.prepare(host);
+    compose.ifPresent(services -> services.setAddress(host));
     return host;
   }
 
@@ -213,8 +216,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     for (String other : services.layout().others().keySet()) {
       newMachine(services, newHost(other));
     }
-    compose.orElseThrow().connect(clientHost, network);
-    publishNames();
+    compose.orElseThrow().connect(network);
     compose.orElseThrow().start();
   }
 
