@@ -28,7 +28,8 @@
 @endif
 </header>
 <p id="script-problem" class="problem" hidden></p>
-@for(var remark : report.events().remarks())
+!{var notesComeLast = report.isTest() && report.failed();}
+@for(var remark : notesComeLast ? List.<String>of() : report.events().remarks())
     <p class="problem">Note: ${remark}.</p>
 @endfor
 @for(var problem : account.problems())
@@ -52,3 +53,9 @@
     @endif
     </section>
 @endfor
+@if(notesComeLast && !report.events().remarks().isEmpty())
+    <section id="notes">
+    <h2>Notes</h2>
+    <ul>@for(var remark : report.events().remarks())<li>${remark}</li>@endfor</ul>
+    </section>
+@endif

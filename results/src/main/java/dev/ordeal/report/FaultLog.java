@@ -36,8 +36,15 @@ final class FaultLog {
   }
 
   private void start(Event event, Map<?, ?> value, String fault) {
+    // A numbered fault that takes no time, such as a reset, begins to end before its start has
+    // ended.
     int open =
-        last(value, fault, window -> window.inForceNanos() == FaultWindow.NEVER && !begun(window));
+        last(
+            value,
+            fault,
+            window ->
+                window.inForceNanos() == FaultWindow.NEVER
+                    && (window.number() != 0 || !begun(window)));
     if (open < 0) {
       windows.add(window(event, value, fault));
     } else {

@@ -27,11 +27,16 @@ final class MarkdownReport {
   static String of(Account account, Story story) {
     MarkdownReport report = new MarkdownReport(account);
     report.head();
+    if (!account.told().isTest()) {
+      report.notes();
+    }
     report.steps(story);
     account.suspects().ifPresent(report::suspects);
     if (!account.told().isTest()) {
       report.versions();
       report.realProcesses();
+    } else {
+      report.notes();
     }
     report.command();
     return PageOutput.visible(report.text.toString());
@@ -48,6 +53,9 @@ final class MarkdownReport {
                 Quantities.count(account.told().nodes().size(), "node"),
                 account.place(),
                 plain(words)));
+  }
+
+  private void notes() {
     account.told().events().remarks().forEach(each -> paragraph("Note: " + plain(each) + "."));
   }
 

@@ -48,6 +48,22 @@ class SuspectRankingTests {
   }
 
   @Test
+  void the_exception_that_ended_a_program_comes_before_its_errors() {
+    LogLine crash =
+        line(
+            1,
+            "app",
+            LogLine.Level.WARN,
+            "exits by itself with code 1, after a.Exception: table exists");
+    SuspectRanking ranking =
+        new SuspectRanking(List.of(line(1, "app", LogLine.Level.ERROR, "cannot roll back"), crash));
+
+    ranking.addPassing(List.of());
+
+    assertThat(ranking.best(1).get(0).line()).isEqualTo(crash);
+  }
+
+  @Test
   void a_message_that_the_failure_repeats_without_end_is_a_suspect() {
     LogLine refusal = line(1, "n1", LogLine.Level.INFO, "refuses the vote");
     SuspectRanking ranking = new SuspectRanking(Collections.nCopies(200, refusal));
