@@ -1,5 +1,6 @@
 package dev.ordeal.target.postgres;
 
+import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,10 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * This machine's PostgreSQL for an application to use. Its URL is enough to connect, with the
@@ -35,6 +39,32 @@ public final class Postgres {
         .readyIf(LOGIN, "R")
         .probingClients()
         .url("jdbc:postgresql://%s/postgres?user=postgres");
+  }
+
+  /**
+   * Returns the same with settings of {@code postgresql.conf}, as in {@code
+   * server("wal_level=logical")}.
+   */
+  public static Server server(String... settings) {
+    List<String> options = new ArrayList<>();
+    for (String setting : settings) {
+      if (!setting.matches("[\\w.]+=.*")) {
+        throw new IllegalArgumentException(
+            "expected a setting of PostgreSQL such as wal_level=logical, found '" + setting + "'");
+      }
+      options.addAll(List.of("-c", setting));
+    }
+    return server()
+        .launched(
+            usual ->
+                new Launch(
+                    Stream.concat(usual.command().stream(), options.stream()).toList(),
+                    usual.environment(),
+                    usual.files(),
+                    usual.dataFiles(),
+                    usual.logFiles(),
+                    usual.peersByName(),
+                    usual.container()));
   }
 
   /**

@@ -86,7 +86,7 @@ public record PostgresTarget(Settings settings)
         beside pg_basebackup -h "$primary" -U postgres -R -c fast -D "$data/db" || sleep 0.2
       done
       exec "$server" -D "$data/db" -c listen_addresses="$address" \\
-        -c unix_socket_directories= -c max_connections=200 -c synchronous_commit="$synchronous"
+        -c unix_socket_directories= -c max_connections=200 -c synchronous_commit="$synchronous" "${@:5}"
       """;
 
   /** Where clients read. */
