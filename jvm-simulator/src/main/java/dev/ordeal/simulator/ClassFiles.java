@@ -65,6 +65,9 @@ final class ClassFiles {
   private final List<Place> places = new ArrayList<>();
   private final Map<String, Optional<ClassFile>> files = new ConcurrentHashMap<>();
 
+  private final DeferredInitialisers initialisers = new DeferredInitialisers(this::ofProject);
+  private final boolean hasTestcontainers;
+
   private ClassFiles(List<Path> classPath) {
     Set<Path> known = new HashSet<>();
     for (Path path : classPath) {
@@ -81,6 +84,7 @@ final class ClassFiles {
         throw new UncheckedIOException("cannot read " + path, e);
       }
     }
+    hasTestcontainers = !resources("org/testcontainers/DockerClientFactory.class").isEmpty();
   }
 
   /** Adds a folder, or a jar and those that its manifest names. */
@@ -173,12 +177,28 @@ final class ClassFiles {
       for (Place place : places) {
         byte[] bytes = place.jar() == null ? inFolder(place, name) : inJar(place.jar(), name);
         if (bytes != null) {
-          return Optional.of(new ClassFile(bytes, place));
+          boolean mayStartContainers = hasTestcontainers && place.jar() == null;
+          return Optional.of(
+              new ClassFile(mayStartContainers ? initialisers.rewrite(bytes) : bytes, place));
         }
       }
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read class " + className, e);
+    }
+  }
+
+  private Optional<byte[]> ofProject(String type) {
+    try {
+      for (Place place : places) {
+        byte[] bytes = place.jar() == null ? inFolder(place, type + ".class") : null;
+        if (bytes != null) {
+          return Optional.of(bytes);
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read class " + type, e);
     }
   }
 
