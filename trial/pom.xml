@@ -63,6 +63,14 @@
       <artifactId>testcontainers</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Annotations in docker-java's transport, without which the compiler warns. -->
+    <dependency>
+      <groupId>org.immutables</groupId>
+      <artifactId>value-annotations</artifactId>
+      <version>2.10.1</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
     <!-- For ClassPath.maven, which finds jars as Maven would. -->
     <dependency>
       <groupId>dev.ordeal</groupId>

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.MediaType;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.JUnitException;
@@ -61,9 +62,18 @@ final class TestRun implements TrialListener {
     String method = test.getRequiredTestMethod().getName();
     String tool =
         System.getProperty("org.gradle.test.worker") == null
-            ? "mvn test -Dtest=" + quoted(type + "#" + method)
-            : "./gradlew test --tests " + quoted(type + "." + method);
+            ? wrapperOr("mvn") + " test -Dtest=" + quoted(type + "#" + method)
+            : wrapperOr("gradle") + " test --tests " + quoted(type + "." + method);
     return "%s -D%s=%s".formatted(tool, Trial.SEED_PROPERTY, seed);
+  }
+
+  /** Returns the project's wrapper of a build tool, which may lie above the module's folder. */
+  private static String wrapperOr(String tool) {
+    return Stream.of("./", "../", "../../")
+        .map(folder -> folder + tool + "w")
+        .filter(wrapper -> Files.isExecutable(Path.of(wrapper)))
+        .findFirst()
+        .orElse(tool);
   }
 
   /** Quotes the names of nested classes, whose dollar sign would begin a variable in a shell. */

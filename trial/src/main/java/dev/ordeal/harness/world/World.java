@@ -40,6 +40,16 @@ public interface World {
   }
 
   /**
+   * Returns the node of a container that the test has started with Testcontainers.
+   *
+   * @param container a {@code GenericContainer}; the type is wider so that other tests need no
+   *     Testcontainers
+   */
+  default Service service(AutoCloseable container) {
+    throw new UnsupportedOperationException("this world has no containers");
+  }
+
+  /**
    * Lets the search hit these nodes from now until {@link #heal}: it kills, shuts down, pauses and
    * cuts them, lets their machines vanish, delays their messages and resets their connections. It
    * returns at once. Without a service, it aims at all servers and containers that the test has

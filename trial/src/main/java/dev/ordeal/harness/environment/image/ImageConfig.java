@@ -44,8 +44,11 @@ public record ImageConfig(
       Duration startInterval,
       int retries) {}
 
-  /** Reads the field {@code config} of an image's configuration. */
-  static ImageConfig of(JsonNode config) {
+  /**
+   * Reads the field {@code config} of an image's configuration, or a request to the engine, which
+   * has the same form.
+   */
+  public static ImageConfig of(JsonNode config) {
     Map<String, String> variables = new LinkedHashMap<>();
     for (String variable : texts(config.path("Env"))) {
       String[] parts = variable.split("=", 2);

@@ -121,7 +121,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       Path asserted = JvmMachine.assertions(directory.nodeDirectory(own));
       Files.createDirectories(asserted.getParent());
       this.ownAssertions = Map.of(own, asserted);
-      Map<String, String> variables = new LinkedHashMap<>(isTest ? Map.of() : System.getenv());
+      Map<String, String> variables =
+          new LinkedHashMap<>(isTest ? TestBed.VARIABLES : System.getenv());
       variables.put(SdkAssertions.VARIABLE, asserted.toString());
       Target fresh;
       if (isTest) {
@@ -234,12 +235,6 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     machine(node).vanish();
   }
 
-  /** Starts more nodes. */
-  void grow(Target target, List<String> nodes) throws EnvironmentException, IOException {
-    add(target, nodes);
-    nodes.forEach(node -> machines.get(node).start());
-  }
-
   /** Adds nodes without starting them. */
   void add(Target target, List<String> nodes) throws EnvironmentException, IOException {
     addHosts(nodes);
@@ -249,6 +244,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   private void publishNames() throws IOException {
     clientHost.network().publishNames(directory.path().resolve(".names"));
+  }
+
+  Simulation simulation() {
+    return simulation;
   }
 
   Host host(String node) {

@@ -48,6 +48,7 @@ final class JvmMachine implements Machine {
   private int erased;
   private boolean halted;
   private boolean keepsWrites;
+  private boolean logsLastExceptions;
   private int exitCode;
   private String lastWords = "none";
   private boolean ready;
@@ -189,7 +190,9 @@ final class JvmMachine implements Machine {
 
   /** Writes a script into a folder that starts the node as a real process. */
   void writeStartScript(Path folder) throws IOException {
-    StartScript.write(launch, command.seenHome(), host, folder);
+    if (command.container().isEmpty()) {
+      StartScript.write(launch, command.seenHome(), host, folder);
+    }
   }
 
   /** Returns how its processes ended by themselves, in words. */
@@ -298,7 +301,8 @@ final class JvmMachine implements Machine {
     if (killed == number) {
       return;
     }
-    noteLife("exits by itself with code " + code);
+    Optional<String> cause = logsLastExceptions && code != 0 ? lastException() : Optional.empty();
+    noteLife("exits by itself with code " + code + cause.map(", after "::concat).orElse(""));
     lastWords = "exit code " + code;
     command.container().ifPresent(container -> restarts.ended(container.restart(), code));
     if (!restarts.isPending()) {
@@ -344,6 +348,15 @@ final class JvmMachine implements Machine {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the logs of " + name(), e);
     }
+  }
+
+  /** Lets the log of its processes name the last exception of each that crashes. */
+  void logLastExceptions() {
+    logsLastExceptions = true;
+  }
+
+  Launch launch() {
+    return launch;
   }
 
   void keepWrites() {

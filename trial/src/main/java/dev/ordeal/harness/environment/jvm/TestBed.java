@@ -14,8 +14,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** What a test can do to its simulation besides faults. Call it between steps. */
@@ -26,6 +29,17 @@ public final class TestBed {
 
   /** The kind of failure of a run in which a thread spins. */
   public static final String SPIN = "spin";
+
+  /** Testcontainers must start no containers of its own, and look for none of an earlier run. */
+  static final SortedMap<String, String> VARIABLES =
+      new TreeMap<>(
+          Map.of(
+              "TESTCONTAINERS_RYUK_DISABLED",
+              "true",
+              "TESTCONTAINERS_CHECKS_DISABLE",
+              "true",
+              "TESTCONTAINERS_REUSE_ENABLE",
+              "false"));
 
   private final JvmDeployment deployment;
   private final StartedRoles roles;
@@ -71,15 +85,40 @@ public final class TestBed {
    * @throws IllegalArgumentException with one line, if a name is taken or they cannot be simulated
    */
   public void start(Role role) {
+    create(role);
     for (String node : role.nodeNames()) {
-      if (node.equals(HOST) || deployment.cluster().nodes().contains(node)) {
+      // So a program can be given the address that Testcontainers gives the test.
+      ports(node).mapLike(ports(HOST));
+      deployment.machine(node).start();
+    }
+  }
+
+  public boolean hasHost(String name) {
+    return name.equals(HOST) || deployment.cluster().nodes().contains(name);
+  }
+
+  /** Returns the handle of a node that runs an image, or that will. */
+  public ContainerNode container(String node) {
+    return new ContainerNode(deployment, own, node);
+  }
+
+  /** Does work that must leave no trace in the simulation. */
+  public <T, E extends Exception> T outside(Host.Loading<T, E> work) throws E {
+    return deployment.simulation().outside(work);
+  }
+
+  /** Adds the nodes of a role like {@link #start}, but starts none. */
+  public void create(Role role) {
+    for (String node : role.nodeNames()) {
+      if (hasHost(node)) {
         throw new IllegalArgumentException(
             "there is a host " + node + " already: choose another name");
       }
     }
     roles.roles().add(role);
     try {
-      deployment.grow(roles, role.nodeNames());
+      deployment.add(roles, role.nodeNames());
+      role.nodeNames().forEach(node -> deployment.machine(node).logLastExceptions());
       role.nodeNames().forEach(node -> ports(node).logRequests());
       Optional<Server> server = TargetAbilities.of(role.target()).find(Server.class);
       if (server.filter(Server::keepsWrites).isPresent()) {

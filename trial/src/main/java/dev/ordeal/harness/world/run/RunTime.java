@@ -1,5 +1,6 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.simulator.Host;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
@@ -15,13 +16,23 @@ final class RunTime {
   private static final long MOST_LOADING_MILLIS = Duration.ofMinutes(10).toMillis();
 
   private final long limitMillis;
-  private final long begunMillis = System.currentTimeMillis();
+  private long begunMillis = System.currentTimeMillis();
   private long lastMillis = begunMillis;
   private long classes = loadedClasses();
   private long loadingMillis;
 
   RunTime(long limitMillis) {
     this.limitMillis = limitMillis;
+  }
+
+  /** Does work that does not count, however long it takes. */
+  <T, E extends Exception> T excluding(Host.Loading<T, E> work) throws E {
+    long before = System.currentTimeMillis();
+    T result = work.load();
+    long millis = System.currentTimeMillis() - before;
+    begunMillis += millis;
+    lastMillis += millis;
+    return result;
   }
 
   /** Looks at the clock, which the run does once in each simulated second. */

@@ -1,17 +1,23 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TestStage;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.walk.TimeText;
+import dev.ordeal.harness.world.docker.SimulatedEngine;
+import dev.ordeal.harness.world.docker.TestContainer;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.Completion;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One run of a test, as the scheduler's thread sees it: its nodes, their faults, and its end. */
-final class RunningTest {
+final class RunningTest implements SimulatedEngine.Run {
   private static final long SUPERVISOR_NANOS = 1_000_000_000L;
 
   /** A program without a port is ready at once, so it gets this long to fail at its start. */
@@ -30,6 +36,11 @@ final class RunningTest {
 
   /** How often in a row a node may crash while the test waits for it and no fault is active. */
   private static final int CRASHES_MAX = 3;
+
+  /**
+   * A server may listen while it still recovers, and only Testcontainers knew when it was ready.
+   */
+  private static final long RECOVERY_NANOS = 5_000_000_000L;
 
   private final TestTarget trial;
   private final TestStage stage;
@@ -39,6 +50,7 @@ final class RunningTest {
   private final RoleSettings settings;
   private final OwnThreads threads;
   private final RunTime time;
+  private final SimulatedEngine engine;
   private final NodeLogs logs = new NodeLogs();
   private final Map<String, Role> roles = new LinkedHashMap<>();
   private final Map<String, Integer> crashes = new LinkedHashMap<>();
@@ -54,6 +66,7 @@ final class RunningTest {
     this.done = done;
     this.time = new RunTime(trial.draw().limitMillis());
     this.bed = stage.deployment().testBed();
+    this.engine = new SimulatedEngine(this, bed);
     this.threads = new OwnThreads(trial.test(), bed);
     this.incidents = new SearchFaults(trial.draw(), stage, sends, threads);
     this.settings = new RoleSettings(trial, stage);
@@ -62,9 +75,10 @@ final class RunningTest {
   Supplier<Course> begin() {
     stage.deployment().watch(this::hear);
     String classPath =
-        trial.withOrdeal().stream()
+        trial.classes().stream()
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator));
+    EngineConnection.open(new SimulatedWorld(this));
     bed.run(
         classes -> {
           System.setProperty("java.class.path", classPath);
@@ -119,9 +133,7 @@ final class RunningTest {
     Role role = settings.applied(usual);
     List<String> nodes = role.nodeNames();
     bed.start(role);
-    role.nodeNames().forEach(node -> roles.put(node, role));
-    stage.record(
-        new Operation(TestOutcome.START, role.name(), null), Completion.ok(role.nodeNames()));
+    add(role);
     incidents.beginStart(nodes);
     // After a fault, the nodes get their full time again.
     await(
@@ -140,8 +152,65 @@ final class RunningTest {
                 }));
   }
 
+  private void add(Role role) {
+    role.nodeNames().forEach(node -> roles.put(node, role));
+    stage.record(
+        new Operation(TestOutcome.START, role.name(), null), Completion.ok(role.nodeNames()));
+  }
+
+  SimulatedEngine engine() {
+    return engine;
+  }
+
+  @Override
+  public long now() {
+    return stage.now();
+  }
+
+  @Override
+  public void create(Role role) {
+    bed.create(role);
+    add(role);
+  }
+
+  @Override
+  public CachedImage fetch(Host.Loading<CachedImage, EnvironmentException> work)
+      throws EnvironmentException {
+    return time.excluding(() -> bed.outside(work));
+  }
+
+  @Override
+  public void refuse(String why, List<String> frames) {
+    end(Completion.fail(Stream.concat(Stream.of("refused"), frames.stream()).toList(), why));
+  }
+
+  /** Returns the role of a container, which faults may hit from now on. */
+  Role roleOf(String containerId) {
+    TestContainer container =
+        engine
+            .find(containerId)
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "the container is not started: call service(container) after its start"));
+    container.expectToServe();
+    return roles.get(container.node().name());
+  }
+
+  private Stream<TestContainer> containers(Collection<String> nodes) {
+    return nodes.stream().flatMap(node -> engine.ofNode(node).stream());
+  }
+
+  private boolean isServer(String node) {
+    return engine.ofNode(node).map(TestContainer::isServer).orElse(true);
+  }
+
   void awaitReady(List<String> nodes, Runnable then) {
-    await(nodes, unready -> goOn(nodes, unready, then));
+    boolean recovers =
+        stage.faults().hasHadAny() && containers(nodes).anyMatch(TestContainer::isServer);
+    await(
+        nodes,
+        unready -> goOn(nodes, unready, recovers ? () -> stage.after(RECOVERY_NANOS, then) : then));
   }
 
   private void await(List<String> nodes, Consumer<Map<String, String>> then) {
@@ -181,17 +250,26 @@ final class RunningTest {
   }
 
   boolean hasLinksBetweenNodes() {
-    return roles.size() > 1;
+    return roles.size() > 1
+        && roles.keySet().stream()
+            .anyMatch(node -> engine.ofNode(node).map(TestContainer::hasOwnNetwork).orElse(true));
   }
 
   /** Returns the nodes of each server that the test has started. */
   List<List<String>> aimAtAll() {
-    if (roles.isEmpty()) {
+    containers(roles.keySet()).forEach(TestContainer::expectToServe);
+    List<List<String>> servers =
+        roles.keySet().stream()
+            .filter(this::isServer)
+            .map(node -> roles.get(node).nodeNames())
+            .distinct()
+            .toList();
+    if (servers.isEmpty()) {
       throw new IllegalStateException(
           "faults() has nothing to hit: call it after the test has started a server or a container");
     }
     aimsAtAll = true;
-    return roles.values().stream().map(Role::nodeNames).distinct().toList();
+    return servers;
   }
 
   boolean aimsAtAll() {
@@ -229,7 +307,7 @@ final class RunningTest {
     stage.faults().in().stream()
         .filter(roles::containsKey)
         .forEach(node -> bed.endFailedStart(node, roles.get(node)));
-    for (String node : bed.crashed()) {
+    for (String node : bed.crashed().stream().filter(this::isServer).toList()) {
       if (!stage.faults().hasHadAny()) {
         failFor(node, "has crashed without any fault" + lastWords(node));
       } else if (awaitsNodes
@@ -265,6 +343,12 @@ final class RunningTest {
   private void fail(TestFailure failure) {
     if (!over) {
       List<String> hosts = Stream.concat(roles.keySet().stream(), Stream.of(TestBed.HOST)).toList();
+      // Testcontainers reports a failed start, whose cause may be a refused system call.
+      if (failure.message().contains("ContainerLaunchException")) {
+        containers(roles.keySet())
+            .reduce((earlier, later) -> later)
+            .ifPresent(last -> bed.suspect(last.node().name()));
+      }
       // A test starts the dependencies of a node before it.
       List<String> waits =
           hosts.stream()

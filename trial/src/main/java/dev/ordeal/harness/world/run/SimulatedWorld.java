@@ -47,6 +47,20 @@ record SimulatedWorld(RunningTest test) implements World {
   }
 
   @Override
+  public Service service(AutoCloseable container) {
+    try {
+      String id =
+          String.valueOf(container.getClass().getMethod("getContainerId").invoke(container));
+      Role role = ask(answer -> answer.accept(test.roleOf(id)));
+      return new SimulatedService(this, role, role.nodeNames());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException(
+          "service takes a container of Testcontainers, not a " + container.getClass().getName(),
+          e);
+    }
+  }
+
+  @Override
   public void faults(Service... victims) {
     if (victims.length == 0 && !test.hasLinksBetweenNodes()) {
       faults("kill,pause,reset,vanish,shutdown"); // A cut or a delay spares the links to the test.

@@ -21,6 +21,7 @@ record TestFailure(String kind, String message, List<String> stack) {
   private static final List<String> HIDDEN =
       List.of(
           "dev.ordeal.harness.",
+          "dev.ordeal.simulator.",
           "org.junit.",
           "jdk.internal.",
           "java.lang.reflect.",
@@ -31,11 +32,7 @@ record TestFailure(String kind, String message, List<String> stack) {
   /** Two failures are alike if the same line of the test threw the same kind of exception. */
   static TestFailure of(Throwable thrown, TestMethod test) {
     String outermost = test.type().replaceFirst("\\$.*", "");
-    List<StackTraceElement> shown =
-        Stream.of(thrown.getStackTrace())
-            .takeWhile(frame -> !frame.getClassName().startsWith("org.junit.jupiter.engine."))
-            .filter(frame -> HIDDEN.stream().noneMatch(frame.getClassName()::startsWith))
-            .toList();
+    List<StackTraceElement> shown = shown(thrown.getStackTrace());
     String line =
         shown.stream()
             .filter(frame -> frame.getClassName().startsWith(outermost))
@@ -62,10 +59,21 @@ record TestFailure(String kind, String message, List<String> stack) {
         shown.stream().map(TestFailure::words).toList());
   }
 
+  static List<StackTraceElement> shown(StackTraceElement[] stack) {
+    return Stream.of(stack)
+        .takeWhile(frame -> !frame.getClassName().startsWith("org.junit.jupiter.engine."))
+        .filter(frame -> HIDDEN.stream().noneMatch(frame.getClassName()::startsWith))
+        .filter(frame -> !frame.getMethodName().endsWith("$ensure"))
+        .toList();
+  }
+
   /** Leaves out the name of the class loader, which keeps an IDE from linking the line. */
-  private static String words(StackTraceElement frame) {
+  static String words(StackTraceElement frame) {
     return new StackTraceElement(
-            frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())
+            frame.getClassName(),
+            frame.getMethodName().replaceFirst(".*\\$clinit", "<clinit>"),
+            frame.getFileName(),
+            frame.getLineNumber())
         .toString();
   }
 

@@ -99,7 +99,9 @@ record TestFolder(Path path, TestTarget test) {
     Files.writeString(classPath(), String.join(File.pathSeparator, test.classPath()));
     return "%s --classpath \"$(cat %s)\""
         .formatted(
-            Shell.ordeal("replay", run.path().resolve(ScenarioTrial.STEPS)),
+            // A project has no ./ordeal of its own, so this is the installed one.
+            Shell.ordeal("replay", run.path().resolve(ScenarioTrial.STEPS))
+                .replaceFirst("^\\./", ""),
             Shell.quoted(classPath().toString()));
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.world.run;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.world.World;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.simulator.DeferredInitialisers;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -170,9 +171,14 @@ public record TestMethod(
   @SuppressWarnings("unchecked") // The class is the test's own copy.
   private Optional<Throwable> runInJunit(ClassLoader classes, World world) {
     try {
+      for (Class<?> each = classes.loadClass(type); each != null; each = each.getEnclosingClass()) {
+        DeferredInitialisers.run(each);
+      }
       Object junit = instances(classes.loadClass("dev.ordeal.harness.junit.SimulatedJunit")).get(0);
       return ((BiFunction<String, World, Optional<Throwable>>) junit)
           .apply(String.join("/", junitId), world);
+    } catch (InvocationTargetException e) {
+      return Optional.of(e.getCause());
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       return Optional.of(new IllegalStateException("JUnit cannot start in the simulation", e));
     }

@@ -181,11 +181,7 @@ record TestTarget(
 
   @Override
   public List<Path> classes() {
-    return test.junitId().isEmpty() ? classPath.stream().map(Path::of).toList() : withOrdeal();
-  }
 
-  /** Returns the class path as a test runner has it. */
-  List<Path> withOrdeal() {
     return ClassPath.of(classPath.stream().map(Path::of).toArray(Path[]::new))
         .withClassesOf(TestTarget.class)
         .files();

@@ -1,0 +1,31 @@
+package dev.ordeal.harness.junit;
+
+import com.github.dockerjava.api.command.CreateContainerCmd;
+import dev.ordeal.harness.world.docker.EngineRequest;
+import dev.ordeal.harness.world.run.EngineConnection;
+import org.testcontainers.core.CreateContainerCmdModifier;
+
+/**
+ * Labels a simulated container with the line that constructed it, since an extension starts it
+ * later. Testcontainers creates one of these in each container's constructor.
+ *
+ * <p>This type is internal.
+ */
+public final class ContainerOrigin implements CreateContainerCmdModifier {
+  private final Throwable construction = new Throwable();
+
+  /** Called by Testcontainers. */
+  public ContainerOrigin() {}
+
+  @Override
+  public CreateContainerCmd modify(CreateContainerCmd command) {
+    if (SimulatedDocker.isInside()) {
+      command
+          .getLabels()
+          .put(
+              EngineRequest.ORIGIN,
+              String.join("\n", EngineConnection.ownFrames(construction.getStackTrace())));
+    }
+    return command;
+  }
+}
