@@ -260,7 +260,7 @@ final class ExploreCommand implements Callable<Integer> {
     } else if (search.outcome() != SearchRecord.Outcome.FAILED) {
       out.println(
           search.failures().isEmpty() && search.errors().isEmpty()
-              ? nothingFound(progress)
+              ? nothingFound(progress, search)
               : search.title() + ": " + search.summary());
     }
     output.caveats(progress);
@@ -273,8 +273,8 @@ final class ExploreCommand implements Callable<Integer> {
     };
   }
 
-  private String nothingFound(ExplorationProgress progress) {
-    if (progress.seeds() > 0 && !progress.isDecided()) {
+  private String nothingFound(ExplorationProgress progress, SearchRecord search) {
+    if (progress.seeds() > 0 && search.lacksVerdicts()) {
       return "nothing found, but most trials had no verdict";
     }
     if (!progress.isTooShort()) {

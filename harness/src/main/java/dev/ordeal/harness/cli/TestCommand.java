@@ -1,5 +1,11 @@
 package dev.ordeal.harness.cli;
 
+import java.util.Map;
+import dev.ordeal.harness.environment.docker.TestServices;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.docker.ResolvedCompose;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import java.nio.file.Path;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.OnViolation;
 import dev.ordeal.harness.Trial;
@@ -139,7 +145,7 @@ final class TestCommand implements Callable<Integer> {
     try {
       Trial trial =
           Trial.named("trial")
-              .target(registry.target("paxos"))
+              .target(registry.target(anyGiven("compose") ? TestCommandsTarget.NAME : "paxos"))
               .on(registry.environment(onDocker ? "docker" : "sim"))
               .seed(new SplittableRandom().nextInt(1, Integer.MAX_VALUE))
               .store(store.path());
@@ -154,7 +160,10 @@ final class TestCommand implements Callable<Integer> {
                           TrialArguments.apply(spec, trial, registry), spec)),
                   spec)
               .plan();
-      boolean onSim = anyGiven("twice", "date");
+      if (TestCommandsTarget.isIn(plan.target()) && plan.environment().settings().containsKey(DockerEnvironment.COMPOSE) && !(anyGiven("target") && anyGiven("services"))) {
+plan = sparingTests(plan, notes);
+}
+boolean onSim = anyGiven("twice", "date");
       if (TrialArguments.given(spec, "on") == null && !onDocker && !onSim) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }
@@ -166,7 +175,18 @@ final class TestCommand implements Callable<Integer> {
     }
   }
 
-  private boolean anyGiven(String... options) {
+  /** Checks that there are test commands, and by default leaves their services out of the nodes. */
+private TrialPlan sparingTests(TrialPlan plan, PrintWriter notes) {
+try {
+ResolvedCompose compose = ResolvedCompose.of(Stream.of(TrialArguments.given(spec, "compose").split(" *, *", -1)).map(Path::of).toList());
+notes.println("looking for test commands in the images");
+notes.flush();
+List<String> nodes = TestServices.usualNodes(compose.tree(), compose.images((phase, detail) -> {})::get);
+return anyGiven("services") ? plan : plan.change().environmentSettings(Map.of(DockerEnvironment.SERVICES, String.join(",", nodes))).plan();
+} catch (EnvironmentException e) { throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e); }
+}
+
+private boolean anyGiven(String... options) {
     return Stream.of(options).anyMatch(option -> TrialArguments.given(spec, option) != null);
   }
 
@@ -186,7 +206,7 @@ final class TestCommand implements Callable<Integer> {
                   + ": leave out --on "
                   + on);
         }
-        if (TrialArguments.given(spec, "target") == null) {
+        if (option.equals("project") && !anyGiven("target")) {
           throw new CommandFailure(
               ExitCode.BAD_ARGUMENTS,
               "--%s needs --target, whose client tests the services: one of `%s`, or a file of `%s`"

@@ -14,7 +14,8 @@ public final class Execution {
   private final IntConsumer whenEnded;
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-  private OptionalInt exitCode = OptionalInt.empty();
+  private final ByteArrayOutputStream transcript = new ByteArrayOutputStream();
+private OptionalInt exitCode = OptionalInt.empty();
   private boolean endedWithProgram;
 
   Execution(HostKernel kernel, int process, IntConsumer whenEnded) {
@@ -33,7 +34,10 @@ public final class Execution {
     return errors.toByteArray();
   }
 
-  /** Returns its exit code; empty while it runs. */
+  /** Returns both streams, in the order in which they were written. */
+public byte[] transcript() { return transcript.toByteArray(); }
+
+/** Returns its exit code; empty while it runs. */
   public OptionalInt exitCode() {
     return exitCode;
   }
@@ -66,11 +70,13 @@ public final class Execution {
   }
 
   List<Description> streams() {
-    Console out = new Console(kernel, bytes -> append(output, bytes));
+    Console out = new Console(kernel, this::print);
     return List.of(out, out, new Console(kernel, this::complain));
   }
 
-  void complain(byte[] bytes) {
+  private void print(byte[] bytes) { append(transcript, bytes); append(output, bytes); }
+
+void complain(byte[] bytes) { append(transcript, bytes);
     append(errors, bytes);
   }
 

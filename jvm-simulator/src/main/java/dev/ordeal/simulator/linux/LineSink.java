@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import java.io.UncheckedIOException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,8 +28,7 @@ final class LineSink extends OpenFile {
     }
     for (byte each : from.gather()) {
       if (each == '\n') {
-        Unsimulated.run(() -> reader.accept(unfinished.toString(StandardCharsets.UTF_8)));
-        unfinished.reset();
+        endLine();
       } else {
         unfinished.write(each);
       }
@@ -36,7 +36,11 @@ final class LineSink extends OpenFile {
     return from.length();
   }
 
-  @Override
+  private void endLine() { try { Unsimulated.run(() -> reader.accept(unfinished.toString(StandardCharsets.UTF_8))); } catch (IOException e) { throw new UncheckedIOException(e); } unfinished.reset(); }
+
+@Override void closed() { super.closed(); if (unfinished.size() > 0) { endLine(); } }
+
+@Override
   long seek(Call call, long offset, int whence) {
     return 0;
   }

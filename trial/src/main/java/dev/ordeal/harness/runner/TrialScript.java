@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.nemesis.NemesisStep;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Deployment;
@@ -59,7 +60,9 @@ public record TrialScript(
     return new TrialScript(workload, schedule, heal, walk, other, director);
   }
 
-  /** Returns a new driver for one run on this cluster. */
+  boolean hasFaults() { return walk.map(Walk::hasFaults).orElseGet(() -> !(schedule.next(0) instanceof NemesisStep.Done)); }
+
+/** Returns a new driver for one run on this cluster. */
   Driver driver(TrialPlan plan, Deployment deployment) {
     if (TestCommandsTarget.isIn(plan.target())) {
       return new CommandDriver(plan, this, deployment);

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.FaultEffects;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.KeyedChecker;
@@ -36,7 +37,7 @@ final class TrialVerdicts {
   static Verdict of(TrialScript script, History history, Course course, Budget budget) {
     Workload workload = script.workload();
     SucceededOperations succeeded = new SucceededOperations();
-    FaultEffects faults = new FaultEffects(script);
+    FaultEffects faults = new FaultEffects(script.hasFaults());
     Writes writes = new Writes(workload);
     history.events().forEach(succeeded::accept);
     history.events().forEach(faults::accept);
@@ -66,7 +67,7 @@ final class TrialVerdicts {
       return of(script, JsonlHistory.read(history), Course.of(List.of()), budget);
     }
     SucceededOperations succeeded = new SucceededOperations();
-    FaultEffects faults = new FaultEffects(script);
+    FaultEffects faults = new FaultEffects(script.hasFaults());
     Writes writes = new Writes(workload);
     try {
 

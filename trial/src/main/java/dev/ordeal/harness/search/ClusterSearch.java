@@ -1,5 +1,7 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
@@ -166,6 +168,8 @@ public final class ClusterSearch {
     }
     notes.addAll(shortcuts.notes());
     tell.accept(trials);
+counts.neverReached().forEach(this::note);
+if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) { counts.requireFault(plan.commands().search()).ifPresent(this::note); }
     plan.corpus()
         .ifPresent(
             file ->

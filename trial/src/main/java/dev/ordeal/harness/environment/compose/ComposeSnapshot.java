@@ -105,9 +105,9 @@ public record ComposeSnapshot(
     };
   }
 
-  ComposeSystem system() {
-    try {
-      return ComposeSystem.of(Json.JSON.readTree(config));
+  ComposeSystem system() { return ComposeSystem.of(tree()); }
+
+JsonNode tree() { try { return Json.JSON.readTree(config);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a snapshot holds the JSON that it has written", e);
     }

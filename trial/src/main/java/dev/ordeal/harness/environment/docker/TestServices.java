@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.target.TestCommandsTarget;
@@ -10,30 +11,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Which services of a Compose file have test commands, as far as that shows before they start.
- *
- * @param nodes the services that get faults unless the user chooses: those without test commands,
- *     or all if there are no such; never a job whose end another service waits for
- */
-public record TestServices(List<String> withCommands, List<String> nodes) {
+/** Finds the services of a Compose file that have test commands, before any of them starts. */
+public final class TestServices {
   private static final Path TEMPLATES = Path.of(TestCommandsTarget.TEMPLATES);
   private static final Pattern COMMAND = Pattern.compile(TEMPLATES + "(/(?!helper_)[^/]+){2}");
 
-  /**
-   * Looks into the images and mounts of a {@link ResolvedCompose}.
-   *
-   * @param images by service
-   */
-  public static TestServices of(JsonNode tree, Map<String, CachedImage> images) {
+  private TestServices() {}
+
+/** Refuses the {@link ResolvedCompose#tree} of a file without test commands, in one line. */
+public static void require(JsonNode tree, Function<String, CachedImage> images) { usualNodes(tree, images); }
+
+/**
+ * Returns the services without test commands, or all if each has some; never a job that another
+ * service waits for.
+ *
+ * @param tree of a {@link ResolvedCompose}
+ * @throws IllegalArgumentException with one line, if no service has test commands
+ */
+public static List<String> usualNodes(JsonNode tree, Function<String, CachedImage> images) {
     JsonNode services = tree.path("services");
     List<String> lasting =
-        images.keySet().stream().sorted().filter(name -> !isJob(name, services)).toList();
+        services.propertyStream().map(Map.Entry::getKey).sorted().filter(name -> !isJob(name, services)).toList();
     List<String> withCommands =
         lasting.stream()
             .filter(
                 name ->
-                    images.get(name).files().attributes().keySet().stream()
+                    images.apply(name).files().attributes().keySet().stream()
                             .anyMatch(COMMAND.asMatchPredicate())
                         || services
                             .path(name)
@@ -42,7 +45,8 @@ public record TestServices(List<String> withCommands, List<String> nodes) {
                             .anyMatch(TestServices::bringsCommands))
             .toList();
     List<String> others = lasting.stream().filter(name -> !withCommands.contains(name)).toList();
-    return new TestServices(withCommands, others.isEmpty() ? lasting : others);
+    if (withCommands.isEmpty()) { throw new IllegalArgumentException("--compose needs --target, whose client tests the services, since none of them has test commands in " + TEMPLATES); }
+return others.isEmpty() ? lasting : others;
   }
 
   private static boolean isJob(String name, JsonNode services) {
@@ -62,12 +66,4 @@ public record TestServices(List<String> withCommands, List<String> nodes) {
             && Files.isDirectory(source.resolve(target.relativize(TEMPLATES))));
   }
 
-  /** Returns why a trial of these services needs a target. */
-  public Optional<String> refusal() {
-    return withCommands.isEmpty()
-        ? Optional.of(
-            "--compose needs --target, whose client tests the services, since none of them has test commands in "
-                + TEMPLATES)
-        : Optional.empty();
-  }
 }

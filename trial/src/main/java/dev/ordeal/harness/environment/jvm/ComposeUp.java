@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.compose.ComposeNetworks;
 import dev.ordeal.harness.environment.compose.ComposeService;
@@ -84,7 +85,12 @@ final class ComposeUp {
         .toList();
   }
 
-  /** Describes the first dependency that a container still waits for. */
+  /** Returns all containers, for test commands. */
+List<Containers.Container> containers(SdkLines sdk) {
+return replicas.keySet().stream().<Containers.Container>map(name -> new SimulatedContainer(machines.apply(name).host(), replicas.get(name).service().name(), Optional.of(name).filter(target.layout().nodes()::containsKey), sdk)).toList();
+}
+
+/** Describes the first dependency that a container still waits for. */
   private Optional<String> awaitedBy(String host) {
     ComposeService service = replicas.get(host).service();
     for (ComposeService.Dependency dependency : service.dependencies()) {

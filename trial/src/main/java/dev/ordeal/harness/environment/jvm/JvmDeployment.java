@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -56,7 +57,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A simulated cluster of Java and Linux programs, from its launch until it is closed. */
-public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeFiles {
+public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeFiles, Containers {
   /** A JVM runs one simulation at a time, so other trials wait. */
   private static final Semaphore TURN = new Semaphore(1);
 
@@ -98,7 +99,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     }
     try {
       this.loop = new SimulationLoop(simulation);
-      this.commands = new NodeCommands(simulation, world, new Volumes());
+      this.commands = new NodeCommands(simulation, world, new Volumes(), new SdkLines());
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
@@ -506,7 +507,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return SdkAssertions.inWords(assertions().reached());
   }
 
-  @Override
+  @Override public List<Container> containers() { return compose.map(services -> services.containers(commands.sdk())).orElse(List.of()); }
+
+@Override
   public Cluster cluster() {
     return cluster;
   }

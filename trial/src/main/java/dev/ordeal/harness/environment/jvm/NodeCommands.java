@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.container.ContainerSpec;
@@ -14,7 +15,7 @@ import dev.ordeal.simulator.Simulation;
 import java.util.Optional;
 
 /** Asks targets how their nodes start in one simulation. */
-record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes) {
+record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, SdkLines sdk) {
   NodeCommand of(Target target, SimulatedView view, Host host) throws EnvironmentException {
     Target own =
         TargetAbilities.of(target).roles().stream()
@@ -32,7 +33,7 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes) 
           ContainerSpec spec = images.get().container(view, volumes);
           Secrets.learn(spec.command());
           Secrets.learn(spec.environment());
-          return new ContainerCommand(spec, host);
+          return new ContainerCommand(TestCommandsTarget.isIn(own) ? sdk.addTo(spec, host.name()) : spec, host);
         });
   }
 }

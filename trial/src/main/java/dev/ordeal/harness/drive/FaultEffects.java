@@ -1,5 +1,6 @@
-package dev.ordeal.harness.runner;
+package dev.ordeal.harness.drive;
 
+import dev.ordeal.history.History;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.Event;
 import dev.ordeal.nemesis.Evidence;
@@ -8,23 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Follows the faults of a history. If none took effect, the trial did not test what it was to. */
-final class FaultEffects {
+public final class FaultEffects {
   private final boolean wanted;
   private boolean anyTookEffect;
 
   /** The first fault that had no effect, and what was seen of it. */
   private Optional<String> firstInVain = Optional.empty();
 
-  FaultEffects(TrialScript script) {
-    this.wanted =
-        script
-            .walk()
-            .map(Walk::hasFaults)
-            .orElseGet(() -> !(script.schedule().next(0) instanceof NemesisStep.Done));
-  }
+  public FaultEffects(boolean wanted) { this.wanted = wanted; }
 
-  /** Looks at the next event. */
-  void accept(Event event) {
+  /** Returns whether any fault of a history took effect. */
+public static boolean anyIn(History history) { FaultEffects faults = new FaultEffects(true); history.events().forEach(faults::accept); return faults.anyTookEffect; }
+
+/** Looks at the next event. */
+  public void accept(Event event) {
     // An effect that showed only later is recorded when the fault ends.
     String field = event.operation().f().startsWith("start-") ? "evidence" : "effect";
     if (!event.isNemesis()
@@ -52,7 +50,7 @@ final class FaultEffects {
   }
 
   /** Returns why the history says nothing about faults, if faults were wanted and that is so. */
-  Optional<String> missing() {
+  public Optional<String> missing() {
     if (!wanted || anyTookEffect) {
       return Optional.empty();
     }

@@ -1,0 +1,40 @@
+package dev.ordeal.harness.environment.jvm;
+
+import java.util.Objects;
+import dev.ordeal.harness.environment.container.ContainerSpec;
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import dev.ordeal.harness.environment.Containers;
+import java.util.List;
+import dev.ordeal.simulator.linux.Container;
+import dev.ordeal.simulator.linux.Mount;
+/** Collects the lines that simulated containers write through the Antithesis SDKs. */
+final class SdkLines {
+  private final Map<String, List<String>> unread = new HashMap<>();
+
+  /** A host keeps its mount, since a container that differs in anything is replaced. */
+  private final Map<String, Mount> mounts = new HashMap<>();
+
+  /** Returns the container of a host with the file and the variables for that output. */
+  ContainerSpec addTo(ContainerSpec spec, String host) {
+    Container old = spec.container();
+    List<Mount> all = new ArrayList<>(old.mounts());
+    all.add(mounts.computeIfAbsent(host, this::mount));
+    Map<String, String> variables = new LinkedHashMap<>(spec.environment());
+    variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
+    return new ContainerSpec(
+        new Container(old.image(), all, old.user(), old.folder(), old.hostName(), old.stopSignal(), old.readOnly(), old.init()),
+        spec.command(), variables, spec.files(), spec.network(), spec.healthCheck(), spec.restart());
+  }
+
+  private Mount mount(String host) {
+    return new Mount.Lines(Containers.SDK_FOLDER + "/" + Containers.SDK_FILE,
+        line -> unread.computeIfAbsent(host, any -> new ArrayList<>()).add(line));
+  }
+
+  List<String> take(String host) {
+    return Objects.requireNonNullElse(unread.remove(host), List.of());
+  }
+}
