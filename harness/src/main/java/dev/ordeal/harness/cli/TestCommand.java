@@ -1,11 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import java.util.Map;
-import dev.ordeal.harness.environment.docker.TestServices;
-import dev.ordeal.harness.environment.docker.DockerEnvironment;
-import dev.ordeal.harness.environment.docker.ResolvedCompose;
-import dev.ordeal.harness.target.TestCommandsTarget;
-import java.nio.file.Path;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.OnViolation;
 import dev.ordeal.harness.Trial;
@@ -15,12 +9,18 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.docker.ResolvedCompose;
+import dev.ordeal.harness.environment.docker.TestServices;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -160,10 +160,12 @@ final class TestCommand implements Callable<Integer> {
                           TrialArguments.apply(spec, trial, registry), spec)),
                   spec)
               .plan();
-      if (TestCommandsTarget.isIn(plan.target()) && plan.environment().settings().containsKey(DockerEnvironment.COMPOSE) && !(anyGiven("target") && anyGiven("services"))) {
-plan = sparingTests(plan, notes);
-}
-boolean onSim = anyGiven("twice", "date");
+      if (TestCommandsTarget.isIn(plan.target())
+          && plan.environment().settings().containsKey(DockerEnvironment.COMPOSE)
+          && !(anyGiven("target") && anyGiven("services"))) {
+        plan = sparingTests(plan, notes);
+      }
+      boolean onSim = anyGiven("twice", "date");
       if (TrialArguments.given(spec, "on") == null && !onDocker && !onSim) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }
@@ -176,17 +178,28 @@ boolean onSim = anyGiven("twice", "date");
   }
 
   /** Checks that there are test commands, and by default leaves their services out of the nodes. */
-private TrialPlan sparingTests(TrialPlan plan, PrintWriter notes) {
-try {
-ResolvedCompose compose = ResolvedCompose.of(Stream.of(TrialArguments.given(spec, "compose").split(" *, *", -1)).map(Path::of).toList());
-notes.println("looking for test commands in the images");
-notes.flush();
-List<String> nodes = TestServices.usualNodes(compose.tree(), compose.images((phase, detail) -> {})::get);
-return anyGiven("services") ? plan : plan.change().environmentSettings(Map.of(DockerEnvironment.SERVICES, String.join(",", nodes))).plan();
-} catch (EnvironmentException e) { throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e); }
-}
+  private TrialPlan sparingTests(TrialPlan plan, PrintWriter notes) {
+    try {
+      ResolvedCompose compose =
+          ResolvedCompose.of(
+              Stream.of(TrialArguments.given(spec, "compose").split(" *, *", -1))
+                  .map(Path::of)
+                  .toList());
+      notes.println("looking for test commands in the images");
+      notes.flush();
+      List<String> nodes =
+          TestServices.usualNodes(compose.tree(), compose.images((phase, detail) -> {})::get);
+      return anyGiven("services")
+          ? plan
+          : plan.change()
+              .environmentSettings(Map.of(DockerEnvironment.SERVICES, String.join(",", nodes)))
+              .plan();
+    } catch (EnvironmentException e) {
+      throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
+    }
+  }
 
-private boolean anyGiven(String... options) {
+  private boolean anyGiven(String... options) {
     return Stream.of(options).anyMatch(option -> TrialArguments.given(spec, option) != null);
   }
 

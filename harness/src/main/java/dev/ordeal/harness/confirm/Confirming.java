@@ -28,6 +28,7 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.RoleTarget;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -109,6 +110,9 @@ public final class Confirming {
           .filter(Hold::isTrap)
           .forEach(trap -> obstacles.add("a fault " + trap.words() + " needs local or docker"));
     }
+    if (isOfCommands() && replayPlan.standstill().isPresent()) {
+      obstacles.add("without a client, nothing can watch for " + failure().kind());
+    }
     if (obstacles.isEmpty()) {
       TrialPlan plan = plan(environment);
       TrialLifecycle.refusal(plan, script(stage -> true)).ifPresent(obstacles::add);
@@ -184,7 +188,17 @@ public final class Confirming {
         .plan();
   }
 
+  private boolean isOfCommands() {
+    return TestCommandsTarget.isIn(scenario.plan().target());
+  }
+
   private TrialScript script(Director director) {
+    if (isOfCommands()) {
+      return (scenario.isWalk()
+              ? scenario.withSteps(RealCommandSteps.of(scenario.steps(), hurries))
+              : scenario)
+          .script();
+    }
     TrialScript simulated = scenario.script();
     return new TrialScript(
         simulated.workload(),
@@ -251,7 +265,7 @@ public final class Confirming {
         new Confirmation.Try(
             seen.isPresent(),
             words.lines().findFirst().orElse(""),
-            replay.differences(),
+            isOfCommands() ? RealCommandSteps.differences(scenario.steps()) : replay.differences(),
             ofFailure.pathTo(result.run().path())),
         result);
   }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Faults;
@@ -45,6 +46,12 @@ record ReplayPlan(
     boolean stopped = LivenessFailure.isOne(failure.get().kind());
     long until = stopped ? run.violations().get(0).timeNanos() : Long.MAX_VALUE;
     Moves moves = Moves.of(run.history(), until, scenario.plan().clients(), faults);
+    Optional<Violation> standstill =
+        stopped ? Optional.of(run.violations().get(0).violation()) : Optional.empty();
+    if (TestCommandsTarget.isIn(scenario.plan().target())) { // Real nodes take its steps.
+      return Optional.of(
+          new ReplayPlan(failure.get(), standstill, moves, List.of(), Map.of(), Map.of()));
+    }
     List<Hold> holds = List.of();
     if (scenario.steps().stream().anyMatch(WalkStep.AtEvent.class::isInstance)
         || moves.made().stream().anyMatch(RealFaults::slowsDisks)) {
@@ -72,8 +79,7 @@ record ReplayPlan(
         races.put(race, ScenarioTrial.lookBefore(scenario, over, simulator));
       }
     }
-    Optional<Violation> standstill =
-        stopped ? Optional.of(run.violations().get(0).violation()) : Optional.empty();
+
     return Optional.of(new ReplayPlan(failure.get(), standstill, moves, holds, states, races));
   }
 

@@ -15,7 +15,7 @@ public final class Execution {
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
   private final ByteArrayOutputStream transcript = new ByteArrayOutputStream();
-private OptionalInt exitCode = OptionalInt.empty();
+  private OptionalInt exitCode = OptionalInt.empty();
   private boolean endedWithProgram;
 
   Execution(HostKernel kernel, int process, IntConsumer whenEnded) {
@@ -35,9 +35,11 @@ private OptionalInt exitCode = OptionalInt.empty();
   }
 
   /** Returns both streams, in the order in which they were written. */
-public byte[] transcript() { return transcript.toByteArray(); }
+  public byte[] transcript() {
+    return transcript.toByteArray();
+  }
 
-/** Returns its exit code; empty while it runs. */
+  /** Returns its exit code; empty while it runs. */
   public OptionalInt exitCode() {
     return exitCode;
   }
@@ -74,9 +76,13 @@ public byte[] transcript() { return transcript.toByteArray(); }
     return List.of(out, out, new Console(kernel, this::complain));
   }
 
-  private void print(byte[] bytes) { append(transcript, bytes); append(output, bytes); }
+  private void print(byte[] bytes) {
+    append(transcript, bytes);
+    append(output, bytes);
+  }
 
-void complain(byte[] bytes) { append(transcript, bytes);
+  void complain(byte[] bytes) {
+    append(transcript, bytes);
     append(errors, bytes);
   }
 

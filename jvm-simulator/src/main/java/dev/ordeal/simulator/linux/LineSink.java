@@ -1,8 +1,8 @@
 package dev.ordeal.simulator.linux;
 
-import java.io.UncheckedIOException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
@@ -36,11 +36,24 @@ final class LineSink extends OpenFile {
     return from.length();
   }
 
-  private void endLine() { try { Unsimulated.run(() -> reader.accept(unfinished.toString(StandardCharsets.UTF_8))); } catch (IOException e) { throw new UncheckedIOException(e); } unfinished.reset(); }
+  private void endLine() {
+    try {
+      Unsimulated.run(() -> reader.accept(unfinished.toString(StandardCharsets.UTF_8)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    unfinished.reset();
+  }
 
-@Override void closed() { super.closed(); if (unfinished.size() > 0) { endLine(); } }
+  @Override
+  void closed() {
+    super.closed();
+    if (unfinished.size() > 0) {
+      endLine();
+    }
+  }
 
-@Override
+  @Override
   long seek(Call call, long offset, int whence) {
     return 0;
   }

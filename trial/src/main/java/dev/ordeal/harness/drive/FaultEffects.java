@@ -1,10 +1,8 @@
 package dev.ordeal.harness.drive;
 
-import dev.ordeal.history.History;
-import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.history.Event;
+import dev.ordeal.history.History;
 import dev.ordeal.nemesis.Evidence;
-import dev.ordeal.nemesis.NemesisStep;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,12 +14,18 @@ public final class FaultEffects {
   /** The first fault that had no effect, and what was seen of it. */
   private Optional<String> firstInVain = Optional.empty();
 
-  public FaultEffects(boolean wanted) { this.wanted = wanted; }
+  public FaultEffects(boolean wanted) {
+    this.wanted = wanted;
+  }
 
   /** Returns whether any fault of a history took effect. */
-public static boolean anyIn(History history) { FaultEffects faults = new FaultEffects(true); history.events().forEach(faults::accept); return faults.anyTookEffect; }
+  public static boolean anyIn(History history) {
+    FaultEffects faults = new FaultEffects(true);
+    history.events().forEach(faults::accept);
+    return faults.anyTookEffect;
+  }
 
-/** Looks at the next event. */
+  /** Looks at the next event. */
   public void accept(Event event) {
     // An effect that showed only later is recorded when the fault ends.
     String field = event.operation().f().startsWith("start-") ? "evidence" : "effect";

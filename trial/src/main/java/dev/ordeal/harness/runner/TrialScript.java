@@ -1,6 +1,5 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.nemesis.NemesisStep;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Deployment;
@@ -17,6 +16,7 @@ import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Heal;
+import dev.ordeal.nemesis.NemesisStep;
 import dev.ordeal.nemesis.Schedule;
 import dev.ordeal.workload.Generators;
 import dev.ordeal.workload.TimedOperation;
@@ -60,9 +60,12 @@ public record TrialScript(
     return new TrialScript(workload, schedule, heal, walk, other, director);
   }
 
-  boolean hasFaults() { return walk.map(Walk::hasFaults).orElseGet(() -> !(schedule.next(0) instanceof NemesisStep.Done)); }
+  boolean hasFaults() {
+    return walk.map(Walk::hasFaults)
+        .orElseGet(() -> !(schedule.next(0) instanceof NemesisStep.Done));
+  }
 
-/** Returns a new driver for one run on this cluster. */
+  /** Returns a new driver for one run on this cluster. */
   Driver driver(TrialPlan plan, Deployment deployment) {
     if (TestCommandsTarget.isIn(plan.target())) {
       return new CommandDriver(plan, this, deployment);

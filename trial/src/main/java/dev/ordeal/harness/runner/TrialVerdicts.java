@@ -1,6 +1,5 @@
 package dev.ordeal.harness.runner;
 
-import dev.ordeal.harness.drive.FaultEffects;
 import dev.ordeal.check.Budget;
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.KeyedChecker;
@@ -8,6 +7,7 @@ import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.drive.FaultEffects;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonlHistory;

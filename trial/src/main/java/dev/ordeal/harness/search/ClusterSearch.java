@@ -1,7 +1,5 @@
 package dev.ordeal.harness.search;
 
-import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
@@ -19,6 +17,8 @@ import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.SearchRecord;
@@ -168,8 +168,10 @@ public final class ClusterSearch {
     }
     notes.addAll(shortcuts.notes());
     tell.accept(trials);
-counts.neverReached().forEach(this::note);
-if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) { counts.requireFault(plan.commands().search()).ifPresent(this::note); }
+    counts.neverReached().forEach(this::note);
+    if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
+      counts.requireFault(plan.commands().search()).ifPresent(this::note);
+    }
     plan.corpus()
         .ifPresent(
             file ->

@@ -1,9 +1,8 @@
 package dev.ordeal.harness.search;
 
-import dev.ordeal.harness.environment.jvm.SdkAssertions;
-import java.util.Optional;
-import dev.ordeal.harness.drive.commands.CommandChecker;
 import dev.ordeal.harness.drive.FaultEffects;
+import dev.ordeal.harness.drive.commands.CommandChecker;
+import dev.ordeal.harness.environment.jvm.SdkAssertions;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.FailureStore;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -35,12 +35,13 @@ final class TrialCounts {
   private final SortedMap<String, Long> unconfirmed = new TreeMap<>();
   private final Set<String> confirmed = new HashSet<>();
   private final SortedMap<String, Boolean> reached = new TreeMap<>();
-private boolean hadFault;
-private Tried tried = Tried.NOTHING;
+  private boolean hadFault;
+  private Tried tried = Tried.NOTHING;
 
   synchronized void add(SimulatedTrial run) {
-hadFault = hadFault || FaultEffects.anyIn(run.history());
-CommandChecker.reached(run.history()).forEach((name, held) -> reached.merge(name, held, Boolean::logicalOr));
+    hadFault = hadFault || FaultEffects.anyIn(run.history());
+    CommandChecker.reached(run.history())
+        .forEach((name, held) -> reached.merge(name, held, Boolean::logicalOr));
     for (Event event : run.history().events()) {
       addAction(event);
       if (event.isNemesis()
@@ -81,25 +82,37 @@ CommandChecker.reached(run.history()).forEach((name, held) -> reached.merge(name
   }
 
   /** Returns a line for each assertion or test command that had to succeed in some trial. */
-synchronized List<String> neverReached() { return SdkAssertions.neverReached(reached); }
+  synchronized List<String> neverReached() {
+    return SdkAssertions.neverReached(reached);
+  }
 
-/**
- * Counts the trials that passed as undecided if no fault took effect in any trial.
- *
- * @param command repeats the search
- * @return the reason, if it applies to any trial
- */
-synchronized Optional<String> requireFault(String command) {
-long passed = tried.trials() - tried.failed() - tried.undecided();
-if (hadFault || passed <= 0) { return Optional.empty(); }
-String why = "No fault took effect in the whole search.";
-List<Tried.Reason> reasons = new ArrayList<>(tried.reasons());
-reasons.add(new Tried.Reason(why, passed, command));
-tried = new Tried(tried.trials(), tried.failed(), tried.faults(), tried.struck(), tried.spared(), reasons, tried.curves());
-return Optional.of(why);
-}
+  /**
+   * Counts the trials that passed as undecided if no fault took effect in any trial.
+   *
+   * @param command repeats the search
+   * @return the reason, if it applies to any trial
+   */
+  synchronized Optional<String> requireFault(String command) {
+    long passed = tried.trials() - tried.failed() - tried.undecided();
+    if (hadFault || passed <= 0) {
+      return Optional.empty();
+    }
+    String why = "No fault took effect in the whole search.";
+    List<Tried.Reason> reasons = new ArrayList<>(tried.reasons());
+    reasons.add(new Tried.Reason(why, passed, command));
+    tried =
+        new Tried(
+            tried.trials(),
+            tried.failed(),
+            tried.faults(),
+            tried.struck(),
+            tried.spared(),
+            reasons,
+            tried.curves());
+    return Optional.of(why);
+  }
 
-synchronized boolean hasUpgraded() {
+  synchronized boolean hasUpgraded() {
     return faults.keySet().stream().anyMatch(fault -> fault.endsWith(":" + ActionFault.UPGRADE));
   }
 

@@ -105,9 +105,13 @@ public record ComposeSnapshot(
     };
   }
 
-  ComposeSystem system() { return ComposeSystem.of(tree()); }
+  ComposeSystem system() {
+    return ComposeSystem.of(tree());
+  }
 
-JsonNode tree() { try { return Json.JSON.readTree(config);
+  JsonNode tree() {
+    try {
+      return Json.JSON.readTree(config);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a snapshot holds the JSON that it has written", e);
     }

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.environment.compose;
 
 import dev.ordeal.harness.environment.docker.TestServices;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +27,12 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
    * @param survey starts a target, and is called at most once for each system
    */
   public static Target decide(ComposeTarget target, Function<Target, List<ServiceState>> survey) {
-    if (TestCommandsTarget.isIn(target) && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()) {
-TestServices.require(target.snapshot().tree(), new ComposeImages(target.snapshot().digests())::of);
-}
-if (!areOpen(target)) {
+    if (TestCommandsTarget.isIn(target)
+        && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()) {
+      TestServices.require(
+          target.snapshot().tree(), new ComposeImages(target.snapshot().digests())::of);
+    }
+    if (!areOpen(target)) {
       return target;
     }
     String system = target.name() + ComposeSettings.own(target.settings());

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.docker;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.target.TestCommandsTarget;
@@ -8,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds the services of a Compose file that have test commands, before any of them starts. */
@@ -18,20 +17,27 @@ public final class TestServices {
 
   private TestServices() {}
 
-/** Refuses the {@link ResolvedCompose#tree} of a file without test commands, in one line. */
-public static void require(JsonNode tree, Function<String, CachedImage> images) { usualNodes(tree, images); }
+  /** Refuses the {@link ResolvedCompose#tree} of a file without test commands, in one line. */
+  public static void require(JsonNode tree, Function<String, CachedImage> images) {
+    usualNodes(tree, images);
+  }
 
-/**
- * Returns the services without test commands, or all if each has some; never a job that another
- * service waits for.
- *
- * @param tree of a {@link ResolvedCompose}
- * @throws IllegalArgumentException with one line, if no service has test commands
- */
-public static List<String> usualNodes(JsonNode tree, Function<String, CachedImage> images) {
+  /**
+   * Returns the services without test commands, or all if each has some; never a job that another
+   * service waits for.
+   *
+   * @param tree of a {@link ResolvedCompose}
+   * @throws IllegalArgumentException with one line, if no service has test commands
+   */
+  public static List<String> usualNodes(JsonNode tree, Function<String, CachedImage> images) {
     JsonNode services = tree.path("services");
     List<String> lasting =
-        services.propertyStream().map(Map.Entry::getKey).sorted().filter(name -> !isJob(name, services)).toList();
+        services
+            .propertyStream()
+            .map(Map.Entry::getKey)
+            .sorted()
+            .filter(name -> !isJob(name, services))
+            .toList();
     List<String> withCommands =
         lasting.stream()
             .filter(
@@ -45,8 +51,12 @@ public static List<String> usualNodes(JsonNode tree, Function<String, CachedImag
                             .anyMatch(TestServices::bringsCommands))
             .toList();
     List<String> others = lasting.stream().filter(name -> !withCommands.contains(name)).toList();
-    if (withCommands.isEmpty()) { throw new IllegalArgumentException("--compose needs --target, whose client tests the services, since none of them has test commands in " + TEMPLATES); }
-return others.isEmpty() ? lasting : others;
+    if (withCommands.isEmpty()) {
+      throw new IllegalArgumentException(
+          "--compose needs --target, whose client tests the services, since none of them has test commands in "
+              + TEMPLATES);
+    }
+    return others.isEmpty() ? lasting : others;
   }
 
   private static boolean isJob(String name, JsonNode services) {
@@ -65,5 +75,4 @@ return others.isEmpty() ? lasting : others;
             && source.isAbsolute()
             && Files.isDirectory(source.resolve(target.relativize(TEMPLATES))));
   }
-
 }

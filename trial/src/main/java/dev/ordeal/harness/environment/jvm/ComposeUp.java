@@ -86,11 +86,19 @@ final class ComposeUp {
   }
 
   /** Returns all containers, for test commands. */
-List<Containers.Container> containers(SdkLines sdk) {
-return replicas.keySet().stream().<Containers.Container>map(name -> new SimulatedContainer(machines.apply(name).host(), replicas.get(name).service().name(), Optional.of(name).filter(target.layout().nodes()::containsKey), sdk)).toList();
-}
+  List<Containers.Container> containers(SdkLines sdk) {
+    return replicas.keySet().stream()
+        .<Containers.Container>map(
+            name ->
+                new SimulatedContainer(
+                    machines.apply(name).host(),
+                    replicas.get(name).service().name(),
+                    Optional.of(name).filter(target.layout().nodes()::containsKey),
+                    sdk))
+        .toList();
+  }
 
-/** Describes the first dependency that a container still waits for. */
+  /** Describes the first dependency that a container still waits for. */
   private Optional<String> awaitedBy(String host) {
     ComposeService service = replicas.get(host).service();
     for (ComposeService.Dependency dependency : service.dependencies()) {

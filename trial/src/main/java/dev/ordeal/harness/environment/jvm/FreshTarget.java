@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.simulator.ProgramClasses;
 import java.io.File;
 import java.lang.reflect.Constructor;
@@ -62,6 +63,9 @@ public final class FreshTarget {
     Optional<ComposeTarget> compose = ComposeTarget.of(target);
     if (compose.isPresent()) {
       return compose.get().withClients(of(compose.get().clients(), libraries)).joining();
+    }
+    if (TestCommandsTarget.isIn(target)) {
+      return target; // It has no clients.
     }
     Class<?> type = target.getClass();
     Optional<DescribedTarget> file = described(target);

@@ -1,9 +1,9 @@
 package dev.ordeal.harness.environment.jvm;
 
-import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.ClusterActions;
 import dev.ordeal.harness.environment.ClusterPlan;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
@@ -507,9 +507,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return SdkAssertions.inWords(assertions().reached());
   }
 
-  @Override public List<Container> containers() { return compose.map(services -> services.containers(commands.sdk())).orElse(List.of()); }
+  @Override
+  public List<Container> containers() {
+    return compose.map(services -> services.containers(commands.sdk())).orElse(List.of());
+  }
 
-@Override
+  @Override
   public Cluster cluster() {
     return cluster;
   }

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.jvm;
 
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.container.ContainerSpec;
@@ -9,6 +8,7 @@ import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Simulation;
@@ -33,7 +33,8 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, 
           ContainerSpec spec = images.get().container(view, volumes);
           Secrets.learn(spec.command());
           Secrets.learn(spec.environment());
-          return new ContainerCommand(TestCommandsTarget.isIn(own) ? sdk.addTo(spec, host.name()) : spec, host);
+          return new ContainerCommand(
+              TestCommandsTarget.isIn(own) ? sdk.addTo(spec, host.name()) : spec, host);
         });
   }
 }

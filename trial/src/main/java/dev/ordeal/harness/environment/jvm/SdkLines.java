@@ -1,15 +1,16 @@
 package dev.ordeal.harness.environment.jvm;
 
-import java.util.Objects;
-import dev.ordeal.harness.environment.container.ContainerSpec;
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import dev.ordeal.harness.environment.Containers;
-import java.util.List;
+import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.Mount;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
 /** Collects the lines that simulated containers write through the Antithesis SDKs. */
 final class SdkLines {
   private final Map<String, List<String>> unread = new HashMap<>();
@@ -25,12 +26,26 @@ final class SdkLines {
     Map<String, String> variables = new LinkedHashMap<>(spec.environment());
     variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
     return new ContainerSpec(
-        new Container(old.image(), all, old.user(), old.folder(), old.hostName(), old.stopSignal(), old.readOnly(), old.init()),
-        spec.command(), variables, spec.files(), spec.network(), spec.healthCheck(), spec.restart());
+        new Container(
+            old.image(),
+            all,
+            old.user(),
+            old.folder(),
+            old.hostName(),
+            old.stopSignal(),
+            old.readOnly(),
+            old.init()),
+        spec.command(),
+        variables,
+        spec.files(),
+        spec.network(),
+        spec.healthCheck(),
+        spec.restart());
   }
 
   private Mount mount(String host) {
-    return new Mount.Lines(Containers.SDK_FOLDER + "/" + Containers.SDK_FILE,
+    return new Mount.Lines(
+        Containers.SDK_FOLDER + "/" + Containers.SDK_FILE,
         line -> unread.computeIfAbsent(host, any -> new ArrayList<>()).add(line));
   }
 

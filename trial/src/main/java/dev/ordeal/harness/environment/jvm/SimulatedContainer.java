@@ -1,21 +1,24 @@
 package dev.ordeal.harness.environment.jvm;
 
-import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import dev.ordeal.harness.environment.Containers;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
-import java.io.IOException;
-import java.util.ArrayList;
-import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.Host;
-import java.util.concurrent.CompletionStage;
-import java.util.List;
+import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /** A simulated container in which test commands can run. */
-record SimulatedContainer(Host host, String service, Optional<String> node, SdkLines sdk) implements Containers.Container {
-  private record Started(CompletionStage<Containers.Exit> exit, Runnable killer) implements Containers.Execution {
+record SimulatedContainer(Host host, String service, Optional<String> node, SdkLines sdk)
+    implements Containers.Container {
+  private record Started(CompletionStage<Containers.Exit> exit, Runnable killer)
+      implements Containers.Execution {
     @Override
     public void kill() {
       killer.run();
@@ -53,7 +56,9 @@ record SimulatedContainer(Host host, String service, Optional<String> node, SdkL
   @Override
   public Containers.Execution run(String program) {
     if (!host.isRunning() || host.isPaused()) {
-      return new Started(CompletableFuture.completedFuture(new Containers.Exit(OptionalInt.empty(), "")), () -> {});
+      return new Started(
+          CompletableFuture.completedFuture(new Containers.Exit(OptionalInt.empty(), "")),
+          () -> {});
     }
     CompletableFuture<Integer> ended = new CompletableFuture<>();
     Execution execution = new LinuxHost(host).exec(new Exec(List.of(program)), ended::complete);
