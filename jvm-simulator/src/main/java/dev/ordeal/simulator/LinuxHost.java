@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /**
@@ -24,6 +25,11 @@ public record LinuxHost(Host host) {
   public void setContainer(Container container) throws IOException {
     requireStopped();
     host.files().setContainer(container, host.network());
+  }
+
+  /** Returns whether its present container was created with these settings. */
+  public boolean has(Container container) {
+    return host.files().container().map(ContainerFiles::settings).equals(Optional.of(container));
   }
 
   /** Lets later programs that are in no container start as root, or no longer. */

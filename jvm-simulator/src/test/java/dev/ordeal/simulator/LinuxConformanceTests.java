@@ -2,9 +2,11 @@ package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +32,8 @@ class LinuxConformanceTests {
           "segments",
           "machine");
 
+  static final List<String> IN_CONTAINER = List.of("files", "transfers", "specials", "users");
+
   @TempDir static Path programs;
   private static List<String> simulated;
 
@@ -39,6 +43,14 @@ class LinuxConformanceTests {
     for (String family : FAMILIES) {
       script.add("exec " + family + " " + LinuxSources.compile(family + ".c", programs));
     }
+    Path users = LinuxSources.compile("users.c", programs);
+    script.addAll(List.of("root users", "exec users " + users));
+    TestImage image = TestImage.of(programs.resolve("image"), "sh", "true");
+    for (String family : IN_CONTAINER) {
+      Files.copy(programs.resolve(family), image.path("/bin/" + family));
+      script.add("container contained-%s %s init folder,/work".formatted(family, image.folder()));
+      script.add("exec contained-%s %1$s".formatted(family));
+    }
     script.addAll(List.of("wait 60000", "notes"));
     simulated = Script.run(script.toArray(String[]::new));
   }
@@ -47,14 +59,32 @@ class LinuxConformanceTests {
   @FieldSource("FAMILIES")
   void a_program_prints_what_it_prints_on_linux(String family, @TempDir Path folder)
       throws Exception {
-    String host = family + ": ";
-    assertThat(
-            simulated.stream()
-                .filter(line -> line.startsWith(host))
-                .map(line -> line.substring(host.length())))
+    assertThat(printedBy(family))
         .isNotEmpty()
         .containsExactlyElementsOf(LinuxSources.runOnLinux(programs.resolve(family), folder));
     assertThat(simulated).contains(family + " ended with 0");
+  }
+
+  private static List<String> printedBy(String host) {
+    String start = host + ": ";
+    return simulated.stream()
+        .filter(line -> line.startsWith(start))
+        .map(line -> line.substring(start.length()))
+        .toList();
+  }
+
+  @Test
+  void root_can_do_what_it_can_on_linux(@TempDir Path folder) throws Exception {
+    Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    a_program_prints_what_it_prints_on_linux("users", folder);
+  }
+
+  @ParameterizedTest
+  @FieldSource("IN_CONTAINER")
+  void a_program_prints_the_same_in_a_container(String family) {
+    assertThat(printedBy("contained-" + family))
+        .isNotEmpty()
+        .containsExactlyElementsOf(printedBy(family));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** Compiles and runs the programs in the folder {@code linux} of the test resources. */
@@ -32,14 +33,17 @@ final class LinuxSources {
   /**
    * Compiles a file in C or Go into a folder; aborts the test if the compiler or Linux is missing.
    */
-  static Path compile(String file, Path folder) throws Exception {
+  static Path compile(String file, Path folder, String... optionsOfGcc) throws Exception {
     LinuxProgram.unsupported().ifPresent(Assumptions::abort);
     String source = path(file);
     Path program = folder.resolve(file.substring(0, file.indexOf('.')));
     List<String> command =
         file.endsWith(".go")
             ? List.of("go", "build", "-o", program.toString(), source)
-            : List.of("gcc", "-w", "-pthread", "-o", program.toString(), source);
+            : Stream.concat(
+                    Stream.of("gcc", "-w", "-pthread", "-o", program.toString(), source),
+                    Stream.of(optionsOfGcc))
+                .toList();
     outputOf(Needs.tool(IOException.class, () -> start(command, folder)));
     return program;
   }

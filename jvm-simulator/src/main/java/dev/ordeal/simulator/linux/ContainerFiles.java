@@ -20,6 +20,12 @@ import java.util.Optional;
  * time, and whatever their permissions are.
  */
 public final class ContainerFiles {
+  /** The folder of a host's disk with what its container has written outside of mounts. */
+  public static final String ROOT_FOLDER = "container";
+
+  /** The folder of a host's disk with what was written to its volumes. */
+  public static final String VOLUMES_FOLDER = "volumes";
+
   private static final Permissions FOLDER = new Permissions(Inode.S_IFDIR | 0755, Owner.ROOT);
   private static final int MOUNT_POINT_MODE = 0644;
 
@@ -32,6 +38,11 @@ public final class ContainerFiles {
   ContainerFiles(HostFiles files, ContainerMounts mounts) {
     this.files = files;
     this.mounts = mounts;
+  }
+
+  /** Returns what the container was created with. */
+  public Container settings() {
+    return mounts.settings();
   }
 
   ContainerMounts mounts() {

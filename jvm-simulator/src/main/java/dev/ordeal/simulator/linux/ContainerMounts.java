@@ -33,6 +33,7 @@ final class ContainerMounts {
   private final Map<RealPath, String> texts = new LinkedHashMap<>();
 
   private final Map<RealPath, Consumer<String>> lineReaders = new LinkedHashMap<>();
+  private final Map<RealPath, Owner> hostFolders = new LinkedHashMap<>();
   private final Layer root;
   private Mounts table;
 
@@ -40,7 +41,7 @@ final class ContainerMounts {
     this.files = files;
     this.settings = settings;
     this.network = network;
-    RealPath top = onDisk("container");
+    RealPath top = onDisk(ContainerFiles.ROOT_FOLDER);
     root =
         newLayer(
             top,
@@ -124,6 +125,11 @@ final class ContainerMounts {
     }
     if (mount instanceof Mount.OfVolume given) {
       attach(paths, seen, layerOf(given.volume(), seen, user), given.readOnly());
+    } else if (mount instanceof Mount.HostFolder given) {
+      RealPath folder = new RealPath(RealPath.Area.DISK, "./" + given.name());
+      paths.makeMountPoint(seen, true);
+      table.add(seen, folder, AttributeCalls.DEVICE, false);
+      hostFolders.put(folder, user);
     } else if (mount instanceof Mount.Lines given) {
       paths.makeMountPoint(seen, false);
       RealPath name = table.addInMemory(seen);
@@ -152,7 +158,10 @@ final class ContainerMounts {
     } else {
       int number = files.nextLayer();
       // The volume's own name may hold that of the project's folder, which no trace may show.
-      RealPath top = onDisk("volumes").child(String.valueOf(number)).child(Command.nameOf(seen));
+      RealPath top =
+          onDisk(ContainerFiles.VOLUMES_FOLDER)
+              .child(String.valueOf(number))
+              .child(Command.nameOf(seen));
       layer =
           newLayer(
               top,
@@ -190,7 +199,22 @@ final class ContainerMounts {
       file.lineReader = Optional.of(sink.getValue());
       file.mode = Inode.S_IFREG | 0666;
     }
+    for (Map.Entry<RealPath, Owner> folder : hostFolders.entrySet()) {
+      handOver(folder.getKey(), folder.getValue());
+    }
     return table;
+  }
+
+  /** Gives a folder, and what the harness has put into it, to a user other than root. */
+  private void handOver(RealPath name, Owner user) throws IOException {
+    Files.createDirectories(files.path(name));
+    if (!user.equals(Owner.ROOT)) {
+      Inode folder = files.find(name).orElseThrow();
+      folder.owner = user;
+      for (String entry : files.table(name).names(folder)) {
+        files.find(name.child(entry)).ifPresent(file -> file.owner = user);
+      }
+    }
   }
 
   /** Erases the root and the volumes that no other host mounts; returns the number of files. */

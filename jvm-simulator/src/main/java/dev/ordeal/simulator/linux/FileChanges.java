@@ -167,7 +167,9 @@ final class FileChanges {
   }
 
   private void requireSameMount(RealPath from, RealPath to) {
-    if (from.area() != to.area() || mounts.device(from) != mounts.device(to)) {
+    if (from.area() != to.area()
+        || files.table(from) != files.table(to)
+        || mounts.device(from) != mounts.device(to)) {
       throw Errno.EXDEV.error();
     }
   }

@@ -76,6 +76,12 @@ final class GeneratedFiles {
 
   /** Returns what an absolute path without links and dots stands for. */
   Optional<GeneratedFile> find(Task reader, String path) {
+    if (path.equals("/proc/1")
+        && files.container().isPresent()
+        && kernel.firstProcess() != LinuxProcess.INIT) {
+      // Scripts print through the descriptors of Docker's init, which are those of its child.
+      return Optional.of(new GeneratedFile.Link(String.valueOf(kernel.firstProcess())));
+    }
     Optional<GeneratedFile> found = Optional.of(new GeneratedFile.Folder(root(reader)::entries));
     for (String name : path.substring(1).split("/", -1)) {
       found =

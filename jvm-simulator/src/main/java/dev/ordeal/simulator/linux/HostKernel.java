@@ -38,6 +38,9 @@ public final class HostKernel extends Kernel {
 
   private static final long CALL_NANOS = 1_000;
 
+  /** An entry script may fill a database without a wait, and must not be slowed as a busy loop. */
+  private static final long SETUP_CALLS = 150_000;
+
   /** A thread yields before a system call with a probability of one in this number. */
   private static final int YIELD_ONE_IN = 24;
 
@@ -131,6 +134,7 @@ public final class HostKernel extends Kernel {
         name,
         () -> {
           try {
+            container.ifPresent(any -> Preemption.grantCalls(SETUP_CALLS));
             body.run();
           } catch (TaskEndedException e) {
             // Its work is done.
@@ -276,6 +280,10 @@ public final class HostKernel extends Kernel {
   @Override
   Path programOf(LinuxProcess process) {
     return files.content(process.files().program().orElseThrow());
+  }
+
+  int firstProcess() {
+    return launches.firstId();
   }
 
   HostDisk disk() {

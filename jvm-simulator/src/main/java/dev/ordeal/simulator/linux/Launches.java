@@ -23,7 +23,11 @@ final class Launches {
   private final Command command;
   private final int firstId;
   private final List<Execution> executions = new ArrayList<>();
-  private boolean confined;
+
+  /** Starts the executions that were asked for before the first process existed. */
+  private final List<Runnable> early = new ArrayList<>();
+
+  private boolean hasSpawned;
   private boolean closed;
 
   Launches(HostKernel kernel, HostFiles files, Command command) {
@@ -45,6 +49,7 @@ final class Launches {
             return;
           }
           Task task = spawn(firstId, streams);
+          early.forEach(Runnable::run);
           if (files.container().isPresent()) {
             task.process().beginSession();
           }
@@ -63,6 +68,15 @@ final class Launches {
     Execution execution = new Execution(kernel, kernel.nextId(), whenEnded);
     executions.removeIf(each -> each.exitCode().isPresent());
     executions.add(execution);
+    if (hasSpawned) {
+      begin(exec, execution);
+    } else {
+      early.add(() -> begin(exec, execution));
+    }
+    return execution;
+  }
+
+  private void begin(Exec exec, Execution execution) {
     kernel.startThread(
         Command.nameOf(exec.command().get(0)),
         () -> {
@@ -77,19 +91,18 @@ final class Launches {
             fail(task, e, execution::complain);
           }
         });
-    return execution;
   }
 
   private Task spawn(int id, List<Description> streams) {
     Tracing.watchdog();
-    if (!confined) {
+    if (!hasSpawned) {
       Tracing.spawner().confine();
-      confined = true;
+      hasSpawned = true;
     }
     Tracee tracee = Tracing.spawn(kernel.disk().directory(), kernel.table().filter());
     if (!Tracing.spawner().fixesAddresses()) {
       kernel.note(
-          "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unconfined");
+          "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unhasSpawned");
     }
     LinuxProcess process = new LinuxProcess(kernel, id, tracee.process());
     for (int number = 0; number < streams.size(); number++) {
@@ -120,7 +133,7 @@ final class Launches {
   void close() {
     closed = true;
     executions.forEach(Execution::programEnded);
-    if (confined) {
+    if (hasSpawned) {
       Tracing.spawner().release();
     }
   }

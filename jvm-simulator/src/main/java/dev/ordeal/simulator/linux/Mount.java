@@ -10,6 +10,9 @@ public sealed interface Mount {
   /** A volume or a bind mount. */
   record OfVolume(String path, Volume volume, boolean readOnly) implements Mount {}
 
+  /** A folder of the host's disk that the harness fills. It belongs to the container's user. */
+  record HostFolder(String path, String name) implements Mount {}
+
   /** A folder in memory, which is empty at each start. */
   record Tmpfs(String path) implements Mount {}
 

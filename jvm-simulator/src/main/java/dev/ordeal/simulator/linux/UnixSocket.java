@@ -58,10 +58,18 @@ final class UnixSocket extends LinuxSocket {
     return text.indexOf('\0') > 0 ? text.substring(0, text.indexOf('\0')) : text;
   }
 
-  /** Returns what identifies a name, since several paths can lead to one file. */
-  private String key(Call call, String wanted) {
+  /**
+   * Returns what identifies a name, since several paths can lead to one file. The caller must be
+   * allowed to use that in these ways.
+   */
+  private String key(Call call, String wanted, int ways) {
+    if (!isPath(wanted)) {
+      return wanted + type;
+    }
     try {
-      return isPath(wanted) ? Long.toString(host.files().find(call, wanted).number) : wanted + type;
+      Inode file = host.files().find(call, wanted);
+      call.credentials().require(file, ways);
+      return Long.toString(file.number);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -81,11 +89,11 @@ final class UnixSocket extends LinuxSocket {
         address.length == PATH ? "\0%05x".formatted(attributes().number) : nameIn(address);
     if (isPath(wanted)) {
       host.files().createSocketFile(call, wanted);
-    } else if (bound.containsKey(key(call, wanted))) {
+    } else if (bound.containsKey(key(call, wanted, 0))) {
       throw Errno.EADDRINUSE.error();
     }
     name = wanted;
-    bound.put(key(call, name), this);
+    bound.put(key(call, name, 0), this);
   }
 
   @Override
@@ -111,7 +119,7 @@ final class UnixSocket extends LinuxSocket {
   }
 
   private UnixSocket find(Call call, byte[] address) {
-    UnixSocket other = bound.get(key(call, nameIn(address)));
+    UnixSocket other = bound.get(key(call, nameIn(address), Credentials.WRITE));
     if (other == null || other.type != type) {
       throw (other == null ? Errno.ECONNREFUSED : Errno.EPROTOTYPE).error();
     }

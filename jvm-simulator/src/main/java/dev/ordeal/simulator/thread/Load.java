@@ -26,12 +26,18 @@ final class Load {
   private static final int SPIN_TICKS = 100;
 
   private long ticks;
+  private long credit;
   private long stoppedAt;
   private long restsUntil;
   private long spunNanos;
 
   long ticksUntilBusy() {
-    return Math.max(0, BUSY_TICKS - ticks);
+    return Math.max(0, BUSY_TICKS - ticks) + credit;
+  }
+
+  /** Lets the thread work so much, once, before its work counts. */
+  void grant(long freeTicks) {
+    credit = freeTicks;
   }
 
   boolean spins() {
@@ -50,7 +56,9 @@ final class Load {
    * @param leastRest in nanoseconds
    */
   void worked(long stepTicks, boolean onlyComputed, long leastRest, long now) {
-    ticks = Math.min(ticks + stepTicks, MOST_TICKS);
+    long free = Math.min(credit, stepTicks);
+    credit -= free;
+    ticks = Math.min(ticks + stepTicks - free, MOST_TICKS);
     long nanos = stepTicks * Preemption.NANOS_PER_TICK;
     long rest =
         ticks > BUSY_TICKS

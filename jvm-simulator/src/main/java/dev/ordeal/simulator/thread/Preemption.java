@@ -69,6 +69,11 @@ public final class Preemption {
     count(TICKS_PER_CALL, TICKS_PER_BUSY_CALL);
   }
 
+  /** Lets the running thread make so many more system calls before it first counts as busy. */
+  public static void grantCalls(long calls) {
+    CurrentLoop.get().current().load().grant(calls * TICKS_PER_CALL);
+  }
+
   /** Counts an object that the running thread has created. */
   public static void create() {
     count(TICKS_PER_OBJECT, TICKS_PER_OBJECT);
