@@ -20,6 +20,9 @@ int main(void) {
   SHOW(getrlimit(RLIMIT_NOFILE, &limit), dup2(1, limit.rlim_cur));
   SHOW(setrlimit(RLIMIT_NOFILE, &limit));
   SHOW(setrlimit(RLIMIT_NOFILE, &(struct rlimit) {2, 1}));
+  SHOW(setrlimit(RLIMIT_NOFILE, &(struct rlimit) {50, 60}), dup2(1, 50));
+  SHOW(status_of(CHILD(getrlimit(RLIMIT_NOFILE, &limit), _exit(limit.rlim_max))));
+  SHOW(prlimit(-1, RLIMIT_NOFILE, NULL, &limit));
   SHOW(getauxval(AT_UID) == getuid());
   SHOW(setuid(getuid()));
   char name[16];

@@ -1,8 +1,26 @@
 #include "check.h"
 #include <semaphore.h>
+#include <sys/sem.h>
 #include <sys/shm.h>
 
+static void semaphores(void) {
+  int set = semget(IPC_PRIVATE, 2, 0600);
+  struct sembuf take = {0, -1, SEM_UNDO}, both[] = {{0, -1}, {1, -1, IPC_NOWAIT}};
+  unsigned short values[] = {1, 0};
+  SHOW(semctl(set, 0, SETALL, values), semop(set, both, 2));
+  SHOW(semop(set, &take, 1), semctl(set, 0, GETVAL));
+  SHOW(semtimedop(set, &take, 1, &(struct timespec) {0, 1000}));
+  pid_t child = CHILD(semop(set, &take, 1), _exit(semctl(set, 0, GETVAL)));
+  SHOW(usleep(2000), semctl(set, 0, SETVAL, 5), status_of(child));
+  SHOW(semctl(set, 0, GETALL, values), values[0]);
+  SHOW(semctl(set, 0, GETPID) == child);
+  SHOW(semop(set, &(struct sembuf) {2, 1}, 1));
+  child = CHILD(_exit(semop(set, &(struct sembuf) {0, 0}, 1)));
+  SHOW(usleep(2000), semctl(set, 0, IPC_RMID), status_of(child));
+}
+
 int main(void) {
+  semaphores();
   struct shmid_ds status;
   SHOW(shmget(IPC_PRIVATE, 0, 0600));
   int id = shmget(IPC_PRIVATE, 100, 0600);

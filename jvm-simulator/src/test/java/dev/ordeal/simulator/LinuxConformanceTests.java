@@ -30,6 +30,7 @@ class LinuxConformanceTests {
           "processes",
           "futexes",
           "segments",
+          "terminals",
           "machine");
 
   static final List<String> IN_CONTAINER = List.of("files", "transfers", "specials", "users");

@@ -37,6 +37,11 @@ final class Call {
     return task.process();
   }
 
+  /** Returns the thread that the first argument names, where 0 is the caller. */
+  Task namedTask() {
+    return intArg(0) == 0 ? task : kernel().task(intArg(0)).orElseThrow(Errno.ESRCH::error);
+  }
+
   Kernel kernel() {
     return task.kernel();
   }

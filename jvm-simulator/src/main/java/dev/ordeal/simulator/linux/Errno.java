@@ -39,6 +39,7 @@ enum Errno {
   ENOSYS(38),
   ENOTEMPTY(39),
   ELOOP(40),
+  EIDRM(43),
   ENODATA(61),
   ENOTSOCK(88),
   EDESTADDRREQ(89),

@@ -203,6 +203,10 @@ final class FileCalls {
     if (found.unnamed().isPresent()) {
       return openAgain(call, found.unnamed().get(), has(flags, O_CLOEXEC));
     }
+    if (found.generated().isPresent()
+        && found.generated().get() instanceof GeneratedFile.Driver driver) {
+      return has(flags, O_DIRECTORY) ? Errno.ENOTDIR.result() : driver.opener().open(call, flags);
+    }
     if (isFifo(found)
         && !has(flags, O_PATH)
         && !has(flags, O_CREAT | O_EXCL)

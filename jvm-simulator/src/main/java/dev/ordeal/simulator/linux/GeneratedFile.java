@@ -52,6 +52,19 @@ sealed interface GeneratedFile {
   /** A name for which {@link Mounts} has a real file, such as {@code /dev/null}. */
   record Mounted(int type) implements GeneratedFile {}
 
+  /** A character device that only the simulation has. */
+  record Driver(Inode inode, Opener opener) implements GeneratedFile {
+    /** Answers open(2) with a descriptor. */
+    interface Opener {
+      int open(Call call, int flags);
+    }
+
+    @Override
+    public int type() {
+      return Inode.S_IFCHR;
+    }
+  }
+
   /** Collects files by their paths, and makes the folders between them. */
   final class Tree {
     private final SortedMap<String, GeneratedFile> entries = new TreeMap<>();

@@ -28,6 +28,7 @@ final class GeneratedFiles {
   private final HostKernel kernel;
   private final HostFiles files;
   private final Mounts mounts;
+  private final Terminals terminals = new Terminals();
   private final Map<String, String> written = new HashMap<>();
 
   GeneratedFiles(HostKernel kernel, HostFiles files, Mounts mounts) {
@@ -40,7 +41,7 @@ final class GeneratedFiles {
     MachineViews machine = new MachineViews(kernel);
     return new Tree()
         .folder("etc", this::settings)
-        .folder("dev", GeneratedFiles::devices)
+        .folder("dev", () -> terminals.addTo(devices()))
         .folder("sys", machine::sys)
         .folder(
             "proc", () -> new ProcessViews(kernel, files, mounts).addTo(machine.proc(), reader));
@@ -97,6 +98,9 @@ final class GeneratedFiles {
   /** Brings the real file or folder for a path up to date, and returns it; empty for a link. */
   Optional<Inode> write(String path, GeneratedFile file) throws IOException {
     RealPath name = mounts.real(path);
+    if (file instanceof GeneratedFile.Driver driver) {
+      return Optional.of(driver.inode());
+    }
     if (file instanceof GeneratedFile.Text generated) {
       String text = Unsimulated.get(generated.content()::text);
       if (!text.equals(written.put(path, text))) {
@@ -140,6 +144,6 @@ final class GeneratedFiles {
    * Returns whether a real machine may have a file that is missing, unlike a process that is gone.
    */
   static boolean mayBeGap(String path) {
-    return !path.matches("/proc/(\\d+/(task|fd|fdinfo)/)?\\d+");
+    return !path.matches("/proc/(\\d+/(task|fd|fdinfo)/)?\\d+|/dev/pts/\\d+");
   }
 }

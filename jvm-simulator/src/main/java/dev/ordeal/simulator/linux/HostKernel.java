@@ -105,6 +105,7 @@ public final class HostKernel extends Kernel {
     new MachineCalls(this).registerIdentity(table);
     UserCalls.register(table, hasCapabilities);
     sharedMemory.register(table);
+    new SemaphoreCalls().register(table);
   }
 
   /** Starts the first process with the next steps. It prints to the owner's output. */

@@ -24,6 +24,7 @@ final class LinuxProcess {
   private final Descriptors descriptors = new Descriptors(this);
   private final ProcessFiles files = new ProcessFiles();
   private final ProcessSignals signals = new ProcessSignals(this);
+  private final ResourceLimits limits = new ResourceLimits();
   private final FailedCalls failedCalls = new FailedCalls();
   private final List<Task> tasks = new ArrayList<>();
   private final List<Runnable> atExit = new ArrayList<>();
@@ -64,6 +65,7 @@ final class LinuxProcess {
     child.descriptors.inherit(descriptors);
     child.files.inherit(files);
     child.signals.inherit(signals);
+    child.limits.inherit(limits);
     return child;
   }
 
@@ -154,6 +156,10 @@ final class LinuxProcess {
 
   ProcessSignals signals() {
     return signals;
+  }
+
+  ResourceLimits limits() {
+    return limits;
   }
 
   FailedCalls failedCalls() {

@@ -1,10 +1,8 @@
 package dev.ordeal.simulator.linux;
 
-import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -23,7 +21,6 @@ final class MachineCalls {
   private static final int SYSINFO_TOTAL_RAM = 32;
   private static final int SYSINFO_MEMORY_UNIT = 104;
 
-  private static final long UNLIMITED = -1;
 
   /** What {@code getpriority} returns for a nice value of 0. */
   private static final int USUAL_PRIORITY = 20;
@@ -66,9 +63,7 @@ final class MachineCalls {
   void registerIdentity(CallTable table) {
     table.simulate(Sys.UNAME, this::names);
     table.simulate(Sys.SYSINFO, this::information);
-    table.simulate(Sys.GETRLIMIT, call -> call.reply(1, limits(call.intArg(0))));
-    table.simulate(Sys.SETRLIMIT, call -> checkLimits(call, 0));
-    table.simulate(Sys.PRLIMIT64, this::exchangeLimits);
+    ResourceLimits.register(table);
     table.simulate(Sys.PRCTL, this::control);
 
     table.harmless(Sys.BRK, Sys.ARCH_PRCTL, Sys.SCHED_GET_PRIORITY_MIN, Sys.SCHED_GET_PRIORITY_MAX);
@@ -120,38 +115,6 @@ final class MachineCalls {
       call.reply(i, Struct.ints(value));
     }
     return 0;
-  }
-
-  private static long limit(int resource) {
-    return switch (resource) {
-      case Spawner.RLIMIT_STACK -> Spawner.STACK_BYTES;
-      case Spawner.RLIMIT_NOFILE -> Spawner.MOST_DESCRIPTORS;
-      case Spawner.RLIMIT_CORE -> 0;
-      default -> UNLIMITED;
-    };
-  }
-
-  private static byte[] limits(int resource) {
-    return Struct.longs(limit(resource), limit(resource));
-  }
-
-  /**
-   * Limits are fixed: asking for another one succeeds without effect, since servers insist on more
-   * than they use.
-   */
-  private static long checkLimits(Call call, int index) {
-    ByteBuffer wanted = call.memory().struct(call.arg(index + 1), 2 * Long.BYTES);
-    if (Long.compareUnsigned(wanted.getLong(0), wanted.getLong(Long.BYTES)) > 0) {
-      throw Errno.EINVAL.error();
-    }
-    return 0;
-  }
-
-  private long exchangeLimits(Call call) {
-    if (call.arg(2) != 0) {
-      checkLimits(call, 1);
-    }
-    return call.reply(3, limits(call.intArg(1)));
   }
 
   private long control(Call call) {

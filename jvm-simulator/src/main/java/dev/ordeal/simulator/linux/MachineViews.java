@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 /** The files of {@code /proc} and {@code /sys} that describe the machine as a whole. */
 final class MachineViews {
+  static final int MOST_OPEN_FILES = 1 << 20;
+
   private static final int KIB = 1024;
 
   private record Mount(String source, String path, String type, String options, int device) {}
@@ -60,7 +62,8 @@ final class MachineViews {
         .line("kernel/ostype", "Linux")
         .line("kernel/osrelease", MachineCalls.RELEASE)
         .line("kernel/pid_max", 4_194_304)
-        .line("fs/file-max", 1 << 20)
+        .line("fs/file-max", MOST_OPEN_FILES)
+        .line("fs/nr_open", MOST_OPEN_FILES)
         .line("net/core/somaxconn", 4096)
         .line("net/ipv4/ip_local_port_range", "40000\t65535")
         .line("vm/max_map_count", 1 << 20)

@@ -1,7 +1,6 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.GeneratedFile.Tree;
-import dev.ordeal.simulator.linux.ptrace.Spawner;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,7 +70,7 @@ final class ProcessViews {
             .text("cmdline", () -> real(process, "cmdline"))
             .text("environ", () -> real(process, "environ"))
             .text("maps", () -> stack(process))
-            .text("limits", ProcessViews::limits)
+            .text("limits", process.limits()::text)
             .line("cgroup", "0::/")
             .text("mounts", () -> MachineViews.mounts(mounts))
             .text("mountinfo", () -> MachineViews.mountInfo(mounts))
@@ -96,6 +95,10 @@ final class ProcessViews {
   private Tree descriptors(LinuxProcess process) {
     Tree all = new Tree();
     for (int number : process.descriptors().numbers()) {
+      if (process.descriptors().get(number) instanceof Terminal.End end) {
+        all.add(String.valueOf(number), new GeneratedFile.Link(end.path()));
+        continue;
+      }
       Inode file = process.descriptors().get(number).attributes();
       all.add(
           String.valueOf(number),
@@ -178,13 +181,6 @@ final class ProcessViews {
                 threadCount(subject.process),
                 kernel.processors() - 1)
         + (kernel.hasCapabilities() ? subject.process.credentials().capabilities().inWords() : "");
-  }
-
-  private static String limits() {
-
-    return "%-25s %-20s %-20s Units\n".formatted("Limit", "Soft Limit", "Hard Limit")
-        + "%-25s %-20s %2$-20s bytes\n".formatted("Max stack size", Spawner.STACK_BYTES)
-        + "%-25s %-20s %2$-20s files\n".formatted("Max open files", Spawner.MOST_DESCRIPTORS);
   }
 
   /** Returns a file that the real kernel makes from the memory of the process. */

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param value the child's status, or the value of a timer
  */
 record Signal(int number, int code, int sender, long value) {
+  static final int SIGHUP = 1;
+  static final int SIGINT = 2;
+  static final int SIGQUIT = 3;
   static final int SIGKILL = 9;
   static final int SIGSEGV = 11;
   static final int SIGPIPE = 13;
@@ -22,6 +25,7 @@ record Signal(int number, int code, int sender, long value) {
   static final int SIGTERM = 15;
   static final int SIGCHLD = 17;
   static final int SIGSTOP = 19;
+  static final int SIGWINCH = 28;
   static final int LAST = 64;
   static final int SI_USER = 0;
   static final int SI_KERNEL = 0x80;
