@@ -166,4 +166,20 @@ class SimulatedLinuxServersTests {
             run(walk("redis fsync=\"" + fsync + "\"\nworkload set", 1, "power")).verdict().status())
         .isEqualTo(expected);
   }
+
+  @Test
+  @Tag("nightly")
+  void a_node_starts_as_root_and_becomes_another_user(@TempDir Path folder) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("t.yml"),
+            """
+            built-in: nats
+            node:
+              user: root
+              command: [sh, -c, 'chown 7 data && exec setpriv --reuid 7 nats-server -js -sd data']
+            """);
+
+    assertValid(run(walk(file.toString(), 1, "kill")));
+  }
 }

@@ -53,7 +53,7 @@ class WrongChoicesTests {
 
   @Test
   void what_no_machine_can_run_is_refused_and_no_failure_of_the_harness() {
-    assertThatThrownBy(() -> trial("galera").run())
+    assertThatThrownBy(() -> trial("galera").on(Environments.local()).run())
         .isInstanceOfSatisfying(
             TrialException.class,
             refusal -> assertThat(refusal.kind()).isEqualTo(TrialException.Kind.REFUSED));

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trials of a small store in Python that a file describes. */
 @Tag("slow")
@@ -315,5 +316,64 @@ class TargetFileCommandTests {
             "--store=" + folder);
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  }
+
+  /** The last node starts late, and the command fails at its first try. */
+  private String cluster() throws IOException {
+    Files.writeString(
+        folder.resolve("form.py"),
+        """
+        import http.client, sys
+        def status(node, method, path):
+            connection = http.client.HTTPConnection(node)
+            connection.request(method, path, "1" if method == "PUT" else None)
+            return connection.getresponse().status
+        nodes = sys.argv[1].split()
+        if status(nodes[0], "PUT", "/tried?if=none") == 200:
+            status(nodes[1], "PUT", "/listened")
+            sys.exit("not yet")
+        assert status(nodes[1], "GET", "/listened") == 200
+        for node in nodes:
+            status(node, "PUT", "/" + sys.argv[2])
+        """);
+    return STORE
+            .replace(
+                "[python3,", "[sh, -c, 'test ${number} = 1 || sleep 2; exec python3 \"$@\"', sh,")
+            .replace("node:", "node:\n  debian: [python3]\n  peer-ports: [8378]")
+        + """
+        nodes: 2
+        form: {command: [/usr/bin/python3, form.py, '${addresses}', '${nodes:x%}']}
+        ready: GET /xn1,xn2
+        """;
+  }
+
+  @ParameterizedTest
+  @Tag("nightly")
+  @ValueSource(strings = {"sim", "local", "docker"})
+  void a_command_forms_the_cluster_once_all_nodes_listen(String environment) throws IOException {
+    Needs.tool(SimulatorJvm::find);
+    Needs.check(EnvironmentException.class, () -> Environments.docker().check(new PaxosTarget()));
+
+    Result result =
+        Result.of(
+            "test",
+            "--target=" + file(cluster()),
+            "--on=" + environment,
+            "--clients=1",
+            "--rate=20",
+            "--nemesis=none",
+            "--time-limit=1s",
+            "--store=" + folder);
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
+  }
+
+  @Test
+  void another_size_and_a_form_that_keeps_failing_are_refused() throws IOException {
+    Result failed = test(STORE + "start-limit: 5s\nform: {request: 'GET /form'}");
+
+    assertThat(failed.err()).hasLineCount(1).contains("'form' of", "no such key");
+    assertThat(failed.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
+    assertThat(test(cluster(), "--nodes=3").err()).contains("has 2 nodes, not 3");
   }
 }

@@ -21,7 +21,6 @@ final class MachineCalls {
   private static final int SYSINFO_TOTAL_RAM = 32;
   private static final int SYSINFO_MEMORY_UNIT = 104;
 
-
   /** What {@code getpriority} returns for a nice value of 0. */
   private static final int USUAL_PRIORITY = 20;
 

@@ -3,6 +3,7 @@ package dev.ordeal.target.galera;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
@@ -30,7 +31,8 @@ import java.util.concurrent.CompletionStage;
  * @param settings how transactions are isolated, whether reads wait for earlier writes, and when
  *     commits are written to disk
  */
-public record GaleraTarget(Settings settings) implements JoiningTarget, PreparingTarget {
+public record GaleraTarget(Settings settings)
+    implements InstalledTarget, JoiningTarget, PreparingTarget {
   static final String SQL = "sql";
   private static final String REPLICATION = "replication";
 
@@ -40,9 +42,9 @@ public record GaleraTarget(Settings settings) implements JoiningTarget, Preparin
    */
   private static final String SCRIPT =
       """
-      data=$1 address=$2 node=$3 first=$4 nodes=$5 flush=$6
+      data=$1 address=$2 node=$3 first=$4 nodes=$5 flush=$6 sizes=$7
       server() {
-        mariadbd --no-defaults --datadir="$data/db" --socket="$data/sql.sock" \\
+        exec mariadbd --no-defaults $sizes --datadir="$data/db" --socket="$data/sql.sock" \\
           --bind-address="$address" --skip-grant-tables --skip-name-resolve --max-connections=300 \\
           --binlog-format=ROW --innodb-autoinc-lock-mode=2 --innodb-buffer-pool-size=32M \\
           --innodb-flush-log-at-trx-commit="$flush" \\
@@ -51,11 +53,12 @@ public record GaleraTarget(Settings settings) implements JoiningTarget, Preparin
       }
       members=gcomm://$nodes
       position=
-      if [ -d "$data/db/mysql" ]; then
+      if [ -e "$data/created" ]; then
         position=$(server --wsrep-cluster-address=gcomm:// --wsrep-recover 2>&1 |
           sed -n 's/.*Recovered position: *//p' | tail -n 1)
       else
-        mariadb-install-db --no-defaults --datadir="$data/db" --skip-test-db >/dev/null
+        [ -d "$data/db/mysql" ] || mariadb-install-db --no-defaults --datadir="$data/db" --skip-test-db >/dev/null
+        touch "$data/created" && sync "$data"
         if [ "$node" = "$first" ]; then
           members=gcomm://
         else
@@ -64,6 +67,11 @@ public record GaleraTarget(Settings settings) implements JoiningTarget, Preparin
       fi
       server --wsrep-cluster-address="$members" ${position:+--wsrep-start-position="$position"}
       """;
+
+  /** Small files, which make simulated starts and state transfers cheap. */
+  private static final String SMALL_LOG = "--innodb-log-file-size=4M";
+
+  private static final String SMALL_CACHE = "--wsrep-provider-options=gcache.size=4M";
 
   static final Setting<Isolation> ISOLATION =
       new Setting<>(
@@ -89,7 +97,7 @@ public record GaleraTarget(Settings settings) implements JoiningTarget, Preparin
 
   /** With MariaDB's default isolation, reads that are not stale, and durable commits. */
   public GaleraTarget() {
-    this(Settings.of(ISOLATION, WAIT, FLUSH, ChosenImage.SETTING));
+    this(Settings.of(ISOLATION, WAIT, FLUSH, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -146,20 +154,34 @@ public record GaleraTarget(Settings settings) implements JoiningTarget, Preparin
   }
 
   @Override
+  public List<String> executables() {
+    return List.of("mariadbd", "mariadb-install-db", "wsrep_sst_rsync");
+  }
+
+  @Override
   public Launch launch(NodeView view) {
-    return Launch.of(
-            "bash",
-            "-c",
-            SCRIPT,
-            "galera",
-            view.dataDirectory(),
-            view.bind(SQL).host(),
-            view.node(),
-            view.nodes().get(0),
-            String.join(",", view.nodes()),
-            settings.get(FLUSH).equals("commit") ? "1" : "0")
-        .user("mysql")
-        .withPeersByName();
+    boolean isSimulated = view.world() == NodeView.World.LOCAL;
+    Launch launch =
+        Launch.of(
+                "bash",
+                "-c",
+                SCRIPT,
+                "galera",
+                view.dataDirectory(),
+                view.bind(SQL).host(),
+                view.node(),
+                view.nodes().get(0),
+                String.join(",", view.nodes()),
+                settings.get(FLUSH).equals("commit") ? "1" : "0",
+                isSimulated ? SMALL_LOG + " " + SMALL_CACHE : "")
+            .user("mysql")
+            .withPeersByName();
+    return fromChosenFolder(
+        view,
+        isSimulated
+            ? launch.preparedBy(
+                "mariadb-install-db --no-defaults --datadir=$1/db --skip-test-db " + SMALL_LOG)
+            : launch);
   }
 
   /** Both were published with "Jepsen: MariaDB Galera Cluster 12.1.2", 2026. */

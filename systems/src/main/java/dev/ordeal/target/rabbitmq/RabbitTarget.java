@@ -4,6 +4,7 @@ import com.rabbitmq.client.AMQP;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoiningTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Library;
@@ -28,17 +29,20 @@ import java.util.concurrent.CompletionStage;
  *
  * @param settings how queues are replicated
  */
-public record RabbitTarget(Settings settings) implements JoiningTarget {
+public record RabbitTarget(Settings settings) implements InstalledTarget, JoiningTarget {
   static final String AMQP = "amqp";
   private static final String DISTRIBUTION = "distribution";
 
-  /** Mirrors all classic queues once the node runs, and starts the node. */
-  private static final String SCRIPT =
+  /** Mirrors all classic queues once the node runs. */
+  private static final String MIRROR =
       """
       (until rabbitmqctl -n "$RABBITMQ_NODENAME" --erlang-cookie ordeal set_policy mirrored . \\
         '{"ha-mode":"all","ha-sync-mode":"automatic"}' --apply-to queues; do sleep 1; done) >/dev/null 2>&1 &
-      exec "$(command -v /usr/lib/rabbitmq/bin/rabbitmq-server || echo rabbitmq-server)"
       """;
+
+  /** Debian's program in /usr/sbin is a wrapper that insists on its own user and folders. */
+  private static final String START =
+      "exec \"$(command -v /usr/lib/rabbitmq/bin/rabbitmq-server || echo rabbitmq-server)\"";
 
   /** How queues are replicated. */
   enum Queues {
@@ -57,7 +61,7 @@ public record RabbitTarget(Settings settings) implements JoiningTarget {
 
   /** With quorum queues. */
   public RabbitTarget() {
-    this(Settings.of(QUEUES, ChosenImage.SETTING));
+    this(Settings.of(QUEUES, ChosenImage.SETTING, FOLDER));
   }
 
   @Override
@@ -109,16 +113,33 @@ public record RabbitTarget(Settings settings) implements JoiningTarget {
   }
 
   @Override
+  public List<String> executables() {
+    return List.of("rabbitmq-server");
+  }
+
+  @Override
   public Launch launch(NodeView view) {
-    return Launch.of("bash", "-c", SCRIPT)
-        .environment("RABBITMQ_NODENAME", "rabbit@" + view.node())
-        .environment("RABBITMQ_MNESIA_BASE", view.dataDirectory())
-        .environment("RABBITMQ_CONFIG_FILE", view.configDirectory() + "/rabbitmq.conf")
-        .environment("RABBITMQ_LOGS", "-")
-        .environment("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-setcookie ordeal +S 1:1 +sbwt none")
-        .environment("HOME", view.dataDirectory())
-        .file("rabbitmq.conf", config(view))
-        .withPeersByName();
+    String start = settings.changes().containsKey(FOLDER.name()) ? "exec rabbitmq-server" : START;
+    Launch launch =
+        Launch.of("bash", "-c", (settings.get(QUEUES) == Queues.MIRRORED ? MIRROR : "") + start)
+            .environment("RABBITMQ_NODENAME", "rabbit@" + view.node())
+            .environment("RABBITMQ_MNESIA_BASE", view.dataDirectory())
+            .environment("RABBITMQ_CONFIG_FILE", view.configDirectory() + "/rabbitmq.conf")
+            .environment("RABBITMQ_LOGS", "-")
+            .environment(
+                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-setcookie ordeal +S 1:1 +sbwt none")
+            .environment("HOME", view.dataDirectory())
+            .file("rabbitmq.conf", config(view))
+            .withPeersByName();
+    if (view.world() == NodeView.World.LOCAL) {
+      // A simulated node must not depend on how this machine's own server is set up.
+      launch =
+          launch
+              .environment("RABBITMQ_LOG_BASE", view.dataDirectory())
+              .environment("RABBITMQ_CONF_ENV_FILE", view.configDirectory() + "/rabbitmq-env.conf")
+              .environment("RABBITMQ_ENABLED_PLUGINS_FILE", view.dataDirectory() + "/plugins");
+    }
+    return fromChosenFolder(view, launch);
   }
 
   private String config(NodeView view) {

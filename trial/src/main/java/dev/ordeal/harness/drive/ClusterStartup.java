@@ -12,8 +12,11 @@ import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.file.FormingClient;
 import dev.ordeal.harness.target.file.TargetFile;
+import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Workload;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ public final class ClusterStartup {
   private final Consumer<TrialException> giveUp;
   private final LoginWatch logins = new LoginWatch();
   private Optional<ClientCheck> check = Optional.empty();
+  private Optional<Client> forming = Optional.empty();
   private boolean isCheckingClient;
 
   /**
@@ -60,6 +64,36 @@ public final class ClusterStartup {
 
   /** Begins, and runs {@code ready} once clients can begin. */
   public void begin(Target target, Workload workload, Runnable ready) {
+    if (TargetFile.formsCluster(target)) {
+      form(target, () -> awaitService(target, workload, ready));
+    } else {
+      awaitService(target, workload, ready);
+    }
+  }
+
+  private void form(Target target, Runnable formed) {
+    List<String> nodes = deployment.cluster().nodes();
+    forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.get(0)));
+    forming
+        .get()
+        .invoke(new Operation("form", null, null))
+        .handle((done, problem) -> Unready.reason(problem == null, problem))
+        .thenAccept(problem -> scheduler.execute(() -> afterForming(target, problem, formed)));
+  }
+
+  private void afterForming(Target target, Optional<String> problem, Runnable formed) {
+    if (forming.isPresent()) {
+      forming = Optional.empty();
+      problem.ifPresentOrElse(
+          why ->
+              refuse(
+                  "'form' of %s did not succeed within its start-limit: %s"
+                      .formatted(target.name(), why.replaceAll("\\s+", " "))),
+          formed);
+    }
+  }
+
+  private void awaitService(Target target, Workload workload, Runnable ready) {
     // A built-in probe, or a job of Compose, may create what the client needs.
     boolean isOfServices = TargetAbilities.of(target).has(ServicesTarget.class);
     if (TargetFile.hasBuiltInClient(target)
@@ -75,6 +109,9 @@ public final class ClusterStartup {
 
   /** Returns what it waits for, in the words of the progress line. */
   public String phase() {
+    if (forming.isPresent()) {
+      return "forming the cluster";
+    }
     return isCheckingClient ? "checking the client" : "awaiting readiness";
   }
 
@@ -87,6 +124,8 @@ public final class ClusterStartup {
   }
 
   public void close() {
+    forming.ifPresent(Client::close);
+    forming = Optional.empty();
     check.ifPresent(ClientCheck::close);
   }
 

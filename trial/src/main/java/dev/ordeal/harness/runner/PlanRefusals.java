@@ -183,6 +183,12 @@ final class PlanRefusals {
           "the roles of target %s have %s nodes, not %s: leave out --nodes"
               .formatted(plan.target().name(), nodes.size(), plan.nodes()));
     }
+    if (TargetAbilities.of(plan.target()).has(DescribedTarget.class)
+        && plan.nodes() != nodes.size()) {
+      return Optional.of(
+          "%s has %s nodes, not %s: leave out --nodes, or change 'nodes' in the file"
+              .formatted(plan.target().name(), nodes.size(), plan.nodes()));
+    }
     return Optional.empty();
   }
 

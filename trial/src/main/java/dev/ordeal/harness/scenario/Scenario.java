@@ -289,6 +289,11 @@ public record Scenario(
     return !TargetAbilities.of(plan.target()).nodesOfRoles().isEmpty();
   }
 
+  /** Returns whether its target decides the number of nodes, as roles and target files can. */
+  boolean hasFixedSize() {
+    return plan.target().nodeNames(1).size() > 1;
+  }
+
   /** Returns the same lines with other names for the plan's nodes, if the lines allow that. */
   Scenario withNodesRenamed(List<String> names) {
     return form().renamed(names);

@@ -88,7 +88,7 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
   }
 
   private static boolean hasManyNodes(Scenario scenario) {
-    return scenario.plan().nodes() > FEW_NODES && !scenario.hasRoles();
+    return scenario.plan().nodes() > FEW_NODES && !scenario.hasFixedSize();
   }
 
   /** Returns whether it has all of the others. A power failure is a kill too. */

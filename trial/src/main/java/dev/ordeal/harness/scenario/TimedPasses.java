@@ -285,7 +285,7 @@ final class TimedPasses {
   private void shrinkCluster() {
     shrinker.simplifyTarget(each -> keepIfFailing(each, SEEDS_FOR_MUCH));
     while (best().plan().nodes() > 1
-        && !best().hasRoles()
+        && !best().hasFixedSize()
         && keepIfFailing(() -> SmallerCluster.withoutLastNode(best()), SEEDS_FOR_MUCH)) {}
   }
 

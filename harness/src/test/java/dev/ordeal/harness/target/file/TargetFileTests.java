@@ -70,7 +70,7 @@ class TargetFileTests {
         """
     {"built-in": "paxos", "node": {"command": ["old"]},
      "upgrade": {"command": ["new"], "rollback": true},
-     "maintenance": {"compact": {"request": "POST /compact"}},
+     "maintenance": {"compact": {"request": "POST /compact"}}, "nodes": 3, "form": {"command": ["form"]},
      "members": {"change": {"command": ["change"]}, "join": ["--join"], "start-first": false}}
     """;
     SchemaCase schema =
@@ -99,6 +99,7 @@ class TargetFileTests {
           {sql: {password: '${NONE}'}}    | 1:18: the environment variable NONE is not set
           {built-in: paxos, survives: {nodes: majority}} | 1:37: expected minority or one or all-but-one or nothing
           {built-in: paxos, survives: {faults: [kil]}} | 1:39: unknown fault 'kil'; did you mean kill?
+          {built-in: paxos, form: {command: [a]}} | 1:25: this needs nodes that Ordeal starts
           {built-in: paxo}                | 1:12: unknown target 'paxo'; did you mean paxos?
           {built-in: paxos, prot: 1}      | 1:19: unknown key 'prot'; did you mean port?
           {port: 1, http: {read: {request: 'GET /${ky}'}}} | 1:34: unknown placeholder 'ky'; did you mean key?

@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.LinuxProgram;
 import dev.ordeal.simulator.linux.Command;
 import java.io.IOException;
@@ -32,7 +33,8 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
    * @throws EnvironmentException with one line, if one is missing or this machine cannot run them
    */
   static LinuxCommand of(Target target, SimulatedView view) throws EnvironmentException {
-    if (!target.worlds().contains(NodeView.World.LOCAL)) {
+    if (!target.worlds().contains(NodeView.World.LOCAL)
+        && !TargetAbilities.of(target).has(InstalledTarget.class)) {
       throw EnvironmentException.refusal(
           "target "
               + target.name()
@@ -99,6 +101,7 @@ record LinuxCommand(Launch launch, Path home) implements NodeCommand {
 
   @Override
   public void start(Host host, Path log, IntConsumer whenEnded) throws IOException {
+    new LinuxHost(host).setRoot(launch.container().user().equals("root"));
     host.start(new LinuxProgram(launch.command(), launch.environment(), log), whenEnded);
   }
 

@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.request.SingleRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,24 +18,38 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a target file sends to a node for an action: an HTTP request, or a command. */
 sealed interface AdminCall {
-  /** Returns when the node has done it, and throws otherwise. */
-  void run(HostPort node, Map<String, Object> values) throws IOException, InterruptedException;
+  /** Less than an action waits, so that no command outlives its action. */
+  Duration ACTION_LIMIT = Duration.ofSeconds(9);
+
+  /** Returns when the node has done it, and throws otherwise. A command ends at the limit. */
+  void run(HostPort node, Map<String, Object> values, Duration limit)
+      throws IOException, InterruptedException;
 
   /** Runs it at the node of a view, with more values for placeholders. */
-  default void run(ClientView view, String port, Map<String, Object> more)
+  default void run(ClientView view, String port, Map<String, Object> more, Duration limit)
       throws IOException, InterruptedException {
     HostPort node = view.address(port);
     Map<String, Object> values = new HashMap<>(more);
     values.putAll(Map.of("host", node.host(), "port", node.port(), "node", view.node()));
-    run(node, values);
+    values.put(Template.NODES, view.nodes());
+    values.put(
+        "addresses",
+        view.nodes().stream()
+            .map(each -> view.address(each, port).toString())
+            .collect(Collectors.joining(" ")));
+    run(node, values, limit);
   }
 
   static AdminCall read(Value section, Path folder, List<String> more) {
-    List<String> names = Stream.concat(Stream.of("host", "port", "node"), more.stream()).toList();
+    List<String> names =
+        Stream.concat(Stream.of("host", "port", "node", Template.NODES, "addresses"), more.stream())
+            .toList();
     Fields fields =
         section.fields(
             Stream.concat(HttpRequestTemplate.KEYS.stream(), Stream.of("ok", "command")).toList());
@@ -53,7 +68,7 @@ sealed interface AdminCall {
 
   record Http(HttpRequestTemplate request, HttpAnswers answers) implements AdminCall {
     @Override
-    public void run(HostPort node, Map<String, Object> values) throws IOException {
+    public void run(HostPort node, Map<String, Object> values, Duration limit) throws IOException {
       SingleRequest.Answer answer = HttpStoreClient.send(node, request.fill(values));
       if (answers.of(answer) != HttpAnswers.Meaning.OK) {
         throw new IOException(HttpStoreClient.error(answer));
@@ -62,15 +77,15 @@ sealed interface AdminCall {
   }
 
   record Command(ClientProgram program) implements AdminCall {
-    /** Less than an action waits, so that no command outlives its action. */
-    private static final long LIMIT_SECONDS = 9;
 
     @Override
-    public void run(HostPort node, Map<String, Object> values)
+    public void run(HostPort node, Map<String, Object> values, Duration limit)
         throws IOException, InterruptedException {
       Process process =
           new ProcessBuilder(
-                  program.words().stream().map(word -> word.fill(values, List.of())).toList())
+                  program.words().stream()
+                      .map(word -> word.fill(values, UnaryOperator.identity()))
+                      .toList())
               .directory(program.beside().folder().toFile())
               .redirectErrorStream(true)
               .start();
@@ -86,14 +101,14 @@ sealed interface AdminCall {
                       return all;
                     })
                 .toCompletableFuture()
-                .get(LIMIT_SECONDS, TimeUnit.SECONDS);
+                .get(limit.toMillis(), TimeUnit.MILLISECONDS);
         if (process.exitValue() != 0) {
           throw new IOException(
               Exchange.shortened("exit code " + process.exitValue() + ": " + printed));
         }
       } catch (ExecutionException | TimeoutException e) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        throw new IOException("the command did not end within " + LIMIT_SECONDS + " s", e);
+        throw new IOException("the command did not end within " + limit.toSeconds() + " s", e);
       } finally {
         process.destroyForcibly();
       }

@@ -28,7 +28,7 @@ record FileActions(
   record Members(AdminCall change, List<Template> join, boolean startsFirst) {}
 
   static FileActions read(Fields file, Path folder) {
-    for (String key : List.of("upgrade", "maintenance", "members")) {
+    for (String key : List.of("nodes", "form", "upgrade", "maintenance", "members")) {
       if (file.optional(key).isPresent() && file.optional("node").isEmpty()) {
         throw file.required(key)
             .wrong("this needs nodes that Ordeal starts: add the section 'node'");

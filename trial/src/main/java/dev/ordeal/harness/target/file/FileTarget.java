@@ -54,6 +54,7 @@ record FileTarget(
     Port port,
     Map<String, Integer> nodePorts,
     Optional<NodeStart> node,
+    FileCluster cluster,
     FileActions actions,
     FilePromises promises,
     Optional<ReadyTest> readyTest,
@@ -87,6 +88,11 @@ record FileTarget(
   @Override
   public boolean replicates() {
     return node.map(start -> !start.peerPorts().isEmpty()).orElse(true);
+  }
+
+  @Override
+  public List<String> nodeNames(int nodes) {
+    return DescribedTarget.super.nodeNames(cluster.size().orElse(nodes));
   }
 
   @Override
@@ -185,7 +191,9 @@ record FileTarget(
 
   @Override
   public Client client(int process, ClientView view) {
-    return clients.client(process, view);
+    return process == FormingClient.PROCESS
+        ? new FormingClient(cluster.form(), view, port.name(), startLimit)
+        : clients.client(process, view);
   }
 
   @Override
@@ -205,12 +213,12 @@ record FileTarget(
 
   @Override
   public Target with(Settings chosen) {
-    return withClients(clients.with(chosen));
+    return withClients(clients.with(chosen), cluster);
   }
 
-  private FileTarget withClients(Target others) {
+  private FileTarget withClients(Target others, FileCluster theirs) {
     return new FileTarget(
-        name, others, port, nodePorts, node, actions, promises, readyTest, startLimit);
+        name, others, port, nodePorts, node, theirs, actions, promises, readyTest, startLimit);
   }
 
   private Optional<OwnClients> ownClients() {
@@ -219,13 +227,17 @@ record FileTarget(
 
   @Override
   public Target joining() {
-    return withClients(TargetAbilities.of(clients).joining());
+    return withClients(TargetAbilities.of(clients).joining(), cluster.formed());
   }
 
   @Override
   public Optional<String> whyNoNodeStarts() {
     return node.isPresent()
-        ? node.get().beside().missing().or(actions::missing)
+        ? node.get()
+            .beside()
+            .missing()
+            .or(actions::missing)
+            .or(() -> cluster.program().flatMap(ClientProgram::refusal))
         : Optional.of(
             name
                 + " does not say how nodes start: add the section 'node', or use test with --compose");
@@ -245,7 +257,8 @@ record FileTarget(
   public List<String> clientPrograms() {
     return Stream.concat(
             ownClients().flatMap(OwnClients::program).stream(),
-            actions.programs().stream().map(each -> each.beside().words().get(0).scalar()))
+            Stream.concat(actions.programs().stream(), cluster.program().stream())
+                .map(each -> each.beside().words().get(0).scalar()))
         .toList();
   }
 
@@ -261,6 +274,7 @@ record FileTarget(
                     port,
                     nodePorts,
                     Optional.of(next),
+                    cluster,
                     actions.afterUpgrade(),
                     promises,
                     readyTest,
@@ -287,7 +301,10 @@ record FileTarget(
     return actions.tasks().entrySet().stream()
         .map(
             task ->
-                new Task(task.getKey(), view -> task.getValue().run(view, port.name(), Map.of())))
+                new Task(
+                    task.getKey(),
+                    view ->
+                        task.getValue().run(view, port.name(), Map.of(), AdminCall.ACTION_LIMIT)))
         .toList();
   }
 
@@ -313,7 +330,8 @@ record FileTarget(
               .run(
                   view,
                   port.name(),
-                  Map.of("members", String.join(",", members), "change", number));
+                  Map.of("members", String.join(",", members), "change", number),
+                  AdminCall.ACTION_LIMIT);
           return true;
         });
   }

@@ -29,6 +29,8 @@ public final class TargetFile {
           "values",
           "value-bytes",
           "node",
+          "nodes",
+          "form",
           "upgrade",
           "maintenance",
           "members",
@@ -46,6 +48,14 @@ public final class TargetFile {
   /** Returns whether a file describes the target. */
   public static boolean describes(Target target) {
     return TargetAbilities.of(target).has(FileTarget.class);
+  }
+
+  /** Returns whether a file describes the target, and has a {@link FormingClient}. */
+  public static boolean formsCluster(Target target) {
+    return TargetAbilities.of(target)
+        .find(FileTarget.class)
+        .flatMap(file -> file.cluster().form())
+        .isPresent();
   }
 
   /** Returns whether a file describes the target, and takes the client of another target. */
@@ -94,6 +104,7 @@ public final class TargetFile {
         new Port(usual.name(), port, Port.Role.CLIENT),
         nodePorts,
         file.optional("node").map(node -> NodeStart.read(node, folder)),
+        FileCluster.read(file, folder),
         FileActions.read(file, folder),
         FilePromises.read(file),
         file.optional("ready").map(ReadyTest::read),

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A text with placeholders such as {@code ${key}} and {@code ${value:base64}}.
@@ -36,6 +37,11 @@ record Template(List<String> texts, List<Placeholder> placeholders) {
     /** Returns its value, encoded if the format says so. */
     Object in(Map<String, Object> values) {
       Object value = values.get(name);
+      if (name.equals(NODES) && value instanceof List<?> nodes) {
+        return nodes.stream()
+            .map(node -> (format.isEmpty() ? "%" : format).replace("%", node.toString()))
+            .collect(Collectors.joining(","));
+      }
       return format.equals(BASE64)
           ? Base64.getEncoder().encodeToString(value.toString().getBytes(StandardCharsets.UTF_8))
           : value;
@@ -106,13 +112,7 @@ record Template(List<String> texts, List<Placeholder> placeholders) {
   /** Returns the text with the values in it, and {@link #NODES} as a comma-separated list. */
   String fill(Map<String, Object> values, List<String> nodes) {
     return fill(
-        each -> {
-          if (!each.name().equals(NODES)) {
-            return each.in(values).toString();
-          }
-          String format = each.format().isEmpty() ? "%" : each.format();
-          return String.join(",", nodes.stream().map(node -> format.replace("%", node)).toList());
-        });
+        each -> each.in(each.name().equals(NODES) ? Map.of(NODES, nodes) : values).toString());
   }
 
   String fill(Function<Placeholder, String> replacement) {
