@@ -4,6 +4,7 @@ import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
 import dev.ordeal.simulator.linux.ptrace.BusyLoop;
 import dev.ordeal.simulator.linux.ptrace.NativeStack;
+import dev.ordeal.simulator.linux.ptrace.PollingLoop;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinProbe;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
@@ -199,7 +200,7 @@ public final class HostKernel extends Kernel {
       return true;
     }
     if (usedNanos <= TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS)) {
-      return SpinProbe.spins(task.tracee());
+      return SpinProbe.spins(task.tracee()) || PollingLoop.polls(task.tracee(), usedNanos);
     }
     task.setBusyLoop(BusyLoop.find(task.tracee()));
     if (!isInBusyLoop(task)) {

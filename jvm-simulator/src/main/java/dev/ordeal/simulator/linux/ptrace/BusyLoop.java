@@ -13,16 +13,15 @@ import java.util.TreeSet;
  * SpinProbe}, the number of its rounds depends on the real machine.
  */
 public record BusyLoop(long stack, long instruction) {
+  static final Comparator<BusyLoop> OUTERMOST_FIRST =
+      Comparator.comparingLong(BusyLoop::stack).reversed().thenComparingLong(BusyLoop::instruction);
+
   private static final int MOST_STEPS = 30_000;
 
   /** Steps through a thread; empty unless it comes to some place twice. */
   public static Optional<BusyLoop> find(Tracee tracee) {
     Set<BusyLoop> seen = new HashSet<>();
-    NavigableSet<BusyLoop> repeated =
-        new TreeSet<>(
-            Comparator.comparingLong(BusyLoop::stack)
-                .reversed()
-                .thenComparingLong(BusyLoop::instruction));
+    NavigableSet<BusyLoop> repeated = new TreeSet<>(OUTERMOST_FIRST);
     boolean loops =
         SpinProbe.keepingMask(
             tracee,
@@ -53,13 +52,15 @@ public record BusyLoop(long stack, long instruction) {
   }
 
   /** The watchdog may stop the thread meanwhile, since stepping takes long. */
-  private static boolean step(Tracee tracee) {
-    return SpinProbe.step(tracee)
-        .filter(stop -> stop.signal() == SpinProbe.SIGTRAP || stop.signal() == Tracee.SIGSTOP)
-        .isPresent();
+  static boolean step(Tracee tracee) {
+    Optional<Stop> stop;
+    do {
+      stop = SpinProbe.step(tracee);
+    } while (stop.isPresent() && stop.get().signal() == Tracee.SIGSTOP);
+    return stop.isPresent() && stop.get().signal() == SpinProbe.SIGTRAP;
   }
 
-  private static BusyLoop placeOf(Tracee tracee) {
+  static BusyLoop placeOf(Tracee tracee) {
     return new BusyLoop(
         tracee.registers().get(Registers.STACK), tracee.registers().get(Registers.INSTRUCTION));
   }

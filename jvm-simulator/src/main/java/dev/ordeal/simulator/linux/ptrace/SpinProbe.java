@@ -21,7 +21,7 @@ public final class SpinProbe {
   private static final short SYSCALL = 0x050f;
   private static final int RED_ZONE_BYTES = 128;
   private static final int STACK_BYTES = 640;
-  private static final int ARITHMETIC_FLAGS = 0x8d5;
+  static final int ARITHMETIC_FLAGS = 0x8d5;
 
   private SpinProbe() {}
 
@@ -71,7 +71,7 @@ public final class SpinProbe {
         : Optional.of(tracee.proceed(Ptrace.Until.NEXT_INSTRUCTION));
   }
 
-  private static ByteBuffer state(Tracee tracee) {
+  static ByteBuffer state(Tracee tracee) {
     Registers registers = tracee.registers().copy();
     registers.set(Registers.CALL, Registers.NO_CALL);
     registers.set(Registers.FLAGS, registers.get(Registers.FLAGS) & ARITHMETIC_FLAGS);
