@@ -2,6 +2,8 @@ package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.testing.Needs;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What passes of CPython's own tests on Linux passes in the simulation, or differs as the manual
+ * What passes of CPython's and Go's own tests on Linux passes in the simulation, or differs as the manual
  * says.
  */
 @Tag("slow")
 @Tag("nightly")
-class CPythonSuiteTests {
+class LanguageSuiteTests {
   private static final String RESULT = "RESULT ";
 
   /** Runs a command as the simulation's user, in a network namespace of its own. */
@@ -52,14 +54,35 @@ class CPythonSuiteTests {
         "test_signal",
         "test_socket"
       })
-  void what_passes_on_linux_passes_simulated(String module, @TempDir Path folder) throws Exception {
+  void what_passes_of_cpython_on_linux_passes_simulated(String module, @TempDir Path folder) throws Exception {
     LinuxProgram.unsupported().ifPresent(Assumptions::abort);
     LinuxSources.needPythonModule("test." + module, folder);
-    Assumptions.assumeTrue(
-        System.getProperty("user.name").equals("root"), "network namespaces need root");
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    Path suite = Files.copy(Path.of(LinuxSources.path("suite.py")), folder.resolve("suite.py"));
-    List<String> command = List.of(LinuxSources.PYTHON, suite.toString(), module);
+    compare(module, List.of(LinuxSources.PYTHON, copy("suite.py", folder), module), folder);
+}
+
+@ParameterizedTest
+@ValueSource(strings = {"net", "os", "os/exec", "os/signal", "syscall"})
+void what_passes_of_go_on_linux_passes_simulated(String name, @TempDir Path folder) throws Exception {
+ LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+ String tests = folder.resolve(Path.of(name).getFileName() + ".test").toString();
+ go(folder, "test", "-vet=off", "-c", "-o", tests, name);
+ String sources = go(folder, "list", "-f", "{{.Dir}}", name).get(0);
+
+ compare(name, List.of("sh", copy("suite.sh", folder), tests, sources), folder);
+}
+
+private static List<String> go(Path folder, String... arguments) throws Exception {
+ List<String> command = Stream.concat(Stream.of("go"), Stream.of(arguments)).toList();
+ return LinuxSources.outputOf(Needs.tool(IOException.class, () -> LinuxSources.start(command, folder)));
+}
+
+private static String copy(String script, Path folder) throws Exception {
+ return Files.copy(Path.of(LinuxSources.path(script)), folder.resolve(script)).toString();
+}
+
+private static void compare(String module, List<String> command, Path folder) throws Exception {
+ Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "network namespaces need root");
+ Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 
     Process linux =
         LinuxSources.start(Stream.concat(APART.stream(), command.stream()).toList(), folder);
@@ -74,7 +97,7 @@ class CPythonSuiteTests {
     Map<String, String> wrong = new TreeMap<>();
     real.keySet().forEach(test -> wrong.put(test, simulated.getOrDefault(test, "did not run")));
     wrong.values().removeIf("ok"::equals);
-    System.out.printf("%s: %s of %s pass%n", module, real.size() - wrong.size(), real.size());
+    System.out.printf("%s: %s of %s pass, but not %s%n", module, real.size() - wrong.size(), real.size(), wrong.keySet());
     List<Pattern> known = knownDifferences();
     wrong.keySet().removeIf(test -> known.stream().anyMatch(each -> each.matcher(test).find()));
     assertThat(real).isNotEmpty();
