@@ -2,6 +2,7 @@
 #include "check.h"
 #include <arpa/inet.h>
 #include <net/if.h>
+#include <netinet/tcp.h>
 
 static struct sockaddr_in6 six;
 static char text[64];
@@ -37,6 +38,7 @@ static int everywhere(int type, int only) {
 static void streams(int only) {
   int server = everywhere(SOCK_STREAM, only);
   listen(server, 5);
+  SHOW(getsockopt(server, IPPROTO_TCP, TCP_INFO, text, &(socklen_t) {8}), text[0]);
   SHOW(connect(socket(AF_INET6, SOCK_STREAM, 0), at("::1"), sizeof six));
   print(getpeername, accept(server, NULL, NULL));
   SHOW(connect(socket(AF_INET, SOCK_STREAM, 0), four(), sizeof *four()));
@@ -48,6 +50,24 @@ static void streams(int only) {
   SHOW(listen(other, 1), close(server), connect(socket(AF_INET6, SOCK_STREAM, 0), at("::1"), sizeof six));
 }
 
+static void interfaces(int fd) {
+  struct ifreq all[64];
+  SHOW(ioctl(fd, SIOCGIFCONF, &(struct ifconf) {sizeof all, {(char *) all}}), strcmp(all->ifr_name, "lo"));
+  SHOW(ioctl(fd, SIOCGIFFLAGS, all), all->ifr_flags);
+  SHOW(ioctl(fd, SIOCGIFNETMASK, all), ((struct sockaddr_in *) &all->ifr_addr)->sin_addr.s_addr);
+  SHOW(ioctl(fd, SIOCGIFHWADDR, all), all->ifr_hwaddr.sa_family);
+}
+
+static void answers_from_its_address(int server) {
+  int client = socket(AF_INET, SOCK_DGRAM, 0), control[16];
+  struct sockaddr_in6 from;
+  struct mmsghdr two[2] = {{{&from, sizeof from, &(struct iovec) {text, 3}, 1, control, sizeof control}}};
+  setsockopt(server, IPPROTO_IPV6, IPV6_RECVPKTINFO, &(int) {1}, sizeof(int));
+  SHOW(sendto(client, "abc", 3, 0, four(), sizeof *four()), recvmmsg(server, two, 2, MSG_WAITFORONE, NULL));
+  for (int i = 0; i < 9; i++) SHOW(control[i]);
+  SHOW(sendmsg(server, &two->msg_hdr, 0), read(client, text, 9));
+}
+
 int main(void) {
   SHOW(strcmp(if_indextoname(if_nametoindex("lo"), text), "lo"));
   streams(0);
@@ -55,5 +75,7 @@ int main(void) {
   int server = everywhere(SOCK_DGRAM, 0);
   SHOW(sendto(socket(AF_INET, SOCK_DGRAM, 0), "a", 1, 0, four(), sizeof *four()), read(server, text, 9));
   SHOW(sendto(socket(AF_INET6, SOCK_DGRAM, 0), "ab", 2, 0, at("::1"), sizeof six), read(server, text, 9));
+  interfaces(server);
+  answers_from_its_address(server);
   SHOW(bind(socket(AF_INET6, SOCK_STREAM, 0), at("2001:db8::1"), sizeof six));
 }

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What passes of CPython's and Go's own tests on Linux passes in the simulation, or differs as the manual
- * says.
+ * What passes of CPython's and Go's own tests on Linux passes in the simulation, or differs as the
+ * manual says.
  */
 @Tag("slow")
 @Tag("nightly")
@@ -54,35 +54,39 @@ class LanguageSuiteTests {
         "test_signal",
         "test_socket"
       })
-  void what_passes_of_cpython_on_linux_passes_simulated(String module, @TempDir Path folder) throws Exception {
+  void what_passes_of_cpython_on_linux_passes_simulated(String module, @TempDir Path folder)
+      throws Exception {
     LinuxProgram.unsupported().ifPresent(Assumptions::abort);
     LinuxSources.needPythonModule("test." + module, folder);
     compare(module, List.of(LinuxSources.PYTHON, copy("suite.py", folder), module), folder);
-}
+  }
 
-@ParameterizedTest
-@ValueSource(strings = {"net", "os", "os/exec", "os/signal", "syscall"})
-void what_passes_of_go_on_linux_passes_simulated(String name, @TempDir Path folder) throws Exception {
- LinuxProgram.unsupported().ifPresent(Assumptions::abort);
- String tests = folder.resolve(Path.of(name).getFileName() + ".test").toString();
- go(folder, "test", "-vet=off", "-c", "-o", tests, name);
- String sources = go(folder, "list", "-f", "{{.Dir}}", name).get(0);
+  @ParameterizedTest
+  @ValueSource(strings = {"net", "os", "os/exec", "os/signal", "syscall"})
+  void what_passes_of_go_on_linux_passes_simulated(String name, @TempDir Path folder)
+      throws Exception {
+    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    String tests = folder.resolve(Path.of(name).getFileName() + ".test").toString();
+    go(folder, "test", "-vet=off", "-c", "-o", tests, name);
+    String sources = go(folder, "list", "-f", "{{.Dir}}", name).get(0);
 
- compare(name, List.of("sh", copy("suite.sh", folder), tests, sources), folder);
-}
+    compare(name, List.of("sh", copy("suite.sh", folder), tests, sources), folder);
+  }
 
-private static List<String> go(Path folder, String... arguments) throws Exception {
- List<String> command = Stream.concat(Stream.of("go"), Stream.of(arguments)).toList();
- return LinuxSources.outputOf(Needs.tool(IOException.class, () -> LinuxSources.start(command, folder)));
-}
+  private static List<String> go(Path folder, String... arguments) throws Exception {
+    List<String> command = Stream.concat(Stream.of("go"), Stream.of(arguments)).toList();
+    return LinuxSources.outputOf(
+        Needs.tool(IOException.class, () -> LinuxSources.start(command, folder)));
+  }
 
-private static String copy(String script, Path folder) throws Exception {
- return Files.copy(Path.of(LinuxSources.path(script)), folder.resolve(script)).toString();
-}
+  private static String copy(String script, Path folder) throws Exception {
+    return Files.copy(Path.of(LinuxSources.path(script)), folder.resolve(script)).toString();
+  }
 
-private static void compare(String module, List<String> command, Path folder) throws Exception {
- Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "network namespaces need root");
- Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+  private static void compare(String module, List<String> command, Path folder) throws Exception {
+    Assumptions.assumeTrue(
+        System.getProperty("user.name").equals("root"), "network namespaces need root");
+    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 
     Process linux =
         LinuxSources.start(Stream.concat(APART.stream(), command.stream()).toList(), folder);
@@ -97,7 +101,9 @@ private static void compare(String module, List<String> command, Path folder) th
     Map<String, String> wrong = new TreeMap<>();
     real.keySet().forEach(test -> wrong.put(test, simulated.getOrDefault(test, "did not run")));
     wrong.values().removeIf("ok"::equals);
-    System.out.printf("%s: %s of %s pass, but not %s%n", module, real.size() - wrong.size(), real.size(), wrong.keySet());
+    System.out.printf(
+        "%s: %s of %s pass, but not %s%n",
+        module, real.size() - wrong.size(), real.size(), wrong.keySet());
     List<Pattern> known = knownDifferences();
     wrong.keySet().removeIf(test -> known.stream().anyMatch(each -> each.matcher(test).find()));
     assertThat(real).isNotEmpty();

@@ -28,7 +28,7 @@ final class ControlMessages {
   }
 
   /** Returns the descriptors that a sender's control messages name, which are all open. */
-  static List<Integer> descriptors(Call call, long address, long length) {
+  static List<Integer> descriptors(Call call, LinuxSocket socket, long address, long length) {
     if (length < 0 || length > MOST_BYTES) {
       throw Errno.ENOBUFS.error();
     }
@@ -42,6 +42,11 @@ final class ControlMessages {
           || size > length - at
           || (isOwn && type != SCM_RIGHTS && type != SCM_CREDENTIALS)) {
         throw Errno.EINVAL.error();
+      }
+      if (socket.family != LinuxSocket.AF_UNIX
+          && !UdpSocket.isHint(all.getInt(at + Long.BYTES), type)) {
+        throw call.kernel()
+            .refuse("the control message " + type + " in TCP or UDP", Errno.EOPNOTSUPP);
       }
       for (int i = HEADER_BYTES;
           isOwn && type == SCM_RIGHTS && i + Integer.BYTES <= size;
@@ -61,7 +66,7 @@ final class ControlMessages {
   }
 
   void addCredentials(Peer sender) {
-    add(SCM_CREDENTIALS, sender.bytes());
+    add(SOL_SOCKET, SCM_CREDENTIALS, sender.bytes());
   }
 
   /** Gives the receiver as many of the descriptors as it has room for. */
@@ -77,11 +82,11 @@ final class ControlMessages {
     }
     isCut |= numbers.size() < passed.size();
     if (!numbers.isEmpty()) {
-      add(SCM_RIGHTS, Struct.ints(numbers.stream().mapToInt(each -> each).toArray()));
+      add(SOL_SOCKET, SCM_RIGHTS, Struct.ints(numbers.stream().mapToInt(each -> each).toArray()));
     }
   }
 
-  private void add(int type, byte[] data) {
+  void add(int level, int type, byte[] data) {
     int left = room - written.size();
     int size = HEADER_BYTES + data.length;
     isCut |= left < size;
@@ -89,7 +94,7 @@ final class ControlMessages {
       byte[] whole =
           Struct.of(aligned(size))
               .putLong(Math.min(size, left))
-              .putInt(SOL_SOCKET)
+              .putInt(level)
               .putInt(type)
               .put(data)
               .array();

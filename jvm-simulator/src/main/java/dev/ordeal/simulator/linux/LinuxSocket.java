@@ -25,7 +25,7 @@ abstract class LinuxSocket extends Pollable {
 
   private static final int MSG_OOB = 1;
   private static final int MSG_PEEK = 2;
-  private static final int MSG_DONTWAIT = 0x40;
+  static final int MSG_DONTWAIT = 0x40;
   private static final int MSG_WAITALL = 0x100;
   private static final int MSG_NOSIGNAL = 0x4000;
   private static final int MOST_AT_ONCE = 1 << 16;
@@ -111,6 +111,9 @@ abstract class LinuxSocket extends Pollable {
     return Optional.empty();
   }
 
+  /** Adds the control messages that its options ask for with each datagram. */
+  void describe(Message received, ControlMessages control) {}
+
   /** Passes an option on to the simulated network. */
   <T> void apply(SocketOption<T> option, T value) {}
 
@@ -131,11 +134,9 @@ abstract class LinuxSocket extends Pollable {
 
   @Override
   final long ioctl(Call call) {
-    return switch (call.intArg(1)) {
-      case RouteSocket.SIOCGIFINDEX -> RouteSocket.tellIndex(call);
-      case RouteSocket.SIOCGIFNAME -> RouteSocket.tellName(call);
-      default -> super.ioctl(call);
-    };
+    return NetworkDevice.isRequest(call.intArg(1))
+        ? NetworkDevice.ioctl(call, host.network())
+        : super.ioctl(call);
   }
 
   final LinuxSocket accept(Call call) {

@@ -48,14 +48,12 @@ final class MachineCalls {
 
   void register(CallTable table) {
     table.simulate(Sys.GETRANDOM, this::random);
-    table.simulate(Sys.SCHED_GETAFFINITY, this::affinity);
-    table.simulate(Sys.SCHED_GETPARAM, call -> call.reply(1, Struct.ints(0)));
+    SchedulingCalls.register(table);
     table.simulate(Sys.GETCPU, call -> replyToEach(call, 2, 0));
     table.simulate(Sys.GETPRIORITY, call -> USUAL_PRIORITY);
     table.simulate(Sys.GETRUSAGE, call -> call.reply(1, new byte[RUSAGE_BYTES]));
     table.simulate(Sys.TIMES, this::times);
-    table.ignore(Sys.SCHED_SETAFFINITY, Sys.SCHED_GETSCHEDULER, Sys.SCHED_SETSCHEDULER);
-    table.ignore(Sys.SCHED_SETPARAM, Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
+    table.ignore(Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
   }
 
   /** Adds the calls that would show the real machine's name, memory and limits. */
@@ -94,14 +92,6 @@ final class MachineCalls {
             .put(SYSINFO_TOTAL_RAM, Struct.longs(MEMORY_BYTES, MEMORY_BYTES / 2))
             .putInt(SYSINFO_MEMORY_UNIT, 1)
             .array());
-  }
-
-  private long affinity(Call call) {
-    if (call.intArg(1) < Long.BYTES) {
-      throw Errno.EINVAL.error();
-    }
-    call.memory().write(call.arg(2), Struct.longs((1L << kernel.processors()) - 1));
-    return Long.BYTES;
   }
 
   private long times(Call call) {

@@ -1,11 +1,8 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Struct;
-import dev.ordeal.simulator.net.HostNetwork;
-import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -13,13 +10,7 @@ import java.util.stream.Stream;
  * Other lists are empty.
  */
 final class RouteSocket extends LinuxSocket {
-  static final int SIOCGIFNAME = 0x8910;
-  static final int SIOCGIFINDEX = 0x8933;
 
-  /** The interfaces, from the index 1 on. */
-  private static final List<String> NAMES = List.of("lo", "eth0");
-
-  private static final int NAME_BYTES = 16;
   private static final int HEADER_BYTES = 16;
   private static final int TYPE = 4;
   private static final int FLAGS = 6;
@@ -36,11 +27,6 @@ final class RouteSocket extends LinuxSocket {
   private static final short IFA_ADDRESS = 1;
   private static final short IFA_LOCAL = 2;
   private static final short IFA_LABEL = 3;
-  private static final int UP_AND_RUNNING = 0x41;
-  private static final int IFF_BROADCAST = 2;
-  private static final int IFF_LOOPBACK = 8;
-
-  private record Device(int index, String name, int flags, InetAddress address, int prefixBits) {}
 
   private final ByteQueue answers = new ByteQueue();
   private final int id;
@@ -52,25 +38,6 @@ final class RouteSocket extends LinuxSocket {
     super(kernel, AF_NETLINK, SOCK_DGRAM);
     this.id = id;
     this.isForRoutes = isForRoutes;
-  }
-
-  /** Answers the ioctl(2) behind if_nametoindex(3). */
-  static long tellIndex(Call call) {
-    int index = NAMES.indexOf(call.memory().readText(call.arg(2), NAME_BYTES)) + 1;
-    if (index == 0) {
-      throw Errno.ENODEV.error();
-    }
-    call.memory().writeInt(call.arg(2) + NAME_BYTES, index);
-    return 0;
-  }
-
-  /** Answers the ioctl(2) behind if_indextoname(3). */
-  static long tellName(Call call) {
-    int index = call.memory().readInt(call.arg(2) + NAME_BYTES);
-    if (index < 1 || index > NAMES.size()) {
-      throw Errno.ENODEV.error();
-    }
-    return call.reply(2, Struct.text(NAMES.get(index - 1)));
   }
 
   @Override
@@ -121,28 +88,20 @@ final class RouteSocket extends LinuxSocket {
       changed();
       return data.length;
     }
-    for (Device device :
-        List.of(
-            new Device(1, NAMES.get(0), IFF_LOOPBACK, HostNetwork.LOOPBACK, 8),
-            new Device(
-                2,
-                NAMES.get(1),
-                IFF_BROADCAST,
-                host.network().address(),
-                host.network().prefixBits()))) {
-      byte[] name = Struct.text(device.name);
-      byte[] host = device.address.getAddress();
+    for (NetworkDevice device : NetworkDevice.of(host.network())) {
+      byte[] name = Struct.text(device.name());
+      byte[] host = device.address().getAddress();
       if (request.getShort(TYPE) == RTM_GETLINK) {
         answer(
             request,
             RTM_NEWLINK,
-            Struct.ints(0, device.index, device.flags | UP_AND_RUNNING, 0),
+            Struct.ints(0, device.index(), device.flags(), 0),
             attribute(IFLA_IFNAME, name));
       } else if (request.getShort(TYPE) == RTM_GETADDR) {
         answer(
             request,
             RTM_NEWADDR,
-            Struct.ints(AF_INET | (device.prefixBits << Byte.SIZE), device.index),
+            Struct.ints(AF_INET | (device.prefixBits() << Byte.SIZE), device.index()),
             attribute(IFA_ADDRESS, host),
             attribute(IFA_LOCAL, host),
             attribute(IFA_LABEL, name));

@@ -19,6 +19,7 @@ final class SocketCalls {
   private static final int IPPROTO_MPTCP = 262;
   private static final int NETLINK_ROUTE = 0;
   private static final int NETLINK_SOCK_DIAG = 4;
+  private static final int MSG_WAITFORONE = 0x1_0000;
   private static final int MSG_CMSG_CLOEXEC = 0x4000_0000;
   private static final int SHUT_RD = 0;
   private static final int SHUT_WR = 1;
@@ -88,7 +89,8 @@ final class SocketCalls {
     table.simulate(Sys.SENDMSG, call -> sendMessage(call, call.arg(1), call.intArg(2)));
     table.simulate(Sys.SENDMMSG, this::sendMessages);
     table.simulate(Sys.RECVFROM, this::receiveFrom);
-    table.simulate(Sys.RECVMSG, this::receiveMessage);
+    table.simulate(Sys.RECVMSG, call -> receiveMessage(call, call.arg(1), call.intArg(2)));
+    table.simulate(Sys.RECVMMSG, this::receiveMessages);
   }
 
   private static CallTable.Handler succeeding(Consumer<Call> action) {
@@ -188,13 +190,12 @@ final class SocketCalls {
     ByteBuffer header = call.memory().struct(address, MSGHDR_BYTES);
     LinuxSocket socket = socket(call);
     long controlBytes = header.getLong(MSG_CONTROLLEN);
-    if (controlBytes != 0 && socket.family != LinuxSocket.AF_UNIX) {
-      throw kernel.refuse("control messages outside of Unix domain sockets", Errno.EOPNOTSUPP);
-    }
+
     IoVector from = buffers(call, header);
     byte[] to = address(call, header.getLong(0), header.getInt(MSG_NAMELEN));
     List<PassedDescriptor> descriptors =
-        ControlMessages.descriptors(call, header.getLong(MSG_CONTROL), controlBytes).stream()
+        ControlMessages.descriptors(call, socket, header.getLong(MSG_CONTROL), controlBytes)
+            .stream()
             .map(number -> new PassedDescriptor(kernel, call, number))
             .toList();
     return socket.send(call, from, to, descriptors, flags);
@@ -222,19 +223,37 @@ final class SocketCalls {
     return call.has(3, LinuxSocket.MSG_TRUNC) ? message.data().length : copied;
   }
 
-  private long receiveMessage(Call call) {
-    long address = call.arg(1);
+  /** As on Linux, the time-out is looked at only after each message. */
+  private long receiveMessages(Call call) {
+    Deadline deadline = TimeStruct.TIMESPEC.timeOut(call, 4);
+    int flags = call.intArg(3);
+    long count = 0;
+    try {
+      while (count < call.intArg(2) && (count == 0 || kernel.clocks().until(deadline) > 0)) {
+        long address = call.arg(1) + count * MMSGHDR_BYTES;
+        call.memory().writeInt(address + MSGHDR_BYTES, (int) receiveMessage(call, address, flags));
+        count++;
+        flags |= call.has(3, MSG_WAITFORONE) ? LinuxSocket.MSG_DONTWAIT : 0;
+      }
+      return count;
+    } catch (ErrnoException e) {
+      return count > 0 ? count : e.result();
+    }
+  }
+
+  private long receiveMessage(Call call, long address, int flags) {
     ByteBuffer header = call.memory().struct(address, MSGHDR_BYTES);
     IoVector into = buffers(call, header);
     LinuxSocket socket = socket(call);
-    LinuxSocket.Message message = socket.receive(call, into.length(), call.intArg(2));
+    LinuxSocket.Message message = socket.receive(call, into.length(), flags);
     ControlMessages control =
         new ControlMessages(
             call, header.getLong(MSG_CONTROL) == 0 ? 0 : header.getLong(MSG_CONTROLLEN));
     if (socket.settings.passesCredentials()) {
       message.process().ifPresent(control::addCredentials);
     }
-    control.addDescriptors(message.descriptors(), call.has(2, MSG_CMSG_CLOEXEC));
+    socket.describe(message, control);
+    control.addDescriptors(message.descriptors(), (flags & MSG_CMSG_CLOEXEC) != 0);
     int copied = into.scatter(message.onlyData());
     reply(call, header.getLong(0), address + MSG_NAMELEN, message.address());
     call.memory().write(header.getLong(MSG_CONTROL), control.bytes());
@@ -243,6 +262,6 @@ final class SocketCalls {
         .writeInt(
             address + MSG_FLAGS,
             control.flags() | (copied < message.data().length ? LinuxSocket.MSG_TRUNC : 0));
-    return call.has(2, LinuxSocket.MSG_TRUNC) ? message.data().length : copied;
+    return (flags & LinuxSocket.MSG_TRUNC) != 0 ? message.data().length : copied;
   }
 }

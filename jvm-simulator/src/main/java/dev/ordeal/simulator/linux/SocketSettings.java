@@ -13,13 +13,15 @@ import jdk.net.ExtendedSocketOptions;
  * remembered, and the rest is refused.
  */
 final class SocketSettings {
-  private static final int IP = 0;
+  static final int IP = 0;
   private static final int SOCKET = 1;
   private static final int TCP = 6;
-  private static final int IPV6 = 41;
+  static final int IPV6 = 41;
   private static final int USUAL_BUFFER = 1 << 17;
+  private static final int SEGMENT_BYTES = 1448;
+  private static final int TCP_INFO_BYTES = 104;
 
-  private enum Option {
+  enum Option {
     SO_REUSEADDR(SOCKET, 2),
     SO_TYPE(SOCKET, 3),
     SO_ERROR(SOCKET, 4),
@@ -27,6 +29,7 @@ final class SocketSettings {
     SO_SNDBUF(SOCKET, 7),
     SO_RCVBUF(SOCKET, 8),
     SO_KEEPALIVE(SOCKET, 9),
+    SO_OOBINLINE(SOCKET, 10),
     SO_PRIORITY(SOCKET, 12),
     SO_LINGER(SOCKET, 13),
     SO_REUSEPORT(SOCKET, 15),
@@ -49,6 +52,10 @@ final class SocketSettings {
     IPV6_V6ONLY(IPV6, 26),
     IPV6_RECVERR(IPV6, 25),
     IPV6_RECVPKTINFO(IPV6, 49),
+    IPV6_RECVHOPLIMIT(IPV6, 51),
+    IPV6_RECVTCLASS(IPV6, 66),
+    IPV6_MULTICAST_HOPS(IPV6, 18),
+    IPV6_MTU_DISCOVER(IPV6, 23),
     IPV6_TCLASS(IPV6, 67),
     IPV6_MULTICAST_ALL(IPV6, 29),
     TCP_NODELAY(TCP, 1),
@@ -56,7 +63,9 @@ final class SocketSettings {
     TCP_KEEPIDLE(TCP, 4),
     TCP_KEEPINTVL(TCP, 5),
     TCP_KEEPCNT(TCP, 6),
+    TCP_SYNCNT(TCP, 7),
     TCP_DEFER_ACCEPT(TCP, 9),
+    TCP_INFO(TCP, 11),
     TCP_QUICKACK(TCP, 12),
     TCP_USER_TIMEOUT(TCP, 18),
     TCP_FASTOPEN(TCP, 23),
@@ -89,7 +98,7 @@ final class SocketSettings {
     return isOn(Option.IPV6_V6ONLY);
   }
 
-  private boolean isOn(Option option) {
+  boolean isOn(Option option) {
     return values.containsKey(option) && Struct.wrap(values.get(option)).getInt() != 0;
   }
 
@@ -135,12 +144,22 @@ final class SocketSettings {
     Option option = option(level, number);
     return switch (option) {
       case SO_ERROR -> Struct.ints(socket.takeError().map(Errno::number).orElse(0));
+      case TCP_INFO -> tcpInfo();
       case SO_TYPE -> Struct.ints(socket.type);
       case SO_DOMAIN -> Struct.ints(socket.family);
       case SO_ACCEPTCONN -> Struct.ints(socket.listens() ? 1 : 0);
       case SO_PEERCRED -> socket.peerProcess().bytes();
       default -> values.getOrDefault(option, usual(option));
     };
+  }
+
+  /** Returns the state, and a usual size of segments. Times and counters are zero. */
+  private byte[] tcpInfo() {
+    if (!(socket instanceof TcpSocket tcp)) {
+      throw Errno.EOPNOTSUPP.error();
+    }
+    return Arrays.copyOf(
+        Struct.ints(SocketViews.state(tcp), 0, 0, 0, SEGMENT_BYTES, SEGMENT_BYTES), TCP_INFO_BYTES);
   }
 
   private static byte[] usual(Option option) {

@@ -78,7 +78,7 @@ final class SocketViews {
     return text.toString();
   }
 
-  private static int state(LinuxSocket socket) {
+  static int state(LinuxSocket socket) {
     if (socket.listens()) {
       return LISTEN;
     }

@@ -1,10 +1,13 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.net.NameServer;
 import dev.ordeal.simulator.net.UdpPort;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.SocketOption;
@@ -13,6 +16,13 @@ import java.net.SocketOption;
 final class UdpSocket extends LinuxSocket {
 
   private static final int MOST_BYTES = 65_507;
+  private static final int IP_TOS = 1;
+  private static final int IP_PKTINFO = 8;
+  private static final int IPV6_PKTINFO = 50;
+  private static final int IPV6_HOPLIMIT = 52;
+  private static final int IPV6_TCLASS = 67;
+  private static final int IN6_PKTINFO_BYTES = 20;
+  private static final int HOP_LIMIT = 64;
 
   private final UdpPort port = new UdpPort(this::changed);
 
@@ -82,6 +92,40 @@ final class UdpSocket extends LinuxSocket {
           packet.getData(), addresses.bytes((InetSocketAddress) packet.getSocketAddress()));
     } catch (PortUnreachableException e) {
       throw Errno.ECONNREFUSED.error();
+    }
+  }
+
+  /** Returns whether a sender's control message changes nothing on a host with one address. */
+  static boolean isHint(int level, int type) {
+    return level == SocketSettings.IP
+        ? type == IP_PKTINFO || type == IP_TOS
+        : level == SocketSettings.IPV6 && (type == IPV6_PKTINFO || type == IPV6_TCLASS);
+  }
+
+  @Override
+  void describe(Message received, ControlMessages control) {
+    InetAddress sender = InetAddresses.host(InetAddresses.hostBytes(received.address()));
+    NetworkDevice device = NetworkDevice.of(host.network()).get(sender.isLoopbackAddress() ? 0 : 1);
+    boolean isIpv6 = sender instanceof Inet6Address;
+    if (settings.isOn(SocketSettings.Option.IPV6_RECVPKTINFO)) {
+      byte[] own = addresses.bytes(new InetSocketAddress(isIpv6 ? sender : device.address(), 0));
+      control.add(
+          SocketSettings.IPV6,
+          IPV6_PKTINFO,
+          Struct.bytes(
+              Struct.of(IN6_PKTINFO_BYTES)
+                  .put(InetAddresses.hostBytes(own))
+                  .putInt(device.index())));
+    }
+    if (!isIpv6 && settings.isOn(SocketSettings.Option.IP_PKTINFO)) {
+      control.add(
+          SocketSettings.IP, IP_PKTINFO, Struct.ints(device.index(), device.bits(), device.bits()));
+    }
+    if (isIpv6 && settings.isOn(SocketSettings.Option.IPV6_RECVHOPLIMIT)) {
+      control.add(SocketSettings.IPV6, IPV6_HOPLIMIT, Struct.ints(HOP_LIMIT));
+    }
+    if (isIpv6 && settings.isOn(SocketSettings.Option.IPV6_RECVTCLASS)) {
+      control.add(SocketSettings.IPV6, IPV6_TCLASS, Struct.ints(0));
     }
   }
 

@@ -1,0 +1,53 @@
+package dev.ordeal.simulator.linux;
+
+import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
+import java.util.BitSet;
+
+/** Calls about processors and policies. They check their arguments, but only the seed schedules. */
+final class SchedulingCalls {
+  private static final int SCHED_OTHER = 0;
+  private static final long TIME_SLICE_NANOS = 4_000_000;
+
+  private SchedulingCalls() {}
+
+  static void register(CallTable table) {
+    table.simulate(Sys.SCHED_GETAFFINITY, ofThread(SchedulingCalls::affinity));
+    table.simulate(Sys.SCHED_GETPARAM, ofThread(call -> call.reply(1, Struct.ints(0))));
+    table.simulate(
+        Sys.SCHED_RR_GET_INTERVAL,
+        ofThread(call -> call.reply(1, TimeStruct.TIMESPEC.bytes(TIME_SLICE_NANOS))));
+    table.simulateForFree(Sys.SCHED_SETAFFINITY, ofThread(SchedulingCalls::checkAffinity));
+    table.simulateForFree(Sys.SCHED_GETSCHEDULER, ofThread(call -> SCHED_OTHER));
+    table.simulateForFree(Sys.SCHED_SETSCHEDULER, ofThread(call -> 0));
+    table.simulateForFree(Sys.SCHED_SETPARAM, ofThread(call -> 0));
+  }
+
+  /** Lets a call fail unless the thread that it names exists. */
+  private static CallTable.Handler ofThread(CallTable.Handler handler) {
+    return call -> {
+      call.namedTask();
+      return handler.answer(call);
+    };
+  }
+
+  private static long processors(Call call) {
+    return (1L << call.kernel().processors()) - 1;
+  }
+
+  private static long affinity(Call call) {
+    if (call.intArg(1) < Long.BYTES) {
+      throw Errno.EINVAL.error();
+    }
+    call.memory().write(call.arg(2), Struct.longs(processors(call)));
+    return Long.BYTES;
+  }
+
+  /**
+   * A server may be set up for a machine with more processors, so it may name any of the first 64.
+   */
+  private static long checkAffinity(Call call) {
+    byte[] wanted = call.memory().read(call.arg(2), Math.min(call.intArg(1), Long.BYTES));
+    return BitSet.valueOf(wanted).isEmpty() ? Errno.EINVAL.result() : 0;
+  }
+}
