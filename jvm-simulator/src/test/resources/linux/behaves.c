@@ -83,6 +83,30 @@ static void poll_and_count(void) {
   for (unsigned long tries = 0; !done; tries++) {}
 }
 
+static unsigned long rounds;
+
+static void long_round(void) {
+  rounds++;
+  for (int i = 0; i < 200; i++) {}
+}
+
+// Both loops count only in memory. The first one ends by itself, so it must not be made to rest.
+static void compute_and_poll(void) {
+  start(finish);
+  struct timespec before, after;
+  clock_gettime(CLOCK_MONOTONIC, &before);
+  while (rounds < 2000000) long_round();
+  clock_gettime(CLOCK_MONOTONIC, &after);
+  dprintf(1, "computed in %ld ms\n", (after.tv_nsec - before.tv_nsec) / 1000000);
+  while (!done) long_round();
+}
+
+static void features(void) {
+  unsigned a, b, c, d;
+  __asm__("cpuid" : "=a"(a), "=b"(b), "=c"(c), "=d"(d) : "a"(1));
+  dprintf(1, "sse2 %d, rdrand %d\n", d >> 26 & 1, c >> 30 & 1);
+}
+
 int main(int count, char **words) {
   const char *what = words[1];
   if (!strcmp(what, "chance")) chance();
@@ -98,6 +122,8 @@ int main(int count, char **words) {
   if (!strcmp(what, "spin")) for (;;) {}
   if (!strcmp(what, "count")) count_forever();
   if (!strcmp(what, "polls")) poll_and_count();
+  if (!strcmp(what, "long-rounds")) compute_and_poll();
+  if (!strcmp(what, "features")) features();
   if (!strcmp(what, "dns")) ask_dns(words[2]);
   if (!strcmp(what, "family")) CHILD(setsid(); CHILD(pause())), pause();
 }

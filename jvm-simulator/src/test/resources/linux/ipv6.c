@@ -75,7 +75,7 @@ int main(void) {
   int server = everywhere(SOCK_DGRAM, 0);
   SHOW(sendto(socket(AF_INET, SOCK_DGRAM, 0), "a", 1, 0, four(), sizeof *four()), read(server, text, 9));
   SHOW(sendto(socket(AF_INET6, SOCK_DGRAM, 0), "ab", 2, 0, at("::1"), sizeof six), read(server, text, 9));
-  interfaces(server);
+  interfaces(socket(AF_INET, SOCK_DGRAM, 0));
   answers_from_its_address(server);
   SHOW(bind(socket(AF_INET6, SOCK_STREAM, 0), at("2001:db8::1"), sizeof six));
 }

@@ -218,6 +218,22 @@ class LinuxProgramTests {
   }
 
   @Test
+  void a_long_polling_loop_rests_and_a_computation_does_not() throws Exception {
+    assertThat(Script.run(exec("n1", "long-rounds"), "wait 1000", "notes"))
+        .contains("n1: computed in 0 ms", "n1 ended with 0")
+        .noneMatch(line -> line.contains("busy loop"));
+  }
+
+  @Test
+  void the_processor_offers_no_random_numbers_where_they_can_be_hidden() throws Exception {
+    String flags = Files.readString(Path.of("/proc/cpuinfo"));
+    boolean shows = flags.contains(" rdrand") && !flags.contains(" cpuid_fault");
+
+    assertThat(Script.run(exec("n1", "features"), "wait 1000"))
+        .contains("n1: sse2 1, rdrand " + (shows ? 1 : 0));
+  }
+
+  @Test
   void it_runs_in_a_usual_container_and_says_where_it_cannot(@TempDir Path folder)
       throws Exception {
     assertThat(echoWithout(folder, Sys.PERSONALITY, Sys.PROCESS_VM_READV, Sys.PROCESS_VM_WRITEV))

@@ -21,6 +21,7 @@ final class Task {
   private long idAddress;
   private long robustList;
   private boolean ended;
+  private boolean isBeforeFirstCall;
   private Optional<BusyLoop> busyLoop = Optional.empty();
 
   /** The simulated thread and what it waits for; null unless it waits. */
@@ -122,8 +123,16 @@ final class Task {
     busyLoop = loop;
   }
 
+  /** Returns true once after each exec. */
+  boolean takeFirstCall() {
+    boolean isFirst = isBeforeFirstCall;
+    isBeforeFirstCall = false;
+    return isFirst;
+  }
+
   /** Takes the id of its process, after an exec. */
   void becomeFirst() {
+    isBeforeFirstCall = true;
     id = process.id();
     idAddress = 0;
     busyLoop = Optional.empty();

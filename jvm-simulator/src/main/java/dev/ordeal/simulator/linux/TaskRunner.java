@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.CycleCounter;
+import dev.ordeal.simulator.linux.ptrace.ProcessorFeatures;
 import dev.ordeal.simulator.linux.ptrace.Ptrace;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
@@ -66,6 +67,10 @@ final class TaskRunner {
   }
 
   private Stop atCall() {
+    // By its first call, glibc has made its hundreds of queries. Go does not use rdrand.
+    if (task.takeFirstCall() && kernel instanceof HostKernel && !task.process().isGo()) {
+      ProcessorFeatures.trap(task.tracee());
+    }
     long number = registers.get(Registers.CALL);
     Optional<Sys> known = Sys.of(number);
     if (known.filter(kernel.table()::isFree).isEmpty()) {
@@ -144,6 +149,9 @@ final class TaskRunner {
     byte[] info = task.tracee().signalInfo();
     if (code(info) <= Signal.SI_USER || (Signal.bit(signal) & Signal.CRASHES) == 0) {
       throw new TracingException("it got " + Signal.name(signal) + " from outside the simulation");
+    }
+    if (signal == Signal.SIGSEGV && ProcessorFeatures.emulate(task.tracee())) {
+      return letRun(Tracee::resume);
     }
     work();
     return signal == Signal.SIGSEGV
