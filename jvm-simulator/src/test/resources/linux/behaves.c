@@ -101,6 +101,11 @@ static void compute_and_poll(void) {
   while (!done) long_round();
 }
 
+static void search_modules(void) {
+  char path[20];
+  for (int i = 0; i < 60000; i++) i % 100 ? getppid() : (sprintf(path, "%d", i), open(path, O_RDONLY));
+}
+
 static void features(void) {
   unsigned a, b, c, d;
   __asm__("cpuid" : "=a"(a), "=b"(b), "=c"(c), "=d"(d) : "a"(1));
@@ -124,6 +129,7 @@ int main(int count, char **words) {
   if (!strcmp(what, "polls")) poll_and_count();
   if (!strcmp(what, "long-rounds")) compute_and_poll();
   if (!strcmp(what, "features")) features();
+  if (!strcmp(what, "modules")) search_modules();
   if (!strcmp(what, "dns")) ask_dns(words[2]);
   if (!strcmp(what, "family")) CHILD(setsid(); CHILD(pause())), pause();
 }

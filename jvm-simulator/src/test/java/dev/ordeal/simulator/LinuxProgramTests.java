@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -215,6 +216,13 @@ class LinuxProgramTests {
         .contains(
             "n4 ended with 0",
             "problem: n3: missing cannot be simulated: /missing or its interpreter does not exist");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void a_long_start_is_not_slowed_down_like_a_busy_loop() throws Exception {
+    assertThat(Script.run(exec("n1", "modules"), "wait 100")).contains("n1 ended with 0");
   }
 
   @Test

@@ -157,6 +157,10 @@ final class Call {
     }
   }
 
+  List<String> subjects() {
+    return subjects;
+  }
+
   /** Says what the simulation lacks, in case the call fails. */
   void setGap(String words) {
     gap = Optional.of(Struct.printable(words));

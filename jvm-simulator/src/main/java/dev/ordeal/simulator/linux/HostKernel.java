@@ -189,6 +189,11 @@ public final class HostKernel extends Kernel {
   }
 
   @Override
+  void progressed() {
+    Preemption.progress();
+  }
+
+  @Override
   boolean mustRest(Task task, long usedNanos, int rests) {
     if (rests == MOST_SPINS) {
       throw giveUp(task, "has looped for a virtual minute");

@@ -84,6 +84,9 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
   /** Called at each stop of a thread. It may take time, and end the thread's turn. */
   abstract void worked();
 
+  /** Called by a thread whose process has made {@link Progress}. */
+  void progressed() {}
+
   /**
    * Returns whether a thread must yield after computing for {@code usedNanos} without a system
    * call. Ends the thread if it is over its budget.

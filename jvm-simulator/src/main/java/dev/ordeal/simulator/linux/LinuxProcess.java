@@ -25,6 +25,7 @@ final class LinuxProcess {
   private final ProcessFiles files = new ProcessFiles();
   private final ProcessSignals signals = new ProcessSignals(this);
   private final ResourceLimits limits = new ResourceLimits();
+  private final Progress progress = new Progress();
   private final FailedCalls failedCalls = new FailedCalls();
   private final List<Task> tasks = new ArrayList<>();
   private final List<Runnable> atExit = new ArrayList<>();
@@ -160,6 +161,10 @@ final class LinuxProcess {
 
   ResourceLimits limits() {
     return limits;
+  }
+
+  Progress progress() {
+    return progress;
   }
 
   FailedCalls failedCalls() {

@@ -33,6 +33,7 @@ final class TaskRunner {
   private SpinWatchdog.Run run;
   private int yields;
   private int spins;
+  private int seenProgress;
 
   TaskRunner(Task task) {
     this.task = task;
@@ -103,6 +104,10 @@ final class TaskRunner {
 
   private void work() {
     endRun();
+    if (seenProgress != task.process().progress().count()) {
+      seenProgress = task.process().progress().count();
+      kernel.progressed();
+    }
     kernel.worked();
   }
 
@@ -123,6 +128,7 @@ final class TaskRunner {
       throw new UncheckedIOException(call.sys() + " failed: " + e, e);
     }
     CallLog.add(call, result);
+    task.process().progress().add(call);
     task.process().failedCalls().add(call, result);
     return result;
   }

@@ -73,6 +73,11 @@ final class Load {
     spunNanos = onlyComputed ? spunNanos + nanos + rest : 0;
   }
 
+  /** Forgets its work so far, since that has led somewhere. */
+  void relieve() {
+    ticks = 0;
+  }
+
   /** Counts the wait since its last step. */
   void woke(long now) {
     ticks = Math.max(0, ticks - (now - stoppedAt) / Preemption.NANOS_PER_TICK);

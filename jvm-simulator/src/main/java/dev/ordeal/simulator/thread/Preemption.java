@@ -74,6 +74,14 @@ public final class Preemption {
     CurrentLoop.get().current().load().grant(calls * TICKS_PER_CALL);
   }
 
+  /** Notes that the running thread is in no busy loop, however much it has worked. */
+  public static void progress() {
+    ThreadLoop loop = CurrentLoop.get();
+    if (loop != null && loop.current() != null) {
+      loop.current().load().relieve();
+    }
+  }
+
   /** Counts an object that the running thread has created. */
   public static void create() {
     count(TICKS_PER_OBJECT, TICKS_PER_OBJECT);

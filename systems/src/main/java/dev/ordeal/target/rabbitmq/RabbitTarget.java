@@ -44,6 +44,8 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
   private static final String START =
       "exec \"$(command -v /usr/lib/rabbitmq/bin/rabbitmq-server || echo rabbitmq-server)\"";
 
+  private static final String ERLANG = "-setcookie ordeal +S 1:1 +sbwt none";
+
   /** How queues are replicated. */
   enum Queues {
     /** By Raft. */
@@ -126,8 +128,7 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
             .environment("RABBITMQ_MNESIA_BASE", view.dataDirectory())
             .environment("RABBITMQ_CONFIG_FILE", view.configDirectory() + "/rabbitmq.conf")
             .environment("RABBITMQ_LOGS", "-")
-            .environment(
-                "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-setcookie ordeal +S 1:1 +sbwt none")
+            .environment("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", ERLANG)
             .environment("HOME", view.dataDirectory())
             .file("rabbitmq.conf", config(view))
             .withPeersByName();
@@ -135,6 +136,9 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
       // A simulated node must not depend on how this machine's own server is set up.
       launch =
           launch
+
+              // This halves the system calls for each access to a file.
+              .environment("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", ERLANG + " +IOs false")
               .environment("RABBITMQ_LOG_BASE", view.dataDirectory())
               .environment("RABBITMQ_CONF_ENV_FILE", view.configDirectory() + "/rabbitmq-env.conf")
               .environment("RABBITMQ_ENABLED_PLUGINS_FILE", view.dataDirectory() + "/plugins");
