@@ -2,7 +2,9 @@ package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
@@ -87,7 +89,10 @@ public final class FittingWorkloads {
         .toList();
   }
 
-  /** Returns the workload of a trial that names none: register, unless only another one fits. */
+  /**
+   * Returns the workload of a trial that names none: register, unless only another one fits. A
+   * simulated Compose file takes the first that fits.
+   */
   public static WorkloadPlan usual(Target target) {
     if (TestCommandsTarget.isIn(target)) {
       return new CommandWorkload();
@@ -102,6 +107,7 @@ public final class FittingWorkloads {
     }
     // Workloads with the same operations, such as set and g-set, count as one.
     long kinds = fitting.stream().map(each -> each.draw(0).functions()).distinct().count();
-    return kinds == 1 ? fitting.get(0) : register;
+    boolean takesFirst = kinds > 1 && TargetAbilities.of(target).has(ServicesTarget.class);
+    return kinds == 1 || takesFirst ? fitting.get(0) : register;
   }
 }

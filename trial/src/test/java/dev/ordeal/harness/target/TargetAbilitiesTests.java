@@ -44,6 +44,7 @@ class TargetAbilitiesTests {
   }
 
   enum Wrapper {
+    COMPOSE,
     FILE,
     JOINED,
     ROLE,
@@ -55,11 +56,27 @@ class TargetAbilitiesTests {
             TargetFile.read(
                 Files.writeString(directory.resolve("target.yml"), "built-in: inner").toString(),
                 name -> inner);
+        case COMPOSE -> servicesFor(inner);
         case JOINED -> new JoinedTarget(inner) {};
         case ROLE -> new OneRole(new Role("store", 3, inner));
         case SERVER -> Server.like(inner);
       };
     }
+  }
+
+  /** Stands for the target of a Compose file, which needs an engine. */
+  private static Target servicesFor(Target clients) {
+    InvocationHandler answers =
+        (proxy, method, arguments) ->
+            switch (method.getName()) {
+              case "clients" -> clients;
+              case "nodesOfRoles" -> List.of(List.of("n1"));
+              case "clientPorts" -> clients.ports();
+              default -> method.invoke(clients, arguments);
+            };
+    return (Target)
+        Proxy.newProxyInstance(
+            Promising.class.getClassLoader(), new Class<?>[] {ServicesTarget.class}, answers);
   }
 
   private record OneRole(Role role) implements RoleTarget {
@@ -90,6 +107,7 @@ class TargetAbilitiesTests {
               case "roles" -> List.of(new Role("part", 1, having(Promising.class)));
               case "borrowedClients", "survivedLoss", "survivedFaults" -> Optional.empty();
               case "valueBytes" -> 7;
+              case "clients" -> having(Promising.class);
               default -> InvocationHandler.invokeDefault(proxy, method, arguments);
             };
     return (Target) Proxy.newProxyInstance(Promising.class.getClassLoader(), types, answers);

@@ -1,0 +1,148 @@
+package dev.ordeal.harness.environment.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.ordeal.harness.environment.container.RestartPolicy;
+import dev.ordeal.harness.environment.image.ImageConfig;
+import dev.ordeal.history.text.Json;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reads what the versions of Compose print. */
+class ComposeSystemTests {
+  private static final ImageConfig IMAGE =
+      new ImageConfig(
+          List.of("entry"),
+          List.of("serve"),
+          Map.of("A", "1", "B", "2"),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of("/data"),
+          List.of(),
+          Optional.empty(),
+          Map.of());
+
+  private static JsonNode config(String service) throws IOException {
+    String volumes = "{'mine': {'external': true}, 'nfs': {'driver_opts': {'device': ':/a'}}}";
+    return Json.JSON.readTree(
+        "{'services': {'db': {%s}}, 'volumes': %s}".formatted(service, volumes).replace('\'', '"'));
+  }
+
+  private static ComposeService service(String keys) throws IOException {
+    return ComposeSystem.of(config(keys)).services().get(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      'devices': ['/dev/kvm']                    | 'devices'
+      'a_later_key': 1                           | 'a_later_key'
+      'network_mode': 'host'                     | 'network_mode: host'
+      'platform': 'linux/arm64'                  | 'platform: linux/arm64'
+      'extra_hosts': ['h=host-gateway']          | host-gateway
+      'volumes': ['/var/run/docker.sock:/d:rw']  | /var/run/docker.sock
+      'volumes': ['mine:/data:rw']               | 'external'
+      'volumes': ['nfs:/data:rw']                | 'device'
+      'networks': {'a': {'ipv6_address': '::2'}} | 'ipv6_address'
+      """)
+  void what_cannot_be_simulated_is_refused_by_name(String keys, String name) throws IOException {
+    JsonNode config = config(keys);
+
+    assertThatThrownBy(
+            () -> {
+              ComposeKeys.check(config);
+              ComposeSystem.of(config).mountedPaths();
+            })
+        .isInstanceOf(NotSimulatedException.class)
+        .hasMessageContainingAll("service db", name);
+  }
+
+  @Test
+  void a_limit_is_a_note_and_a_key_that_is_off_is_nothing() throws IOException {
+    assertThat(ComposeKeys.check(config("'privileged': false, 'devices': [], 'x-own': 1")))
+        .isEmpty();
+    assertThat(ComposeKeys.check(config("'mem_limit': '1g'")).orElseThrow())
+        .endsWith(": mem_limit");
+  }
+
+  @Test
+  void a_service_overrides_its_image() throws IOException {
+    assertThat(service("'command': null").command(IMAGE)).containsExactly("entry", "serve");
+    assertThat(service("'command': 'a b'").command(IMAGE)).containsExactly("entry", "a", "b");
+    assertThat(service("'entrypoint': ['own']").command(IMAGE)).containsExactly("own");
+    assertThat(service("'entrypoint': [''], 'command': ['a']").command(IMAGE)).containsExactly("a");
+    assertThat(service("'environment': {'A': null, 'C': 3}").environment(IMAGE))
+        .isEqualTo(Map.of("B", "2", "C", "3"));
+  }
+
+  @Test
+  void a_restart_policy_counts_its_retries() throws IOException {
+    RestartPolicy policy = service("'restart': 'on-failure:2'").restartPolicy();
+
+    assertThat(List.of(policy.restarts(1, 1), policy.restarts(1, 2), policy.restarts(0, 0)))
+        .containsExactly(true, false, false);
+    assertThat(
+            service("'deploy': {'restart_policy': {'condition': 'on-failure', 'max_attempts': 2}}")
+                .restartPolicy())
+        .isEqualTo(policy);
+  }
+
+  @Test
+  void the_short_and_the_long_form_of_mounts_are_the_same() throws IOException {
+    assertThat(mounts("['v:/data/:rw', '/home/a:/a:z,ro', '/b']"))
+        .containsOnlyKeys("/a", "/b", "/data")
+        .isEqualTo(
+            mounts(
+                """
+        [{'type': 'volume', 'source': 'v', 'target': '/data'}, {'type': 'volume', 'target': '/b'},
+         {'type': 'bind', 'source': '/home/a', 'target': '/a', 'read_only': true}]
+        """));
+  }
+
+  private static Map<String, ComposeMounts.Source> mounts(String volumes) throws IOException {
+    ComposeSystem system = ComposeSystem.of(config("'volumes': " + volumes));
+    return system.mounts().of(system.replicas().get(0), any -> IMAGE.volumes());
+  }
+
+  @Test
+  void splitting_a_command_undoes_each_way_of_quoting() {
+    SplittableRandom random = new SplittableRandom(1);
+    String letters = "ab '\"\\$#\n";
+    for (int round = 0; round < 500; round++) {
+      List<String> words =
+          Stream.generate(
+                  () ->
+                      random
+                          .ints(random.nextInt(5), 0, letters.length())
+                          .mapToObj(at -> letters.substring(at, at + 1))
+                          .collect(Collectors.joining()))
+              .limit(3)
+              .toList();
+      String line =
+          words.stream()
+              .map(
+                  word ->
+                      random.nextBoolean()
+                          ? "'" + word.replace("'", "'\\''") + "'"
+                          : '"' + word.replaceAll("[\"\\\\]", "\\\\$0") + '"')
+              .collect(Collectors.joining(" \n"));
+
+      assertThat(ComposeValues.command(JsonNodeFactory.instance.textNode(line))).contains(words);
+    }
+  }
+}

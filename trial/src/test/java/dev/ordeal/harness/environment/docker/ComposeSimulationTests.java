@@ -1,0 +1,169 @@
+package dev.ordeal.harness.environment.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioSource;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A Compose file in the simulation, held against the same file on Docker. */
+@Tag("slow")
+class ComposeSimulationTests {
+  private static final TrialSimulator SIMULATOR = new TrialSimulator();
+
+  @TempDir private static Path folder;
+  private static Path project;
+
+  @BeforeAll
+  static void find_the_project() throws Exception {
+    TestEngine.engine();
+    Needs.tool(EnvironmentException.class, ComposeFile::program);
+    Needs.tool(IllegalStateException.class, SimulatorJvm::find);
+    project = Path.of(ComposeSimulationTests.class.getResource("meaning").toURI());
+  }
+
+  @AfterAll
+  static void end_the_worker() {
+    SIMULATOR.close();
+  }
+
+  private static Trial trial(Path file) {
+    return Trial.named("compose")
+        .target(Registry.load().target(project.resolve("target.yml").toString()))
+        .on(new SimEnvironment())
+        .environmentSettings(Map.of("compose", file.toString()))
+        .nemesis("none")
+        .clients(1)
+        .rate(20)
+        .timeLimit(Duration.ofSeconds(2))
+        .seed(1)
+        .store(folder.resolve("runs"));
+  }
+
+  private static Trial trial() {
+    return trial(project.resolve("compose.yml"));
+  }
+
+  private static TrialResult run(Trial trial) throws TrialException {
+    return SIMULATOR.store(trial.plan(), TrialListener.NONE);
+  }
+
+  private static Path file(String text) throws IOException {
+    return Files.writeString(Files.createTempFile(folder, "compose", ".yml"), text);
+  }
+
+  @Test
+  void the_keys_take_effect_and_the_users_files_stay_as_they_are() throws Exception {
+    TrialResult result =
+        run(trial().nemesis("kill:store").environmentSettings(Map.of("twice", true)));
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(result.remarks())
+        .contains(
+            "n1 is store, n2 is watcher-1, n3 is watcher-2; clients talk to n1; faults spare check, flaky, hidden, writer");
+    assertThat(project.resolve("files/note")).hasContent("original");
+  }
+
+  @Test
+  @Tag("nightly")
+  void docker_passes_the_same_checks() throws Exception {
+    assertThat(trial().on(new DockerEnvironment()).run().verdict().status())
+        .isEqualTo(Verdict.Status.VALID);
+  }
+
+  @Test
+  void a_power_failure_reaches_files_outside_of_volumes() throws Exception {
+    assertThat(
+            run(trial().nemesis("power:store").timeLimit(Duration.ofSeconds(8))).verdict().status())
+        .isEqualTo(Verdict.Status.INVALID);
+  }
+
+  @Test
+  void a_scenario_finds_its_project_above_itself_and_says_what_differs() throws Exception {
+    Path compose = file("services: {store: {image: 'debian:bookworm-slim'}}");
+    String text =
+        ScenarioText.of(
+                new Scenario(trial(compose).plan(), List.of(), List.of(), Optional.empty()),
+                List.of())
+            .replace(folder + "/", "");
+    Path scenario = Files.createDirectories(folder.resolve("known")).resolve("a.scenario");
+    Path changed = file("services: {store: {image: 'debian:bookworm-slim', environment: {A: b}}}");
+
+    assertThat(differences(Files.writeString(scenario, text), Optional.empty())).isEmpty();
+    assertThat(differences(scenario, Optional.of(changed.toString())))
+        .singleElement()
+        .asString()
+        .startsWith("NOT the same configuration");
+    assertThat(
+            differences(
+                Files.writeString(scenario, text.replaceFirst("@\\w+", "@0123")), Optional.empty()))
+        .singleElement()
+        .asString()
+        .startsWith("NOT the same images as recorded: store@0123 then");
+  }
+
+  private static List<String> differences(Path file, Optional<String> compose) throws Exception {
+    Scenario read =
+        ScenarioReader.read(
+            ScenarioSource.read(file, compose), Registry.load(), new SimEnvironment());
+    return ComposeTarget.of(read.plan().target()).orElseThrow().differences();
+  }
+
+  @Test
+  void an_unhealthy_dependency_is_named_with_the_command_for_docker() throws Exception {
+    Path compose =
+        file(
+            """
+        services:
+          db1:
+            image: debian:bookworm-slim
+            command: sleep infinity
+            healthcheck: {test: "echo no quorum; false", interval: 1s}
+          db2:
+            image: debian:bookworm-slim
+            depends_on: {db1: {condition: service_healthy}}
+        """);
+
+    assertThatThrownBy(() -> run(trial(compose)))
+        .hasMessageContainingAll(
+            "service db2 waits for db1, which is unhealthy: no quorum",
+            "test --on docker --compose " + compose);
+  }
+
+  @Test
+  void a_refusal_comes_before_any_image_is_looked_for() throws Exception {
+    Path compose =
+        file("services: {db: {image: ordeal/absent, pull_policy: never, privileged: true}}");
+
+    assertThatThrownBy(() -> trial(compose))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll(
+            "service db has 'privileged'", "test --compose " + compose + " --target ");
+  }
+}
