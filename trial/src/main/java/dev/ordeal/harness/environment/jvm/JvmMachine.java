@@ -48,6 +48,7 @@ final class JvmMachine implements Machine {
   private int erased;
   private boolean halted;
   private boolean keepsWrites;
+  private boolean needsNewContainer;
   private boolean logsLastExceptions;
   private int exitCode;
   private String lastWords = "none";
@@ -245,6 +246,10 @@ final class JvmMachine implements Machine {
     int number = ++starts;
     noteLife("starts");
     restarts.started();
+    if (needsNewContainer) {
+      needsNewContainer = false;
+      command.prepare(host);
+    }
     halted = false;
     ready = false;
     try {
@@ -283,10 +288,10 @@ final class JvmMachine implements Machine {
     }
     noteLife(anew ? "is replaced" : "gets another version");
     // Compose keeps a container, and with it its files, unless something about it has changed.
-    boolean keepsContainer = next.container().isPresent() && next.equals(command);
+    needsNewContainer |= next.container().isPresent() && !next.equals(command);
     command = next;
     launch = next.launch();
-    if (!keepsContainer) {
+    if (next.container().isEmpty()) {
       next.prepare(host);
     }
   }
