@@ -6,10 +6,14 @@ import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.search.SpaceOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs walks in one worker and prints its memory. A second worker repeats the first fifty.
@@ -18,6 +22,9 @@ import java.util.List;
  * java -cp 'harness/target/ordeal.jar:harness/target/lib/*:targets/target/lib/*' \
  *     benchmarks/search/Repeat.java TARGET WORKLOAD NODES FIRST-SEED WALKS [NAME=VALUE…]
  * </pre>
+ *
+ * <p>The setting {@code compose=FILE} simulates a Compose file. For costly systems, {@code
+ * -Drounds=2} shortens each walk and leaves out the probe.
  */
 public final class Repeat {
   private static final int REPEATED = 50;
@@ -27,27 +34,45 @@ public final class Repeat {
   /** Exits with 1 if two traces differ. */
   public static void main(String[] args) throws Exception {
     Registry registry = Registry.load();
-    ExplorationSpace space =
-        ExplorationSpace.of(
-                registry.target(args[0]), registry.workload(args[1]), registry.faults(), "all")
-            .withNodes(Integer.parseInt(args[2]));
+    Map<String, String> settings = new LinkedHashMap<>();
     for (String setting : List.of(args).subList(5, args.length)) {
       String[] parts = setting.split("=", 2);
-      space = space.set(parts[0], parts[1]);
+      settings.put(parts[0], parts[1]);
     }
+    ExplorationSpace space =
+        new SpaceOptions(
+                args[0],
+                Optional.empty(),
+                Optional.of(args[1]),
+                "all",
+                Optional.empty(),
+                Optional.ofNullable(settings.remove("compose")),
+                Optional.empty())
+            .space(registry, same -> same)
+            .withNodes(Integer.parseInt(args[2]));
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      space = space.set(setting.getKey(), setting.getValue());
+    }
+    Optional<String> rounds = Optional.ofNullable(System.getProperty("rounds"));
     int walks = Integer.parseInt(args[4]);
     int different = 0;
     try (TrialSimulator first = new TrialSimulator().keepingClasses();
         TrialSimulator second = new TrialSimulator().keepingClasses()) {
+      ExplorationSpace doubting = space.set("onStall", "doubt");
       space =
-          SystemProbe.run(space, first)
-              .profile()
-              .orElseThrow()
-              .applyTo(space.set("onStall", "doubt"));
+          rounds.isPresent()
+              ? doubting
+              : SystemProbe.run(space, first).profile().orElseThrow().applyTo(doubting);
       FailureStore plans = new FailureStore(space, Path.of("results/runs"), 0);
       for (int done = 0; done < walks; done++) {
         SeedPath walk = SeedPath.ofWalk(Long.parseLong(args[3]) + done);
         TrialPlan plan = plans.plan(walk);
+        if (rounds.isPresent()) {
+          plan =
+              plan.change()
+                  .nemesis(plan.nemesis().text().replaceFirst("\\d+", rounds.get()))
+                  .plan();
+        }
         SimulatedTrial run = first.run(plan);
         System.out.println(walk + " " + run.verdict().status() + " " + run.verdict().reason());
         if (done < REPEATED && !second.run(plan).trace().equals(run.trace())) {
