@@ -44,6 +44,13 @@ public final class BinaryHashes {
     }
   }
 
+  /** The same for a node that has run an image. */
+  public static void writeImage(String name, String digest, Path folder) throws IOException {
+    Files.write(
+        folder.resolve(FILE),
+        List.of(digest.substring(digest.indexOf(':') + 1) + SEPARATOR + "image " + name));
+  }
+
   private static String hash(Path file) throws IOException {
     Version version = new Version(file, Files.size(file), Files.getAttribute(file, "unix:ctime"));
     if (!KNOWN.containsKey(version)) {

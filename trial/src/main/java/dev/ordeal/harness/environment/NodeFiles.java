@@ -27,7 +27,8 @@ public interface NodeFiles {
     }
   }
 
-  private static void copyFolder(Path from, Path to) throws IOException {
+  /** Copies the regular files below a folder, if it exists. */
+  static void copyFolder(Path from, Path to) throws IOException {
     if (!Files.isDirectory(from)) {
       return;
     }

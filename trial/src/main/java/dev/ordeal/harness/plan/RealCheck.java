@@ -11,9 +11,11 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.ImageTarget;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Heal;
@@ -130,7 +132,14 @@ public final class RealCheck {
   }
 
   private static String realEnvironment(TrialPlan plan) {
-    return plan.target().worlds().contains(NodeView.World.LOCAL) ? "local" : "docker";
+    boolean namesImage =
+        TargetAbilities.of(plan.target())
+            .find(ImageTarget.class)
+            .flatMap(ImageTarget::nodeImage)
+            .isPresent();
+    return plan.target().worlds().contains(NodeView.World.LOCAL) && !namesImage
+        ? "local"
+        : "docker";
   }
 
   /** Returns whether the command line can find a target, unlike one that only a test creates. */

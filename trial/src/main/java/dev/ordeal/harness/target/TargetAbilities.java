@@ -21,6 +21,7 @@ public final class TargetAbilities {
   static final List<Class<? extends Target>> OF_LAUNCH =
       List.of(
           DescribedTarget.class,
+          ImageTarget.class,
           InstalledTarget.class,
           JoiningTarget.class,
           MaintainedTarget.class,

@@ -34,6 +34,7 @@ import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.workload.Client;
@@ -79,6 +80,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final JvmCluster cluster;
   private final ProgramWorld world;
   private final boolean tracksFiles;
+  private final Optional<String> imageNote;
   private final Optional<TestBed> testBed;
   private final Map<String, Path> ownAssertions;
   private final Set<String> suspects = new LinkedHashSet<>();
@@ -92,6 +94,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       throws EnvironmentException, IOException {
     this.directory = directory;
     this.world = world;
+    this.imageNote = NodeImages.note(target);
     this.simulation = Simulation.begin(plan.seed(), world.interleaving().draw(plan.seed()));
     simulation.limitSteps(world.steps());
     if (world.shortcuts()) {
@@ -303,9 +306,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));
     }
     for (String node : address.keySet()) {
-      checkCommand(target, node, address);
-      if (target.upgraded().isPresent()) {
-        checkCommand(target.upgraded().get(), node, address);
+      for (Target version : Stream.concat(Stream.of(target), target.upgraded().stream()).toList()) {
+        NodeImages.choose(version, () -> checkCommand(version, node, address));
       }
     }
   }
@@ -570,6 +572,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
                         .map(words -> "on " + node + ", " + words));
     return Stream.of(
             compose.stream().flatMap(services -> services.notes().stream()),
+            imageNote.stream(),
             simulation.notes().stream(),
             network.notes().stream(),
             ofSuspects)
@@ -592,6 +595,10 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     for (String node : machines.keySet()) {
       if (withData) {
         hosts.get(node).copyPreparedFiles();
+        for (String folder : List.of(ContainerFiles.ROOT_FOLDER, ContainerFiles.VOLUMES_FOLDER)) {
+          NodeFiles.copyFolder(
+              directory.nodeDirectory(node).resolve(folder), nodes.resolve(node).resolve(folder));
+        }
       }
       NodeFiles.copy(directory.nodeDirectory(node)::resolve, nodes.resolve(node), withData);
     }

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.environment.jvm;
 
-import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
@@ -458,7 +457,7 @@ final class JvmMachine implements Machine {
     }
     DeletedData.append(name(), erased, to.resolve(Deployment.NODE_LOG));
     Files.writeString(to.resolve("process.log"), lives);
-    BinaryHashes.write(host.binaries(), to);
+    command.recordPrograms(host, to);
     Files.writeString(to.resolve(THREADS), host.threadDump());
   }
 

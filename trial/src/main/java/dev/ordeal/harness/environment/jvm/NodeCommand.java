@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
@@ -48,6 +49,11 @@ interface NodeCommand {
   /** Returns the node's container, if it runs an image. */
   default Optional<ContainerSpec> container() {
     return Optional.empty();
+  }
+
+  /** Records what the node has run, in its folder of logs. */
+  default void recordPrograms(Host host, Path folder) throws IOException {
+    BinaryHashes.write(host.binaries(), folder);
   }
 
   /** Returns whether such a path is safe to follow. */

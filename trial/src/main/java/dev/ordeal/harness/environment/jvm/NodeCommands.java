@@ -5,6 +5,7 @@ import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -26,6 +27,10 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, 
     Optional<ContainerTarget> images = TargetAbilities.of(own).find(ContainerTarget.class);
     return simulation.outside(
         () -> {
+          Optional<CachedImage> named = NodeImages.chosen(target);
+          if (named.isPresent()) {
+            return ImageCommand.of(target, view, named.get(), volumes);
+          }
           if (images.isEmpty()) {
             return NodeCommand.of(target, view, NodeLaunch.of(target, view), world);
           }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Describes a simulated node to its target. The command is the same as on this machine, so that is
- * its world.
+ * Describes a simulated node to its target. Outside of an image, the command is the same as on this
+ * machine, so that is its world.
  *
  * @param addresses the address of each node, which is the same for all others
  */
@@ -21,7 +21,8 @@ record SimulatedView(
     Map<String, String> addresses,
     List<Port> ports,
     Path directory,
-    OptionalLong joinsAt)
+    OptionalLong joinsAt,
+    World world)
     implements NodeView {
 
   /** The same for every trial, since programs may act on it. */
@@ -31,9 +32,17 @@ record SimulatedView(
     this(node, addresses, ports, directory, OptionalLong.empty());
   }
 
-  @Override
-  public World world() {
-    return World.LOCAL;
+  SimulatedView(
+      String node,
+      Map<String, String> addresses,
+      List<Port> ports,
+      Path directory,
+      OptionalLong joinsAt) {
+    this(node, addresses, ports, directory, joinsAt, World.LOCAL);
+  }
+
+  SimulatedView inContainer(Path seenDirectory) {
+    return new SimulatedView(node, addresses, ports, seenDirectory, joinsAt, World.CONTAINER);
   }
 
   @Override

@@ -116,18 +116,21 @@ record CommandFiles(List<Value> words, Path folder) {
     }
   }
 
+  /** Returns the paths of the programs, scripts and jars. */
+  List<String> code() {
+    return IntStream.range(0, words.size())
+        .filter(i -> isCode(i) || isClassPath(i))
+        .boxed()
+        .flatMap(i -> Stream.of(path(i).split(":", -1)))
+        .filter(this::isFile)
+        .toList();
+  }
+
   /** Returns an image with the code in its working directory, unless it has such files already. */
   Image addedTo(Image base) {
     StringBuilder dockerfile = new StringBuilder(base.dockerfile());
     Map<String, Path> context = new LinkedHashMap<>(base.context());
-    List<String> code =
-        IntStream.range(0, words.size())
-            .filter(i -> isCode(i) || isClassPath(i))
-            .boxed()
-            .flatMap(i -> Stream.of(path(i).split(":", -1)))
-            .filter(this::isFile)
-            .toList();
-    for (String path : code) {
+    for (String path : code()) {
       String name = "ordeal-code-" + context.size();
       context.put(name, folder.resolve(path));
       dockerfile.append(

@@ -35,7 +35,8 @@ record FileActions(
       }
     }
     Optional<Fields> upgrade =
-        file.optional("upgrade").map(section -> section.fields(List.of("command", "rollback")));
+        file.optional("upgrade")
+            .map(section -> section.fields(List.of("command", "image", "rollback")));
     Map<String, AdminCall> tasks = new LinkedHashMap<>();
     file.optional("maintenance")
         .map(Value::entries)
@@ -44,10 +45,7 @@ record FileActions(
             (name, call) ->
                 tasks.put(taskName(name, call), AdminCall.read(call, folder, List.of())));
     return new FileActions(
-        upgrade.map(
-            fields ->
-                NodeStart.read(file.required("node"), folder)
-                    .withCommand(fields.required("command").list())),
+        upgrade.map(fields -> NodeStart.read(file.required("node"), folder).upgraded(fields)),
         upgrade.flatMap(fields -> fields.optional("rollback")).map(Value::flag).orElse(false),
         tasks,
         file.optional("members").map(section -> members(section, folder)));

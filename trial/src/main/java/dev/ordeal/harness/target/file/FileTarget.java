@@ -5,6 +5,7 @@ import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Image;
+import dev.ordeal.harness.target.ImageTarget;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.JoinedTarget;
 import dev.ordeal.harness.target.JoiningTarget;
@@ -61,6 +62,7 @@ record FileTarget(
     Duration startLimit)
     implements CheckedTarget,
         DescribedTarget,
+        ImageTarget,
         JoiningTarget,
         LargeValueTarget,
         NodePortsTarget,
@@ -115,6 +117,24 @@ record FileTarget(
   /** With a built-in client, {@code --set image} overrides the file's image. */
   private Optional<Image> namedImage() {
     return ChosenImage.of(settings()).or(() -> node.flatMap(NodeStart::image));
+  }
+
+  /** With {@code --set programs}, the user has chosen installed ones. */
+  @Override
+  public Optional<NodeImage> nodeImage() {
+    if (node.isEmpty() || settings().changes().containsKey(InstalledTarget.FOLDER.name())) {
+      return Optional.empty();
+    }
+    NodeStart start = node.get();
+    return start
+        .imageName()
+        .map(
+            image ->
+                new NodeImage(
+                    image,
+                    start.beside().folder(),
+                    start.beside().code(),
+                    actions.upgrade().orElse(start).needsImage()));
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /**
  * The section {@code node} of a target file: how Ordeal starts a node if Compose does not.
  *
+ * @param needsImage whether only its image tells it from the earlier version
  * @param user empty for root
  */
 record NodeStart(
@@ -27,7 +28,9 @@ record NodeStart(
     Map<String, Template> environment,
     Map<String, Template> files,
     List<Port> peerPorts,
-    Optional<Image> image,
+    Optional<String> imageName,
+    Optional<Image> debian,
+    boolean needsImage,
     String user) {
   private static final List<String> NAMES =
       List.of("host", "port", "node", "number", Template.NODES, "data", "config", "folder");
@@ -36,6 +39,9 @@ record NodeStart(
     Fields node =
         section.fields(
             List.of("command", "image", "debian", "peer-ports", "environment", "files", "user"));
+    if (node.optional("image").isPresent() && node.optional("debian").isPresent()) {
+      throw node.wrong("give only one of image and debian");
+    }
     return new NodeStart(
         words(node.required("command").list()),
         new CommandFiles(node.required("command").list(), folder),
@@ -47,7 +53,9 @@ record NodeStart(
             .distinct()
             .map(port -> new Port("peer" + port, port, Port.Role.PEER))
             .toList(),
-        image(node),
+        imageName(node),
+        node.optional("debian").map(NodeStart::debian),
+        false,
         node.optional("user").map(Value::text).orElse(""));
   }
 
@@ -55,14 +63,25 @@ record NodeStart(
     return command.stream().map(word -> Template.read(word, NAMES)).toList();
   }
 
-  NodeStart withCommand(List<Value> other) {
+  /** Returns the next version, from the section {@code upgrade}. */
+  NodeStart upgraded(Fields upgrade) {
+    Optional<String> next = imageName(upgrade);
+    if (next.isPresent() && imageName.isEmpty()) {
+      throw upgrade.required("image").wrong("this needs an image in the section 'node' too");
+    }
+    List<Value> other =
+        next.isPresent() && upgrade.optional("command").isEmpty()
+            ? beside.words()
+            : upgrade.required("command").list();
     return new NodeStart(
         words(other),
         new CommandFiles(other, beside.folder()),
         environment,
         files,
         peerPorts,
-        image,
+        next.or(() -> imageName),
+        debian,
+        next.isPresent(),
         user);
   }
 
@@ -73,7 +92,9 @@ record NodeStart(
         environment,
         files,
         peerPorts,
-        image,
+        imageName,
+        debian,
+        needsImage,
         user);
   }
 
@@ -92,16 +113,17 @@ record NodeStart(
     return templates;
   }
 
-  private static Optional<Image> image(Fields node) {
-    Optional<Image> named =
-        node.optional("image")
-            .map(value -> matching(value, "[a-z0-9][\\w./:@-]*", "an image such as redis:7"))
-            .map(name -> Settings.of(ChosenImage.SETTING).with(ChosenImage.SETTING, name))
-            .flatMap(ChosenImage::of);
-    if (named.isPresent() && node.optional("debian").isPresent()) {
-      throw node.wrong("give only one of image and debian");
-    }
-    return named.or(() -> node.optional("debian").map(NodeStart::debian));
+  private static Optional<String> imageName(Fields section) {
+    return section
+        .optional("image")
+        .map(value -> matching(value, "[a-z0-9][\\w./:@-]*", "an image such as redis:7"));
+  }
+
+  Optional<Image> image() {
+    return imageName
+        .map(name -> Settings.of(ChosenImage.SETTING).with(ChosenImage.SETTING, name))
+        .flatMap(ChosenImage::of)
+        .or(() -> debian);
   }
 
   private static Image debian(Value list) {
@@ -121,6 +143,12 @@ record NodeStart(
   }
 
   Launch launch(NodeView view, String clientPort) {
+    if (needsImage && view.world() == NodeView.World.LOCAL) {
+      throw new IllegalStateException(
+          "installed programs cannot be upgraded to the image "
+              + imageName.orElseThrow()
+              + ": use --on sim");
+    }
     HostPort address = view.bind(clientPort);
     Map<String, Object> values =
         Map.of(
