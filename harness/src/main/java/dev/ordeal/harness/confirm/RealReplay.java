@@ -47,6 +47,10 @@ final class RealReplay implements Director {
   /** The time allowed for an operation to reach its node if its answer is not awaited. */
   private static final long ARRIVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+  /** The shortest time after which TCP sends again what a partition has dropped. */
+  private static final long RETRANSMISSION_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(3);
   private static final long START_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long POLL_MILLIS = 2;
   private static final long ASK_MILLIS = 200;
@@ -153,6 +157,8 @@ final class RealReplay implements Director {
       if (race.isPresent()) {
         run(race.get());
         n = race.get().to();
+      } else if (isOfCompose && !hurries && replayPlan.standstill().isEmpty() && heals(n)) {
+        n = healLate(n);
       } else {
         Optional<OperatorAction> add =
             moves.get(n).action().filter(each -> each.verb() == OperatorAction.Verb.ADD);
@@ -173,6 +179,36 @@ final class RealReplay implements Director {
     }
     stage.doubt(NEVER_VALID);
     return standstill.isEmpty();
+  }
+
+  private boolean heals(int number) {
+    return moves.get(number) instanceof Move.End end
+        && inForce.get(end.number()).family().equals("partition");
+  }
+
+  /**
+   * Ends a partition only after the operations that closely follow its end, unless one of them
+   * needs the links. The simulated nodes had not caught up by then, but containers would have: it
+   * takes seconds to observe that their links work. Returns the number of the last move made.
+   */
+  private int healLate(int end) throws InterruptedException {
+    int last = end;
+    while (areAnsweredSoon()
+        && last + 1 < moves.size()
+        && moves.get(last + 1) instanceof Move.Call call
+        && call.atNanos() - moves.get(end).atNanos() < RETRANSMISSION_NANOS) {
+      awaitTurn(++last);
+      make(last);
+    }
+    make(end);
+    return last;
+  }
+
+  private boolean areAnsweredSoon() throws InterruptedException {
+    long until = System.nanoTime() + ANSWER_NANOS;
+    BooleanSupplier answered = () -> pending.stream().allMatch(made -> made.doneAt().isDone());
+    await(() -> answered.getAsBoolean() || System.nanoTime() > until);
+    return answered.getAsBoolean();
   }
 
   private Optional<Race> raceFrom(int number) {

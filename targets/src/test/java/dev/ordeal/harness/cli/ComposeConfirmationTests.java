@@ -1,0 +1,66 @@
+package dev.ordeal.harness.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.report.confirmed.Confirmation;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Docker follows a failure that the simulation of a Compose file has shown. */
+@Tag("slow")
+@Tag("nightly")
+class ComposeConfirmationTests {
+  @TempDir private Path store;
+
+  /** The stale read comes just after the partition. Node n4 has no port for clients. */
+  @Test
+  void a_stale_read_is_confirmed_beside_a_job_and_another_role() throws Exception {
+    Needs.tool(SimulatorJvm::find);
+    Needs.tool(EnvironmentException.class, new DockerEnvironment()::leftovers);
+    Path more =
+        Files.writeString(
+            store.resolve("more.yml"),
+            """
+        services:
+          idle: {build: ., command: sleep 9999}
+          job: {build: ., command: sleep 1}
+        """);
+    Path scenario =
+        Files.writeString(
+            store.resolve("stale.scenario"),
+            """
+        target etcd reads="serializable" compose="%s,%s" client-services="etcd1,etcd2,etcd3" jobs="job"
+        workload register keys=1
+        nodes 4
+        power n4
+        back n4
+        cut n3
+        write n2
+        """
+                .formatted(Path.of("../samples/compose/compose.yml").toRealPath(), more));
+
+    int code =
+        Ordeal.execute(
+            "replay",
+            scenario.toString(),
+            "--on",
+            "docker",
+            "--tries",
+            "1",
+            "--store",
+            store.toString());
+
+    Confirmation.Try only =
+        Confirmation.read(store.resolve("scenario/latest")).orElseThrow().tries().get(0);
+    assertThat(only.seen()).as("%s", only).isTrue();
+    assertThat(only.differences()).anyMatch(each -> each.startsWith("a kill took the place"));
+    assertThat(code).isEqualTo(ExitCode.INVALID);
+  }
+}
