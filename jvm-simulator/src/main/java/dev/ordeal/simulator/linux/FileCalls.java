@@ -83,7 +83,8 @@ final class FileCalls {
     table.simulate(Sys.SYNCFS, call -> changes.forceAll());
     table.simulate(Sys.FLOCK, LockCalls::flock);
     table.ignore(Sys.FADVISE64, Sys.READAHEAD, Sys.SYNC_FILE_RANGE);
-    table.fail(Errno.ENOSYS, Sys.OPENAT2, Sys.SPLICE, Sys.COPY_FILE_RANGE);
+    table.fail(Errno.ENOSYS, Sys.OPENAT2, Sys.COPY_FILE_RANGE);
+    table.fail(Errno.EINVAL, Sys.SPLICE); // Go copies by itself only after this error.
     table.simulate(Sys.SENDFILE, FileCalls::sendFile);
     table.simulate(Sys.MEMFD_CREATE, this::createInMemory);
   }

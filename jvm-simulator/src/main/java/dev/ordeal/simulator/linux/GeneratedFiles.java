@@ -51,7 +51,7 @@ final class GeneratedFiles {
     return new Tree()
         .text("hosts", kernel.network()::hostsText)
         .line("hostname", kernel.name())
-        .line("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files")
+        .line("nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns")
         .line("resolv.conf", "nameserver " + NameServer.ADDRESS)
         .line("host.conf", "")
         .line("gai.conf", "")

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.net.HostNetwork;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -98,7 +99,8 @@ final class InetAddresses {
         : socket.settings.isOnlyIpv6()) {
       throw Errno.ENETUNREACH.error();
     }
-    return new InetSocketAddress(to instanceof Inet6Address ? LOOPBACK_IPV6 : to, port(address));
+    InetAddress ipv4 = to.isAnyLocalAddress() ? HostNetwork.LOOPBACK : to;
+    return new InetSocketAddress(to instanceof Inet6Address ? LOOPBACK_IPV6 : ipv4, port(address));
   }
 
   /** Writes the socket's own address. */

@@ -41,6 +41,7 @@ final class LinuxProcess {
   private int session = FIRST_GROUP;
   private boolean hasExecuted;
   private boolean isGo;
+  private boolean isSubreaper;
   private Optional<Task> monitor = Optional.empty();
   private ExitStatus status;
   private int childExits;
@@ -204,6 +205,16 @@ final class LinuxProcess {
     return childExits;
   }
 
+  void setSubreaper(boolean adoptsOrphans) {
+    isSubreaper = adoptsOrphans;
+  }
+
+  /** Returns its nearest ancestor that has asked to adopt orphans. */
+  private Optional<LinuxProcess> subreaper() {
+    return Optional.ofNullable(parent)
+        .flatMap(above -> above.isSubreaper ? Optional.of(above) : above.subreaper());
+  }
+
   int group() {
     return group;
   }
@@ -276,7 +287,7 @@ final class LinuxProcess {
     status = how;
     destroy();
     for (LinuxProcess child : children()) {
-      child.parent = init().orElse(null);
+      child.parent = subreaper().or(this::init).orElse(null);
       child.status().ifPresent(child::tellParent);
       child.parentDeathSignal.ifPresent(child.signals::send);
     }

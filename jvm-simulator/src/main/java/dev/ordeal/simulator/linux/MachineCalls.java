@@ -33,6 +33,7 @@ final class MachineCalls {
   private static final int PR_CAPBSET_READ = 23;
   private static final int PR_GET_SECUREBITS = 27;
   private static final int PR_SET_TIMERSLACK = 29;
+  private static final int PR_SET_CHILD_SUBREAPER = 36;
   private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int PR_GET_NO_NEW_PRIVS = 39;
   private static final int PR_SET_THP_DISABLE = 41;
@@ -128,6 +129,10 @@ final class MachineCalls {
       case PR_GET_PDEATHSIG ->
           call.reply(
               1, Struct.ints(call.process().parentDeathSignal().map(Signal::number).orElse(0)));
+      case PR_SET_CHILD_SUBREAPER -> {
+        call.process().setSubreaper(call.arg(1) != 0);
+        yield 0;
+      }
       case PR_GET_DUMPABLE, PR_GET_NO_NEW_PRIVS -> 1;
       case PR_SET_DUMPABLE,
           PR_SET_TIMERSLACK,

@@ -64,6 +64,7 @@ final class MachineViews {
         .line("kernel/pid_max", 4_194_304)
         .line("fs/file-max", MOST_OPEN_FILES)
         .line("fs/nr_open", MOST_OPEN_FILES)
+        .line("fs/pipe-max-size", 1 << 20)
         .line("net/core/somaxconn", 4096)
         .line("net/ipv4/ip_local_port_range", "40000\t65535")
         .line("vm/max_map_count", 1 << 20)

@@ -13,6 +13,9 @@ final class PathResolver {
   private static final String ROOT = "/";
   static final int MOST_LINKS = 40;
 
+  /** Leaves room for the host's folder within the 4096 bytes of a real path. */
+  private static final int LONGEST_PATH = 3000;
+
   private final HostFiles files;
   private final Mounts mounts;
   private final GeneratedFiles generated;
@@ -102,6 +105,10 @@ final class PathResolver {
   }
 
   private Location locate(Call call, String seen, Inode folder) throws IOException {
+    if (seen.length() > LONGEST_PATH) {
+      throw call.kernel()
+          .refuse("a path of more than " + LONGEST_PATH + " characters", Errno.ENAMETOOLONG);
+    }
     RealPath real = mounts.real(seen);
     if (real.area() != RealPath.Area.GENERATED) {
       Optional<Inode> file =

@@ -17,6 +17,7 @@ final class SocketSettings {
   private static final int SOCKET = 1;
   private static final int TCP = 6;
   static final int IPV6 = 41;
+  private static final int NETLINK = 270;
   private static final int USUAL_BUFFER = 1 << 17;
   private static final int SEGMENT_BYTES = 1448;
   private static final int TCP_INFO_BYTES = 104;
@@ -45,6 +46,8 @@ final class SocketSettings {
     IP_PKTINFO(IP, 8),
     IP_MTU_DISCOVER(IP, 10),
     IP_RECVERR(IP, 11),
+    IP_RECVTTL(IP, 12),
+    IP_RECVTOS(IP, 13),
     IP_FREEBIND(IP, 15),
     IP_BIND_ADDRESS_NO_PORT(IP, 24),
     IP_MULTICAST_ALL(IP, 49),
@@ -58,6 +61,7 @@ final class SocketSettings {
     IPV6_MTU_DISCOVER(IPV6, 23),
     IPV6_TCLASS(IPV6, 67),
     IPV6_MULTICAST_ALL(IPV6, 29),
+    NETLINK_EXT_ACK(NETLINK, 11),
     TCP_NODELAY(TCP, 1),
     TCP_CORK(TCP, 3),
     TCP_KEEPIDLE(TCP, 4),

@@ -14,6 +14,7 @@ public final class Tracee {
   static final int SIGSTOP = 19;
 
   private static final int SIGPIPE = 13;
+  private static final int SIGCONT = 18;
   private static final byte[] SYSCALL = {0x0f, 0x05};
   private static final int O_RDWR = 2;
   private static final int READ_WRITE_EXECUTE = 7;
@@ -112,8 +113,10 @@ public final class Tracee {
     suspending.set(Registers.CALL, Sys.RT_SIGSUSPEND.number());
     suspending.setArguments(pages.put(0, Struct.longs(mask)), Long.BYTES);
     ptrace.write(id, suspending);
-    ptrace.signalThread(id, signal);
-    while (go(Ptrace.Until.EVENT, 0).signal() != signal) {
+    // Sending SIGCONT would stop all traced threads of the process, so it replaces another signal.
+    int sent = signal == SIGCONT ? SIGSTOP : signal;
+    ptrace.signalThread(id, sent);
+    while (go(Ptrace.Until.EVENT, 0).signal() != sent) {
       // The watchdog's signal came first.
     }
     restore();
