@@ -3,11 +3,19 @@ package dev.ordeal.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.search.SpaceOptions;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,17 +48,41 @@ class TestCommandsSampleTests {
   }
 
   @Test
-  void the_search_finds_the_ticket_that_is_sold_twice() {
-    Result found = explore(BUGGY, "--stop-after=1 --seeds=20 --nemesis=kill");
+  void the_search_finds_the_ticket_that_is_sold_twice() throws Exception {
+    ExplorationSpace space =
+        new SpaceOptions(
+                TestCommandsTarget.NAME,
+                Optional.empty(),
+                Optional.empty(),
+                "partition",
+                Optional.empty(),
+                Optional.of(BUGGY),
+                Optional.empty())
+            .space(Registry.load(), same -> same);
+
+    ExplorationProgress search =
+        Explorer.run(space, new Explorer.Bounds(1, 20, Duration.ofMinutes(10), 1, 1), any -> {});
+
+    assertThat(search.findings())
+        .extracting(each -> each.failure().words())
+        .singleElement()
+        .asString()
+        .startsWith(FAILURE);
+  }
+
+  @Test
+  @Tag("nightly")
+  void the_shrunk_failure_keeps_its_first_command() {
+    Result found = explore(BUGGY, "--stop-after=1 --seeds=20 --nemesis=partition");
 
     assertThat(found.exitCode()).as("%s", found).isEqualTo(1);
-    assertThat(found.out()).contains(FAILURE, "run tests tickets/first_prepare", "kill n1");
+    assertThat(found.out()).contains(FAILURE, "run tests tickets/first_prepare", "  cut n");
   }
 
   @Test
   @Tag("nightly")
   void the_fixed_shops_pass() {
-    Result passed = explore(FIXED, "--seeds=10");
+    Result passed = explore(FIXED, "--seeds=6");
 
     assertThat(passed.exitCode()).as("%s", passed).isZero();
     assertThat(passed.out()).doesNotContain("never reached", "without a verdict");

@@ -33,6 +33,11 @@ final class PlanRefusals {
 
   /** Returns why a plan with this script is impossible on any machine. */
   static Optional<String> of(TrialPlan plan, TrialScript script) {
+    if (TestCommandsTarget.isIn(plan.target())
+        && !usesCompose(plan)
+        && ComposeTarget.of(plan.target()).isEmpty()) {
+      return Optional.of("test commands run in the services of a Compose file: use --compose");
+    }
     Optional<String> impossible =
         ofTargetFile(plan).or(() -> plan.environment().refusal(plan.target()));
     if (impossible.isPresent()) {

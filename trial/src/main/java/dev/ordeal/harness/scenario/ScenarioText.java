@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
@@ -82,7 +83,10 @@ public final class ScenarioText {
     scenario.switches().forEach(each -> text.append(each).append('\n'));
     scenario.steps().forEach(step -> text.append(StepText.of(step)).append('\n'));
     if (stepsOnly) {
-      text.append("# Then all nodes come back, and each reads what was written.\n");
+      text.append(
+          TestCommandsTarget.isIn(scenario.plan().target())
+              ? "# All nodes come back at the end, and before an eventually_ or finally_ command.\n"
+              : "# Then all nodes come back, and each reads what was written.\n");
     }
     lines(scenario)
         .forEach(

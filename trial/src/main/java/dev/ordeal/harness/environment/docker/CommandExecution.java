@@ -28,8 +28,8 @@ final class CommandExecution implements Containers.Execution {
 
   private static final int POLL_MILLIS = 100;
 
-  /** From here on, an exit code may come from the engine or from a signal. */
-  private static final int FIRST_FOREIGN_CODE = 126;
+  /** The exit codes of a command that the engine could not start, or has killed. */
+  private static final List<Integer> CODES_OF_ENGINE = List.of(-1, 126, 128, 137);
 
   private static final String KILL =
       """
@@ -73,7 +73,7 @@ final class CommandExecution implements Containers.Execution {
     container.folders().add(container.service(), name);
     try {
       int code = exec(program);
-      boolean mayBeFault = code >= FIRST_FOREIGN_CODE && !isKilled;
+      boolean mayBeFault = CODES_OF_ENGINE.contains(code) && !isKilled;
       return mayBeFault && hasStopped(startedAt) ? OptionalInt.empty() : OptionalInt.of(code);
     } catch (ConflictException stoppedOrPaused) {
       return OptionalInt.empty();
