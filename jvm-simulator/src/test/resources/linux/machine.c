@@ -26,6 +26,7 @@ int main(void) {
   SHOW(getauxval(AT_UID) == getuid());
   SHOW(setuid(getuid()));
   SHOW(prctl(PR_SET_CHILD_SUBREAPER, 1), status_of(CHILD(CHILD(_exit(3)))), status_of(-1));
+  SHOW(setpriority(PRIO_PROCESS, 0, 99), status_of(CHILD(_exit(getpriority(PRIO_PROCESS, 0)))));
   char name[16];
   SHOW(prctl(PR_SET_NAME, "worker"), prctl(PR_GET_NAME, name), strcmp(name, "worker"));
 }

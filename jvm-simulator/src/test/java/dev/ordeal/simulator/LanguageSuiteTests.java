@@ -29,9 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LanguageSuiteTests {
   private static final String RESULT = "RESULT ";
 
-  /** Runs a command as the simulation's user, in a network namespace of its own. */
+  /**
+   * Runs a command as the simulation's user, without a terminal and in a network namespace of its
+   * own.
+   */
   private static final List<String> APART =
       List.of(
+          "setsid",
+          "-w",
           "unshare",
           "-n",
           "sh",

@@ -21,9 +21,6 @@ final class MachineCalls {
   private static final int SYSINFO_TOTAL_RAM = 32;
   private static final int SYSINFO_MEMORY_UNIT = 104;
 
-  /** What {@code getpriority} returns for a nice value of 0. */
-  private static final int USUAL_PRIORITY = 20;
-
   static final int PR_SET_PDEATHSIG = 1;
   private static final int PR_GET_PDEATHSIG = 2;
   private static final int PR_GET_DUMPABLE = 3;
@@ -51,10 +48,9 @@ final class MachineCalls {
     table.simulate(Sys.GETRANDOM, this::random);
     SchedulingCalls.register(table);
     table.simulate(Sys.GETCPU, call -> replyToEach(call, 2, 0));
-    table.simulate(Sys.GETPRIORITY, call -> USUAL_PRIORITY);
     table.simulate(Sys.GETRUSAGE, call -> call.reply(1, new byte[RUSAGE_BYTES]));
     table.simulate(Sys.TIMES, this::times);
-    table.ignore(Sys.SETPRIORITY, Sys.IOPRIO_SET, Sys.IOPRIO_GET);
+    table.ignore(Sys.IOPRIO_SET, Sys.IOPRIO_GET);
   }
 
   /** Adds the calls that would show the real machine's name, memory and limits. */

@@ -100,6 +100,7 @@ final class ProcessCalls {
     LinuxProcess process = isThread ? call.process() : call.process().fork(id, tracee.process());
     Task child = process.addTask(id, tracee);
     child.inheritName(call.task());
+    child.setNice(call.task().nice());
     kernel.startThread(process.name(), () -> new TaskRunner(child).run());
     if ((flags & CLONE_PARENT_SETTID) != 0) {
       call.memory().writeInt(call.arg(2), id);

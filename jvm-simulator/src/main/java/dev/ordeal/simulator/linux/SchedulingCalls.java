@@ -8,6 +8,10 @@ import java.util.BitSet;
 final class SchedulingCalls {
   private static final int SCHED_OTHER = 0;
   private static final long TIME_SLICE_NANOS = 4_000_000;
+  private static final int PRIO_PROCESS = 0;
+
+  /** What {@code getpriority} returns for a nice value of 0. */
+  private static final int USUAL_PRIORITY = 20;
 
   private SchedulingCalls() {}
 
@@ -21,6 +25,8 @@ final class SchedulingCalls {
     table.simulateForFree(Sys.SCHED_GETSCHEDULER, ofThread(call -> SCHED_OTHER));
     table.simulateForFree(Sys.SCHED_SETSCHEDULER, ofThread(call -> 0));
     table.simulateForFree(Sys.SCHED_SETPARAM, ofThread(call -> 0));
+    table.simulate(Sys.GETPRIORITY, call -> USUAL_PRIORITY - prioritized(call).nice());
+    table.simulateForFree(Sys.SETPRIORITY, SchedulingCalls::setPriority);
   }
 
   /** Lets a call fail unless the thread that it names exists. */
@@ -49,5 +55,18 @@ final class SchedulingCalls {
   private static long checkAffinity(Call call) {
     byte[] wanted = call.memory().read(call.arg(2), Math.min(call.intArg(1), Long.BYTES));
     return BitSet.valueOf(wanted).isEmpty() ? Errno.EINVAL.result() : 0;
+  }
+
+  /** The caller stands for a whole group or user. */
+  private static Task prioritized(Call call) {
+    return call.intArg(0) != PRIO_PROCESS || call.intArg(1) == 0
+        ? call.task()
+        : call.kernel().task(call.intArg(1)).orElseThrow(Errno.ESRCH::error);
+  }
+
+  private static long setPriority(Call call) {
+    prioritized(call)
+        .setNice(Math.max(-USUAL_PRIORITY, Math.min(USUAL_PRIORITY - 1, call.intArg(2))));
+    return 0;
   }
 }

@@ -18,6 +18,7 @@ final class Task {
   private final TaskSignals signals = new TaskSignals(this);
   private int id;
   private String name = "";
+  private int nice;
   private long idAddress;
   private long robustList;
   private boolean ended;
@@ -58,6 +59,14 @@ final class Task {
     if (id == process.id()) {
       process.setShortName(bytes);
     }
+  }
+
+  int nice() {
+    return nice;
+  }
+
+  void setNice(int value) {
+    nice = value;
   }
 
   boolean waits() {
