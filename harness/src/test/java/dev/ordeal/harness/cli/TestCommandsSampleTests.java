@@ -117,7 +117,7 @@ class TestCommandsSampleTests {
   @Tag("nightly")
   void a_trial_on_docker_spares_the_service_with_the_tests() {
     Result passed =
-        ordeal("test --compose=" + FIXED + " --nemesis=partition:one@3s+4s --time-limit=10s");
+        ordeal("test --compose=" + FIXED + " --nemesis=partition:one@5s+10s --time-limit=16s");
 
     assertThat(passed.exitCode()).as("%s", passed).isZero();
     assertThat(passed.out() + passed.err())

@@ -38,12 +38,16 @@ public final class CommandChecker implements Checker {
 
   @Override
   public Verdict check(History history, Budget budget) {
-    Optional<Call> failed =
-        Stream.concat(calls(history, ASSERT), calls(history, TestCommandsTarget.RUN))
+    List<Call> runs = calls(history, TestCommandsTarget.RUN).toList();
+long passed = runs.stream().filter(call -> call.outcome() == Call.Outcome.OK).count();
+long errors = runs.stream().filter(call -> call.outcome() == Call.Outcome.FAIL).count();
+Findings findings = Findings.of(name(), runs.size(), runs.size() - passed - errors, 0);
+Optional<Call> failed =
+        Stream.concat(calls(history, ASSERT), runs.stream())
             .filter(call -> call.outcome() == Call.Outcome.FAIL)
             .findFirst();
     if (failed.isPresent()) {
-      return invalid(failed.get());
+      return invalid(failed.get(), findings);
     }
     Optional<String> doubt = calls(history, DOUBT).map(Call::error).findFirst();
     if (doubt.isPresent()) {
@@ -52,24 +56,21 @@ public final class CommandChecker implements Checker {
     if (calls(history, SOMETIMES).findAny().isEmpty()) {
       return new Verdict.Unknown("The test commands did not come to their end.");
     }
-    long passed =
-        calls(history, TestCommandsTarget.RUN)
-            .filter(call -> call.outcome() == Call.Outcome.OK)
-            .count();
+    
     return new Verdict.Valid(
         Phrases.count(passed, "test command") + " passed, and no assertion failed.",
-        Findings.NONE,
+        findings,
         List.of());
   }
 
-  private static Verdict invalid(Call call) {
+  private static Verdict invalid(Call call, Findings findings) {
     String what = call.operation().f().equals(ASSERT) ? "failed assertion" : "failed command";
-    String headline = Phrases.capitalized(what) + ": " + call.error();
+    String headline = Phrases.capitalized(what) + ": " + call.error().replaceFirst("\\.?$", ".");
     // The kind tells failures apart, and is part of a line of their scenarios.
     String kind = what + " " + call.operation().key().replaceAll("\\s+", " ");
     return new Verdict.Invalid(
         headline,
-        Findings.NONE,
+        findings,
         null,
         new Anomaly(kind.strip(), headline, List.of(new Anomaly.Involved("failed", call))));
   }

@@ -39,7 +39,7 @@ final class CommandHistory {
                 begun.command.name(),
                 begun.command.container(),
                 code,
-                shown.isEmpty() ? "." : ": " + shown.substring(shown.lastIndexOf('\n') + 1));
+                shown.isEmpty() ? "" : ": " + shown.substring(shown.lastIndexOf('\n') + 1));
     end(
         begun,
         code == 0 ? EventType.OK : EventType.FAIL,
@@ -60,7 +60,7 @@ final class CommandHistory {
     note(
         new Operation(CommandChecker.ASSERT, Secrets.masked(assertion.rule()), null),
         EventType.FAIL,
-        assertion.observed() + ".");
+        assertion.observed());
   }
 
   void doubt(String sentence) {
