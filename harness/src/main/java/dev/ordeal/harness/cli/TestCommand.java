@@ -189,11 +189,14 @@ final class TestCommand implements Callable<Integer> {
       notes.flush();
       List<String> nodes =
           TestServices.usualNodes(compose.tree(), compose.images((phase, detail) -> {})::get);
-      return anyGiven("services")
-          ? plan
-          : plan.change()
-              .environmentSettings(Map.of(DockerEnvironment.SERVICES, String.join(",", nodes)))
-              .plan();
+      if (anyGiven("services")) {
+        return plan;
+      }
+      notes.println(
+          "taking --services " + String.join(",", nodes) + "; leave out any that ends by itself");
+      return plan.change()
+          .environmentSettings(Map.of(DockerEnvironment.SERVICES, String.join(",", nodes)))
+          .plan();
     } catch (EnvironmentException e) {
       throw new CommandFailure(ExitCode.of(e.ofTrial().kind()), e.getMessage(), e);
     }

@@ -52,7 +52,7 @@ class OrdealTests {
           test --concurrency 2n       | --concurrency, --consistency-models and --log-… need --node; the number of clients is --clients
           help tset                   | unknown command 'tset'; did you mean test?
           test --project x            | --project needs --target, whose client tests the services
-          test --compose x --on sim   | --compose runs on docker: leave out --on sim
+          test --project x --on sim   | --project runs on docker: leave out --on sim
           test --compose x --target paxos | cannot read x: there is no such file
           test compose.yml            | unexpected argument 'compose.yml'; a system is chosen with --target, a program with --node; a Compose file is tested
           test surplus                | unexpected argument 'surplus'

@@ -85,7 +85,7 @@ class TestCommandsSampleTests {
     Result passed = explore(FIXED, "--seeds=6");
 
     assertThat(passed.exitCode()).as("%s", passed).isZero();
-    assertThat(passed.out()).doesNotContain("never reached", "without a verdict");
+    assertThat(passed.out()).contains(" 0 without a verdict").doesNotContain("never reached");
   }
 
   @Test

@@ -39,10 +39,10 @@ public final class CommandChecker implements Checker {
   @Override
   public Verdict check(History history, Budget budget) {
     List<Call> runs = calls(history, TestCommandsTarget.RUN).toList();
-long passed = runs.stream().filter(call -> call.outcome() == Call.Outcome.OK).count();
-long errors = runs.stream().filter(call -> call.outcome() == Call.Outcome.FAIL).count();
-Findings findings = Findings.of(name(), runs.size(), runs.size() - passed - errors, 0);
-Optional<Call> failed =
+    long passed = runs.stream().filter(call -> call.outcome() == Call.Outcome.OK).count();
+    long errors = runs.stream().filter(call -> call.outcome() == Call.Outcome.FAIL).count();
+    Findings findings = Findings.of(name(), runs.size(), runs.size() - passed - errors, 0);
+    Optional<Call> failed =
         Stream.concat(calls(history, ASSERT), runs.stream())
             .filter(call -> call.outcome() == Call.Outcome.FAIL)
             .findFirst();
@@ -56,7 +56,7 @@ Optional<Call> failed =
     if (calls(history, SOMETIMES).findAny().isEmpty()) {
       return new Verdict.Unknown("The test commands did not come to their end.");
     }
-    
+
     return new Verdict.Valid(
         Phrases.count(passed, "test command") + " passed, and no assertion failed.",
         findings,

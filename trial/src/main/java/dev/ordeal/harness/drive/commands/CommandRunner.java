@@ -44,7 +44,8 @@ public final class CommandRunner {
   private final Set<TestCommand> started = new LinkedHashSet<>();
   private final Set<TestCommand> passed = new LinkedHashSet<>();
   private Optional<TestCommand> last = Optional.empty();
-  private boolean anyKilled; private boolean anyFailed;
+  private boolean anyKilled;
+  private boolean anyFailed;
   private boolean isOver;
 
   public CommandRunner(RunningTrial trial, SdkOutput sdk, Runnable endTrial) {
@@ -231,7 +232,8 @@ public final class CommandRunner {
       history.exited(begun, exit.code().getAsInt(), exit.output());
       if (exit.code().getAsInt() == 0) {
         passed.add(command);
-      } else { anyFailed = true;
+      } else {
+        anyFailed = true;
         end();
       }
     }
@@ -295,7 +297,9 @@ public final class CommandRunner {
 
   /** Returns a line for each {@code sometimes} that has not held; none after a failure. */
   public List<String> neverReached() {
-    return anyFailed || !sdk.assertions().violations().isEmpty() ? List.of() : SdkAssertions.neverReached(sdk.assertions().reached());
+    return anyFailed || !sdk.assertions().violations().isEmpty()
+        ? List.of()
+        : SdkAssertions.neverReached(sdk.assertions().reached());
   }
 
   /** Returns for each {@code sometimes} whether it held, and for each command whether it passed. */

@@ -149,7 +149,7 @@ final class ComposeServices {
           "the trial has %d nodes, but the services have %d containers: leave out --nodes, or choose with --services"
               .formatted(plan.nodes().size(), count()));
     }
-    String hint = services.isEmpty() ? WHICH : "";
+    String hint = services.isEmpty() || TestCommandsTarget.isIn(target) ? WHICH : "";
     if (file.isEmpty()) {
       List<ContainerState> containers = joined();
       refuseToEmptyTmpfs(engine, plan, containers);
