@@ -56,6 +56,7 @@ static void ids(void) {
   SHOW(getgroups(1, groups));
   SHOW(getgroups(2, groups));
   SHOW(groups[0]);
+  APART(SHOW(chroot("/")); become(5); SHOW(chroot("/")));
   APART(SHOW(seteuid(5)); who(); SHOW(setgid(5)); SHOW(setuid(0)); who());
   APART(become(5); who(); SHOW(setuid(0)); SHOW(setgroups(0, NULL)); SHOW(kill(getppid(), 0)));
   APART(SHOW(setresuid(1, 2, 3)); SHOW(setuid(2)); SHOW(setreuid(3, -1)); SHOW(setreuid(2, 1)); who());

@@ -481,7 +481,9 @@ public final class Host {
               + disk.nativeStorage()
               + " has forced to the disk");
     }
-    files.spareSharedVolumes();
+    if (files.spareSharedVolumes()) {
+      loop.note("a power failure lost nothing in a volume that several containers share");
+    }
     return disk.losePower();
   }
 

@@ -26,7 +26,8 @@ class LinuxContainerTests {
       sh names cd /data; rmdir sub memory; exec 3< a; read x <&3; echo more >> a; cat <&3; rm -r sub; mkdir sub; chmod +x /opt/plain; /opt/plain; echo * sub/*
       container sealed IMAGE bind,OUTSIDE,/bound bind,OUTSIDE/mine,/etc/mine,ro
       sh sealed cat /escape/mine /../..OUTSIDE/mine 2>&-; rm /escape; mkdir /escape; cat /escape/mine 2>&-; echo new > /bound/mine; cat /bound/mine /etc/mine; rm /bound/mine /etc/mine
-      container fixed IMAGE read-only tmpfs,/run volume,fixed,/run/deep/data
+      container fixed IMAGE read-only tmpfs,/run volume,fixed,/run/deep/data folder,/run/work
+      write fixed /run/secret given
       sh fixed mkdir /new /run/new /run/deep/data/new; echo /run/* /run/deep/data/*
       container keeper IMAGE volume,shared,/data
       container guest IMAGE volume,shared,/other
@@ -77,6 +78,7 @@ class LinuxContainerTests {
       wait 500
       beside execs sleep 50
       kill execs
+      notes
       wait 100
       """;
   private static final String ON_EXT4 =
@@ -225,13 +227,15 @@ class LinuxContainerTests {
     assertThat(printedBy("fixed"))
         .containsExactly(
             "mkdir: cannot create directory '/new': Read-only file system",
-            "/run/deep /run/new /run/deep/data/new");
+            "/run/deep /run/new /run/secret /run/work /run/deep/data/new");
   }
 
   @Test
   void a_power_failure_takes_nothing_from_others_who_share_a_volume() {
     assertThat(printedBy("(keeper|guest)"))
         .containsExactly("read late", "old", "old", "guest", "keeper");
+    assertThat(lines)
+        .contains("note: a power failure lost nothing in a volume that several containers share");
   }
 
   @Test

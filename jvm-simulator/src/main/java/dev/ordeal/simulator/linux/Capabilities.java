@@ -11,6 +11,7 @@ final class Capabilities {
   static final long KILL = 1 << 5;
   static final long SETGID = 1 << 6;
   static final long SETUID = 1 << 7;
+  static final long SYS_CHROOT = 1 << 18;
   static final int LAST = 40;
 
   private static final long SETPCAP = 1 << 8;

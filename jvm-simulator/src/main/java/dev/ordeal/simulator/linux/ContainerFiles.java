@@ -32,7 +32,10 @@ public final class ContainerFiles {
   private final HostFiles files;
   private final ContainerMounts mounts;
 
-  /** What the harness has written, by path. It is written again after an erasure. */
+  /**
+   * What the harness has written, by path. It is written again after an erasure, and in memory at
+   * each start.
+   */
   private final Map<String, DiskAction> written = new LinkedHashMap<>();
 
   ContainerFiles(HostFiles files, ContainerMounts mounts) {
@@ -64,6 +67,18 @@ public final class ContainerFiles {
           mounts.mountAll(this);
           return null;
         });
+  }
+
+  /** Fills what is in memory, for a program that starts. */
+  Mounts start() throws IOException {
+    mounts.start();
+    makeFolders(resolve(settings().folder()));
+    for (Map.Entry<String, DiskAction> write : written.entrySet()) {
+      if (real(resolve(write.getKey())).area() == RealPath.Area.MEMORY) {
+        write.getValue().run();
+      }
+    }
+    return mounts.table();
   }
 
   /** Erases what programs have written, except in shared volumes; returns the number of files. */

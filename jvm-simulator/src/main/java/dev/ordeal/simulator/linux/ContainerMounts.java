@@ -106,7 +106,6 @@ final class ContainerMounts {
         paths,
         "/etc/resolv.conf",
         "nameserver %s\noptions ndots:0\n".formatted(NameServer.ADDRESS));
-    paths.makeFolders(paths.resolve(settings.folder()));
   }
 
   private void addNameFile(ContainerFiles paths, String path, String text) throws IOException {
@@ -176,7 +175,7 @@ final class ContainerMounts {
   }
 
   /** Creates what is in memory, for a program that starts. */
-  Mounts start() throws IOException {
+  void start() throws IOException {
     for (RealPath folder : inMemory) {
       Files.createDirectories(files.path(folder));
       files.table(folder).expect(folder, Permissions.PUBLIC_FOLDER);
@@ -202,7 +201,6 @@ final class ContainerMounts {
     for (Map.Entry<RealPath, Owner> folder : hostFolders.entrySet()) {
       handOver(folder.getKey(), folder.getValue());
     }
-    return table;
   }
 
   /** Gives a folder, and what the harness has put into it, to a user other than root. */

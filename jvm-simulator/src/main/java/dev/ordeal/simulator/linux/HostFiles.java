@@ -154,7 +154,7 @@ public final class HostFiles {
       Unsimulated.get(() -> RealFolders.delete(path(machineFolder())));
     }
     if (container.isPresent()) {
-      return Unsimulated.get(container.get().mounts()::start);
+      return Unsimulated.get(container.get()::start);
     }
     Unsimulated.get(() -> Files.createDirectories(disk.directory().resolve(Command.TEMPORARY)));
     Mounts mounts = MachineMounts.of(this, command);
@@ -168,14 +168,25 @@ public final class HostFiles {
   /** What the program has written to another host's disk must not be lost with that host. */
   void programEnded() {
     release();
-    layers().stream().filter(layer -> layer.inodes().disk() != disk).forEach(Layer::sync);
+    layers().stream()
+        .filter(layer -> layer.inodes().disk() != disk && layer.isWritten())
+        .forEach(Layer::sync);
   }
 
-  /** Call it before a power failure, which must not change files under the programs of others. */
-  public void spareSharedVolumes() {
-    layers().stream()
-        .filter(layer -> layer.inodes().disk() == disk && layer.inodes().isInUse())
-        .forEach(Layer::sync);
+  /**
+   * Call it before a power failure, which must not change files under the programs of others.
+   * Returns whether that spares any.
+   */
+  public boolean spareSharedVolumes() {
+    List<Layer> spared =
+        layers().stream()
+            .filter(
+                layer ->
+                    (layer.inodes().disk() != disk || layer.inodes().isInUse())
+                        && layer.isWritten())
+            .toList();
+    spared.forEach(Layer::sync);
+    return !spared.isEmpty();
   }
 
   Path path(RealPath name) {

@@ -26,6 +26,11 @@ record Layer(RealPath top, InodeTable inodes) {
     return count;
   }
 
+  /** Returns whether it has more than its lower files. */
+  boolean isWritten() {
+    return Unsimulated.get(() -> Files.exists(path()));
+  }
+
   /** Puts its files out of the reach of a power failure. */
   void sync() {
     Unsimulated.get(

@@ -50,6 +50,7 @@ final class NameCalls {
     table.simulate(Sys.RENAMEAT2, call -> rename(call, at(call, 0), at(call, 2), call.intArg(4)));
     table.simulate(Sys.CHDIR, call -> enter(call, paths.target(call, plain(call, 0)).existing()));
     table.simulate(Sys.FCHDIR, call -> enter(call, paths.folder(call, call.intArg(0))));
+    table.simulate(Sys.CHROOT, this::changeRoot);
     table.simulate(Sys.GETCWD, this::workingFolder);
     table.simulate(Sys.UMASK, call -> call.process().files().setUmask(call.intArg(0)));
   }
@@ -156,6 +157,19 @@ final class NameCalls {
       call.credentials().require(folder, Credentials.EXECUTE);
     }
     call.process().files().setFolder(folder);
+    return 0;
+  }
+
+  /** Entry scripts become another user with {@code chroot --userspec=USER /}. */
+  private long changeRoot(Call call) throws IOException {
+    Location root = paths.target(call, plain(call, 0));
+    root.existing();
+    if (!call.credentials().capabilities().has(Capabilities.SYS_CHROOT)) {
+      throw Errno.EPERM.error();
+    }
+    if (!root.seen().equals("/")) {
+      throw call.kernel().refuse("chroot to another folder than /", Errno.EPERM);
+    }
     return 0;
   }
 

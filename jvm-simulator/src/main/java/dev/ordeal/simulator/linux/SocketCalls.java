@@ -18,6 +18,7 @@ final class SocketCalls {
   private static final int IPPROTO_UDP = 17;
   private static final int IPPROTO_MPTCP = 262;
   private static final int NETLINK_ROUTE = 0;
+  private static final int NETLINK_AUDIT = 9;
   private static final int NETLINK_SOCK_DIAG = 4;
   private static final int MSG_WAITFORONE = 0x1_0000;
   private static final int MSG_CMSG_CLOEXEC = 0x4000_0000;
@@ -149,8 +150,9 @@ final class SocketCalls {
         && (protocol == NETLINK_ROUTE || protocol == NETLINK_SOCK_DIAG)) {
       return new RouteSocket(kernel, call.process().id(), protocol == NETLINK_ROUTE);
     }
-    // Many real machines lack it, so programs try it and go on.
-    if (protocol == IPPROTO_MPTCP) {
+    // Many real machines lack these, so programs try them and go on.
+    if (protocol == IPPROTO_MPTCP
+        || (family == LinuxSocket.AF_NETLINK && protocol == NETLINK_AUDIT)) {
       throw Errno.EPROTONOSUPPORT.error();
     }
     throw kernel.refuse(

@@ -37,6 +37,20 @@ final class SocketViews {
                 .formatted(" 0".repeat(16)));
   }
 
+  private int userOf(LinuxSocket socket) {
+    return kernel.processes().stream()
+        .filter(
+            each ->
+                each.descriptors().numbers().stream()
+                    .map(each.descriptors()::get)
+                    .anyMatch(socket::equals))
+        .findFirst()
+        .orElseThrow()
+        .credentials()
+        .effective()
+        .user();
+  }
+
   private List<LinuxSocket> sockets(int family) {
     return kernel.processes().stream()
         .map(LinuxProcess::descriptors)
@@ -71,7 +85,7 @@ final class SocketViews {
                 hex(remote),
                 state(socket),
                 socket.type == LinuxSocket.SOCK_STREAM ? socket.available() : 0,
-                Kernel.USER,
+                userOf(socket),
                 socket.attributes().number));
       }
     }

@@ -45,6 +45,8 @@ final class UserCalls {
     table.simulateForFree(Sys.GETGROUPS, UserCalls::tellGroups);
     table.simulateForFree(Sys.SETGROUPS, UserCalls::setGroups);
     if (hasCapabilities) {
+      table.fail(Errno.EPERM, Sys.KEYCTL, Sys.ADD_KEY, Sys.REQUEST_KEY); // As under Docker.
+
       table.simulate(Sys.CAPGET, UserCalls::tellCapabilities);
       table.simulate(Sys.CAPSET, UserCalls::setCapabilities);
     } else {
