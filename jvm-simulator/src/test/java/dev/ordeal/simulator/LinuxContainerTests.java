@@ -24,14 +24,14 @@ class LinuxContainerTests {
       sh power cd /data; echo new > a; echo new >> b; sync b; chown app:staff b; rm c; mv sub moved; echo new > /etc/group; echo new > /lost
       container names IMAGE tmpfs,/linked/memory
       sh names cd /data; rmdir sub memory; exec 3< a; read x <&3; echo more >> a; cat <&3; rm -r sub; mkdir sub; chmod +x /opt/plain; /opt/plain; echo * sub/*
-      container sealed IMAGE bind,OUTSIDE,/bound bind,OUTSIDE/mine,/etc/mine,ro
-      sh sealed cat /escape/mine /../..OUTSIDE/mine 2>&-; rm /escape; mkdir /escape; cat /escape/mine 2>&-; echo new > /bound/mine; cat /bound/mine /etc/mine; rm /bound/mine /etc/mine
+      container sealed IMAGE bind,OUTSIDE,/bound bind,OUTSIDE/mine,/etc/mine,ro bind,OUTSIDE/mine,/dev/zero
+      sh sealed echo new > /dev/zero; cat /escape/mine /../..OUTSIDE/mine 2>&-; rm /escape; mkdir /escape; cat /escape/mine 2>&-; echo new > /bound/mine; cat /bound/mine /etc/mine; rm /bound/mine /etc/mine
       container fixed IMAGE read-only tmpfs,/run volume,fixed,/run/deep/data folder,/run/work
       write fixed /run/secret given
       sh fixed mkdir /new /run/new /run/deep/data/new; echo /run/* /run/deep/data/*
-      container keeper IMAGE volume,shared,/data
-      container guest IMAGE volume,shared,/other
-      sh guest cat /other/a; echo guest >> /other/a; sleep 2; cat /other/a; echo late > /other/b
+      container keeper IMAGE volume,shared,/kept
+      container guest IMAGE volume,shared,/data
+      sh guest cat /data/a; echo guest >> /data/a; sleep 2; cat /data/a; echo late > /data/b
       container upgraded IMAGE volume,upgraded,/data
       sh upgraded echo new > /data/a; echo new > /note
       container wiped IMAGE volume,wiped,/data
@@ -55,7 +55,7 @@ class LinuxContainerTests {
       wait 1000
       power-off power
       sh power cd /data; echo * /lost*; cat a b moved/d; stat -c %U:%G b
-      sh keeper echo keeper >> /data/a
+      sh keeper echo keeper >> /kept/a
       container upgraded IMAGE volume,upgraded,/data
       sh upgraded cat /data/a; echo /not*
       erase wiped
@@ -72,7 +72,7 @@ class LinuxContainerTests {
       wait 500
       abort execs
       power-off keeper
-      read keeper /data/b
+      read keeper /kept/b
       wait 500
       beside execs cat /proc/[0-9]*/task/*/comm; kill -SEGV $$
       wait 500
@@ -84,7 +84,9 @@ class LinuxContainerTests {
   private static final String ON_EXT4 =
       """
       ext4 HOST
-      container HOST IMAGE
+      container HOST IMAGE volume,HOST,/opt
+      container beside-HOST IMAGE volume,HOST,/opt
+      exec beside-HOST sleep 100
       sh HOST cd /data; rm a; mv sub moved
       wait 100
       power-off HOST

@@ -154,6 +154,9 @@ final class ContainerMounts {
     Layer layer;
     if (volume.layer().isPresent()) {
       layer = volume.layer().get();
+      if (volume.source().isEmpty()) {
+        layer.fillIfEmpty(LowerFiles.ofImage(layer.top(), settings.image(), seen));
+      }
     } else {
       int number = files.nextLayer();
       // The volume's own name may hold that of the project's folder, which no trace may show.

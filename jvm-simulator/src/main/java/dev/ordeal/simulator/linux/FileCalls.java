@@ -17,6 +17,7 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -249,7 +250,7 @@ final class FileCalls {
         () ->
             call.run(
                 Sys.OPEN,
-                call.scratch(name.inode().map(Inode::content).orElse(name.real()).text()),
+                call.scratch(toOpen(name, flags).text()),
                 realFlags,
                 Inode.realPermissions(mode));
     if (has(flags, O_CREAT) && (name.inode().isEmpty() || has(flags, O_EXCL))) {
@@ -259,7 +260,7 @@ final class FileCalls {
     if (has(flags, O_DIRECTORY) && !file.isFolder()) {
       throw Errno.ENOTDIR.error();
     }
-    if (!has(flags, O_PATH) && !Device.NAMES.contains(name.seen())) {
+    if (!has(flags, O_PATH) && !Device.NAMES.contains(name.real().text())) {
       checkAccess(call, file, flags);
     }
     if (file.isRegular()
@@ -267,9 +268,21 @@ final class FileCalls {
         && !name.seen().startsWith("/etc/")) {
       files.addBinary(name.real());
     }
-    return file.isRegular() && has(flags, O_TRUNC)
-        ? changes.resize(file, 0, real)
-        : Errno.check(real.getAsLong());
+    if (file.isRegular() && has(flags, O_TRUNC)) {
+      return changes.resize(file, 0, real);
+    }
+    long result = real.getAsLong();
+    if (result == Errno.EACCES.result() && file.original.isPresent()) {
+      throw new AccessDeniedException(file.content().text());
+    }
+    return Errno.check(result);
+  }
+
+  /** Only a reader ever gets a file of an image or of the user. */
+  private static RealPath toOpen(Location name, int flags) {
+    return (flags & (O_ACCMODE | O_TRUNC)) == 0 && name.inode().isPresent()
+        ? name.existing().content()
+        : name.real();
   }
 
   private void checkAccess(Call call, Inode file, int flags) throws IOException {

@@ -17,6 +17,7 @@ import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -143,6 +144,12 @@ public final class HostKernel extends Kernel {
           } catch (TracingException e) {
             loop.report(owner + ": " + name + " cannot be simulated: " + e.getMessage());
           } catch (RuntimeException | Error e) {
+            if (e.getCause() instanceof AccessDeniedException denied) {
+              loop.report(
+                  "%s: %s needs %s; let the user who runs Ordeal read it"
+                      .formatted(owner, name, denied.getFile()));
+              return;
+            }
             loop.report(owner + ": the simulation of " + name + " has failed: " + e);
             e.printStackTrace(owner.err());
           }

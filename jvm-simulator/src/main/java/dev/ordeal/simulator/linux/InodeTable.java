@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class InodeTable {
   private final HostDisk disk;
   private final PreparedFiles prepared;
-  private final Optional<LowerFiles> lower;
+
   private final Map<RealPath, Inode> byName = new LinkedHashMap<>();
   private final Map<Object, Inode> byKey = new HashMap<>();
 
@@ -38,6 +38,7 @@ final class InodeTable {
   private final Set<RealPath> missing = new HashSet<>();
 
   private Owner owner = Owner.ROOT;
+  private Optional<LowerFiles> lower;
   private long nextNumber;
   private int users;
 
@@ -54,6 +55,15 @@ final class InodeTable {
 
   PreparedFiles prepared() {
     return prepared;
+  }
+
+  boolean hasLower() {
+    return lower.isPresent();
+  }
+
+  /** Call it only before the real files are erased. */
+  void setLower(LowerFiles files) {
+    lower = Optional.of(files);
   }
 
   /** Sets the owner of the files that no program has created. */

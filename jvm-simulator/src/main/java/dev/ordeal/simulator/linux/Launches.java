@@ -102,7 +102,7 @@ final class Launches {
     Tracee tracee = Tracing.spawn(kernel.disk().directory(), kernel.table().filter());
     if (!Tracing.spawner().fixesAddresses()) {
       kernel.note(
-          "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unhasSpawned");
+          "this machine forbids fixed addresses, so a seed may not repeat its run; in Docker, use --security-opt seccomp=unconfined");
     }
     LinuxProcess process = new LinuxProcess(kernel, id, tracee.process());
     for (int number = 0; number < streams.size(); number++) {

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The real folder that has what is written to the root of a container, or to one of its mounts.
@@ -24,6 +25,17 @@ record Layer(RealPath top, InodeTable inodes) {
       Files.createDirectory(path());
     }
     return count;
+  }
+
+  /** Gives it lower files, if it is empty, unused and has none. */
+  void fillIfEmpty(Optional<LowerFiles> files) throws IOException {
+    if (files.isPresent()
+        && !inodes.hasLower()
+        && !inodes.isInUse()
+        && RealFolders.names(path()).isEmpty()) {
+      inodes.setLower(files.get());
+      erase();
+    }
   }
 
   /** Returns whether it has more than its lower files. */

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.linux;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -114,6 +115,8 @@ final class LowerFiles {
       real =
           Files.readAttributes(
               original.toPath(source), "unix:mode,size", LinkOption.NOFOLLOW_LINKS);
+    } catch (AccessDeniedException e) {
+      throw e;
     } catch (FileSystemException missing) {
       return Optional.empty();
     }
