@@ -30,6 +30,7 @@ class ProgramTests {
           "throw",
           "print",
           "virtual",
+          "asynchronous initialiser",
           "initialiser",
           "polling initialiser",
           "process");
@@ -136,9 +137,16 @@ class ProgramTests {
   }
 
   @Test
+  void an_initialiser_may_wait_for_the_common_pool() {
+    assertThat(output("asynchronous initialiser")).contains("computed", "exit 0");
+  }
+
+  @Test
   void what_cannot_be_simulated_ends_the_run_and_is_named() {
     assertThat(output("initialiser"))
-        .contains("problem: n1: thread main waits for another thread in a class initialiser");
+        .contains(
+            "problem: n1: thread main waits for another thread in a class initialiser",
+            "JoiningInitialiser:");
     assertThat(output("polling initialiser"))
         .contains("problem: n1 main works without end in a class initialiser");
     assertThat(output("process")).contains("problem: n1: the program starts another one: sleep 1");

@@ -15,6 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Threads: every platform thread of a program is run by a virtual thread, its counterpart. */
 public final class ThreadHooks {
@@ -156,6 +158,11 @@ public final class ThreadHooks {
       loop.pass(nanos);
       return;
     }
+    if (loop != null && Running.process().commonPool().hasQueuedSubmissions()) {
+      // The thread may wait for one of these tasks, as Groovy's start does. It runs them itself.
+      Running.process().commonPool().awaitQuiescence(0, TimeUnit.NANOSECONDS);
+      return;
+    }
     String name = Thread.currentThread().getName();
     if (loop != null && loop.hasSuspended()) {
       // The search has caused this, so only its trial ends.
@@ -163,7 +170,28 @@ public final class ThreadHooks {
       throw new IllegalStateException(Switch.STUCK);
     }
     throw Refusals.refused(
-        "thread " + name + " waits for another thread in a class initialiser or a native method");
+        "thread "
+            + name
+            + " waits for another thread in a class initialiser or a native method"
+            + pinningPlace());
+  }
+
+  /** Names the program's innermost frame, and the initialisers and native methods below it. */
+  private static String pinningPlace() {
+    StackTraceElement[] stack = new Throwable().getStackTrace();
+    return Stream.concat(
+            Stream.of(stack)
+                .filter(
+                    frame ->
+                        frame.getModuleName() == null
+                            && !frame.getClassName().startsWith("dev.ordeal.simulator."))
+                .limit(1),
+            Stream.of(stack)
+                .filter(
+                    frame -> frame.isNativeMethod() || frame.getMethodName().contains("clinit")))
+        .distinct()
+        .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
+        .collect(Collectors.joining(", within ", " (at ", ")"));
   }
 
   /** A thread begins to wait for a notification. */

@@ -40,6 +40,10 @@ public final class Traps {
 
   private Traps() {}
 
+  private static final class AsynchronousInitialiser {
+    static final String VALUE = CompletableFuture.supplyAsync("computed"::strip).join();
+  }
+
   /** Waits for another thread while the class is initialised. */
   private static final class JoiningInitialiser {
     static final int VALUE = value();
@@ -120,6 +124,7 @@ public final class Traps {
   public static void main(String[] arguments) throws Exception {
     switch (arguments[0]) {
       case "initialiser" -> System.out.println(JoiningInitialiser.VALUE);
+      case "asynchronous initialiser" -> System.out.println(AsynchronousInitialiser.VALUE);
       case "polling initialiser" -> System.out.println(PollingInitialiser.VALUE);
       case "locking-initialiser" -> {
         new Thread(Traps::sleepUnderLock).start();
