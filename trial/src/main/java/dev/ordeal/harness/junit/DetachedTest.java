@@ -1,10 +1,13 @@
 package dev.ordeal.harness.junit;
 
+import dev.ordeal.harness.environment.docker.ImageFetcher;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -17,8 +20,10 @@ import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.engine.support.hierarchical.EngineExecutionContext;
+import org.junit.platform.engine.support.hierarchical.ExclusiveResource;
 import org.junit.platform.engine.support.hierarchical.Node;
 
 /** A simulation test that JUnit runs without an instance, set-up or extensions of its class. */
@@ -26,8 +31,16 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
   /** Build tools report a test below a node for its class. */
   private static final class OfClass extends AbstractTestDescriptor
       implements Node<EngineExecutionContext> {
+    private final String reportingName;
+
     OfClass(UniqueId id, TestDescriptor original) {
       super(id, original.getDisplayName(), original.getSource().orElseThrow());
+      this.reportingName = original.getLegacyReportingName();
+    }
+
+    @Override
+    public String getLegacyReportingName() {
+      return reportingName;
     }
 
     @Override
@@ -43,13 +56,34 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
 
   private final MethodSource method;
   private final Set<TestTag> tags;
+  private final Set<ExclusiveResource> locks;
+  private final List<Class<?>> classes;
   private final String reportingName;
 
   private DetachedTest(TestDescriptor original) {
     super(original.getUniqueId(), original.getDisplayName(), original.getSource().orElseThrow());
     this.method = (MethodSource) original.getSource().orElseThrow();
+    this.classes = classesAround(original);
+    this.locks =
+        withAncestors(original)
+            .flatMap(each -> ((Node<?>) each).getExclusiveResources().stream())
+            .collect(Collectors.toSet());
     this.tags = original.getTags();
     this.reportingName = original.getLegacyReportingName();
+  }
+
+  /** A nested class may be inherited, so only the tree knows the classes in which a test runs. */
+  static List<Class<?>> classesAround(TestDescriptor test) {
+    return withAncestors(test)
+        .flatMap(each -> each.getSource().stream())
+        .filter(ClassSource.class::isInstance)
+        .<Class<?>>map(source -> ((ClassSource) source).getJavaClass())
+        .toList();
+  }
+
+  private static Stream<TestDescriptor> withAncestors(TestDescriptor test) {
+    return Stream.concat(
+        Stream.of(test), test.getParent().stream().flatMap(DetachedTest::withAncestors));
   }
 
   /** Replaces a test of Jupiter. JUnit drops a class that has no tests left. */
@@ -84,9 +118,13 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
   }
 
   @Override
+  public Set<ExclusiveResource> getExclusiveResources() {
+    return locks;
+  }
+
+  @Override
   public SkipResult shouldBeSkipped(EngineExecutionContext engine) {
-    return Stream.<AnnotatedElement>concat(
-            JunitFeatures.withEnclosing(method.getJavaClass()), Stream.of(method.getJavaMethod()))
+    return Stream.<AnnotatedElement>concat(classes.stream(), Stream.of(method.getJavaMethod()))
         .flatMap(element -> whyDisabled(element, engine).stream())
         .findFirst()
         .map(SkipResult::skip)
@@ -95,6 +133,11 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
 
   /** The extension of Testcontainers is a condition too, but one that starts a real container. */
   private Optional<String> whyDisabled(AnnotatedElement element, EngineExecutionContext engine) {
+    if (Stream.of(element.getAnnotations())
+            .anyMatch(each -> each.toString().contains("disabledWithoutDocker=true"))
+        && !ImageFetcher.hasEngine()) {
+      return Optional.of("disabledWithoutDocker is true and Docker is not available");
+    }
     return AnnotationSupport.findAnnotation(element, Disabled.class)
         .map(Disabled::value)
         .or(

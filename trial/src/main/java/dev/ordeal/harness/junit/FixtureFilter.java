@@ -38,6 +38,6 @@ public final class FixtureFilter implements PostDiscoveryFilter {
         && test.getSource().orElse(null) instanceof MethodSource source
         && AnnotationSupport.isAnnotated(source.getJavaMethod(), SimulationTest.class)
         && !JunitFeatures.isTemplate(source.getJavaMethod())
-        && JunitFeatures.hasFixture(source.getJavaClass());
+        && DetachedTest.classesAround(test).stream().anyMatch(JunitFeatures::hasFixture);
   }
 }

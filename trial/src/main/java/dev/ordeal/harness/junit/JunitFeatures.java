@@ -27,30 +27,30 @@ import org.junit.platform.commons.support.ReflectionSupport;
 final class JunitFeatures {
   private JunitFeatures() {}
 
-  static boolean areUsedBy(Class<?> type, Method body) {
-    return body.getParameterCount() != 1
+  static boolean areUsedBy(String id, Class<?> type, Method body) {
+    boolean isNestedElsewhere =
+        withEnclosing(type).noneMatch(each -> id.contains("[class:" + each.getName() + "]"));
+    return isNestedElsewhere
+        || body.getParameterCount() != 1
         || takesMore(body)
         || isTemplate(body)
         || isExtended(body)
         || withEnclosing(type).anyMatch(JunitFeatures::areUsedIn);
   }
 
-  static Stream<Class<?>> withEnclosing(Class<?> type) {
+  private static Stream<Class<?>> withEnclosing(Class<?> type) {
     return Stream.iterate(type, Objects::nonNull, Class::getEnclosingClass);
   }
 
   /** Returns whether JUnit may start servers when it sets a class up. */
-  static boolean hasFixture(Class<?> test) {
-    return withEnclosing(test)
-        .anyMatch(
-            type ->
-                extensions(type).anyMatch(each -> !each.getName().startsWith("org.junit."))
-                    || methods(type, BeforeAll.class).findAny().isPresent()
-                    || Stream.of(type.getDeclaredConstructors())
-                        .anyMatch(each -> List.of(each.getParameterTypes()).contains(World.class))
-                    || !ReflectionSupport.findFields(
-                            type, JunitFeatures::isFixture, HierarchyTraversalMode.TOP_DOWN)
-                        .isEmpty());
+  static boolean hasFixture(Class<?> type) {
+    return extensions(type).anyMatch(each -> !each.getName().startsWith("org.junit."))
+        || methods(type, BeforeAll.class).findAny().isPresent()
+        || Stream.of(type.getDeclaredConstructors())
+            .anyMatch(each -> List.of(each.getParameterTypes()).contains(World.class))
+        || !ReflectionSupport.findFields(
+                type, JunitFeatures::isFixture, HierarchyTraversalMode.TOP_DOWN)
+            .isEmpty();
   }
 
   private static boolean isFixture(Field field) {

@@ -95,7 +95,7 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
         AnnotationSupport.findAnnotation(method, SimulationTest.class).orElseThrow();
     String anySeed = Integer.toString(new SplittableRandom().nextInt(1, 1_000_000));
     return new TestSearch.Request(
-        JunitFeatures.areUsedBy(test.getRequiredTestClass(), method)
+        JunitFeatures.areUsedBy(id, test.getRequiredTestClass(), method)
             ? direct.runByJunit(id)
             : direct,
         Trial.named(run.trialName()).store(run.store()),

@@ -31,6 +31,11 @@ public final class ImageFetcher {
 
   private ImageFetcher() {}
 
+  /** Returns whether an engine answers this JVM, which must not be one that simulates. */
+  public static boolean hasEngine() {
+    return ImageFinder.findEngine().isPresent();
+  }
+
   /** Returns the image with a name or digest. */
   public static CachedImage named(String name) throws EnvironmentException {
     Optional<CachedImage> cached = ImageCache.ofThisUser().find(name);

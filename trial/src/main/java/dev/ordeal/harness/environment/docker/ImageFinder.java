@@ -60,7 +60,7 @@ public final class ImageFinder {
     return new ImageFinder(ImageCache.ofThisUser(), named, folder, findEngine(), progress);
   }
 
-  private static Optional<Engine> findEngine() {
+  static Optional<Engine> findEngine() {
     try {
       return Optional.of(DockerEngine.find());
     } catch (EnvironmentException none) {

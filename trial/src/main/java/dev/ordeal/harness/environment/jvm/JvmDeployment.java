@@ -126,7 +126,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       Files.createDirectories(asserted.getParent());
       this.ownAssertions = Map.of(own, asserted);
       Map<String, String> variables =
-          new LinkedHashMap<>(isTest ? TestBed.VARIABLES : System.getenv());
+          new LinkedHashMap<>(isTest ? TestBed.variables() : System.getenv());
       variables.put(SdkAssertions.VARIABLE, asserted.toString());
       Target fresh;
       if (isTest) {

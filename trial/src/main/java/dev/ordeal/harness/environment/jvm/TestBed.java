@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -30,17 +29,6 @@ public final class TestBed {
   /** The kind of failure of a run in which a thread spins. */
   public static final String SPIN = "spin";
 
-  /** Testcontainers must start no containers of its own, and look for none of an earlier run. */
-  static final SortedMap<String, String> VARIABLES =
-      new TreeMap<>(
-          Map.of(
-              "TESTCONTAINERS_RYUK_DISABLED",
-              "true",
-              "TESTCONTAINERS_CHECKS_DISABLE",
-              "true",
-              "TESTCONTAINERS_REUSE_ENABLE",
-              "false"));
-
   private final JvmDeployment deployment;
   private final StartedRoles roles;
   private final Host own;
@@ -50,6 +38,22 @@ public final class TestBed {
     this.roles = roles;
     this.own = own;
     HostPorts.of(own.network()).logRequests();
+  }
+
+  /**
+   * Testcontainers must start no containers of its own, reuse none, and name images as it does
+   * outside.
+   */
+  static Map<String, String> variables() {
+    Map<String, String> variables = new TreeMap<>(System.getenv());
+    variables
+        .keySet()
+        .retainAll(
+            List.of("TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", "TESTCONTAINERS_IMAGE_SUBSTITUTOR"));
+    variables.put("TESTCONTAINERS_RYUK_DISABLED", "true");
+    variables.put("TESTCONTAINERS_CHECKS_DISABLE", "true");
+    variables.put("TESTCONTAINERS_REUSE_ENABLE", "false");
+    return variables;
   }
 
   /** Returns the faults that a test can inject. */

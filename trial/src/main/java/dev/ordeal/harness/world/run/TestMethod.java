@@ -171,9 +171,12 @@ public record TestMethod(
   @SuppressWarnings("unchecked") // The class is the test's own copy.
   private Optional<Throwable> runInJunit(ClassLoader classes, World world) {
     try {
-      for (Class<?> each = classes.loadClass(type); each != null; each = each.getEnclosingClass()) {
-        DeferredInitialisers.run(each);
+      for (String segment : junitId) {
+        if (segment.startsWith("[class:")) {
+          DeferredInitialisers.run(classes.loadClass(segment.replaceAll("^\\[class:|]$", "")));
+        }
       }
+      DeferredInitialisers.run(classes.loadClass(type));
       Object junit = instances(classes.loadClass("dev.ordeal.harness.junit.SimulatedJunit")).get(0);
       return ((BiFunction<String, World, Optional<Throwable>>) junit)
           .apply(String.join("/", junitId), world);
