@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive;
 
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.client.ClientCheck;
 import dev.ordeal.harness.drive.client.LoginWatch;
@@ -26,7 +27,8 @@ import java.util.function.Predicate;
 
 /** The first phase of a trial: checks the target's client, and waits until all nodes are ready. */
 public final class ClusterStartup {
-  private static final long NOTICE_NANOS = 5_000_000_000L;
+  private static final long POLL_NANOS = 100_000_000L;
+private static final long NOTICE_NANOS = 5_000_000_000L;
 
   private final Scheduler scheduler;
   private final Deployment deployment;
@@ -64,7 +66,14 @@ public final class ClusterStartup {
 
   /** Begins, and runs {@code ready} once clients can begin. */
   public void begin(Target target, Workload workload, Runnable ready) {
-    if (TargetFile.formsCluster(target)) {
+    Target clients = ServicesTarget.clientsOf(target);
+// A target file's first requests come before any probe, and may need a job of Compose.
+Optional<String> pending = TargetFile.describes(clients) && deployment instanceof SimulatedPrograms programs ? programs.pendingStart() : Optional.empty();
+if (pending.isPresent() && scheduler.now() >= Liveness.CONFIRMING_FACTOR * limitNanos) {
+neverReady("the services did not start: " + pending.get(), List.of());
+} else if (pending.isPresent()) {
+scheduler.schedule(scheduler.now() + POLL_NANOS, () -> begin(target, workload, ready));
+} else if (TargetFile.formsCluster(clients)) {
       form(target, () -> awaitService(target, workload, ready));
     } else {
       awaitService(target, workload, ready);
@@ -72,8 +81,7 @@ public final class ClusterStartup {
   }
 
   private void form(Target target, Runnable formed) {
-    List<String> nodes = deployment.cluster().nodes();
-    forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.get(0)));
+    List<String> nodes = RoleTarget.servingClients(target, deployment.cluster().nodes()); forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.get(0)));
     forming
         .get()
         .invoke(new Operation("form", null, null))
@@ -94,13 +102,11 @@ public final class ClusterStartup {
   }
 
   private void awaitService(Target target, Workload workload, Runnable ready) {
-    // A built-in probe, or a job of Compose, may create what the client needs.
-    boolean isOfServices = TargetAbilities.of(target).has(ServicesTarget.class);
-    if (TargetFile.hasBuiltInClient(target)
-        || (isOfServices && TargetFile.describes(ServicesTarget.clientsOf(target)))) {
+    Target clients = ServicesTarget.clientsOf(target);
+if (TargetFile.hasBuiltInClient(clients)) { // Its probe may create what the client needs.
       awaitNodes(scheduler.now() + limitNanos, () -> checkClient(target, workload, ready));
     } else if (TargetAbilities.of(target).has(CheckedTarget.class)
-        && (deployment.trace().isEmpty() || TargetFile.describes(target))) {
+        && (deployment.trace().isEmpty() || TargetFile.describes(clients))) {
       checkClient(target, workload, () -> awaitNodesAfterCheck(ready));
     } else {
       awaitNodes(scheduler.now() + limitNanos, ready);

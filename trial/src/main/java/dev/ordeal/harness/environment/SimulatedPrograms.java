@@ -60,7 +60,10 @@ public interface SimulatedPrograms {
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
 
-  /** Returns the switches that stopped a thread, and the conflicts that were seen. */
+  /** Says which service of a Compose file has yet to start, to listen or to end; empty if none. */
+default Optional<String> pendingStart() { return Optional.empty(); }
+
+/** Returns the switches that stopped a thread, and the conflicts that were seen. */
   default RaceReport races() {
     return RaceReport.NONE;
   }

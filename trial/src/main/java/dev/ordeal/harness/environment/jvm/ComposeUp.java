@@ -179,7 +179,10 @@ final class ComposeUp {
     return Stream.concat(failure.stream(), ended).toList();
   }
 
-  private boolean isOptional(String service) {
+  /** Describes the first node that does not listen for clients yet. */
+Optional<String> closedPort() { return target.servingNodes().stream().map(machines).filter(node -> !node.isListening()).findFirst().map(JvmMachine::symptoms); }
+
+private boolean isOptional(String service) {
     return replicas.values().stream()
         .flatMap(replica -> replica.service().dependencies().stream())
         .anyMatch(dependency -> dependency.service().equals(service) && !dependency.required());

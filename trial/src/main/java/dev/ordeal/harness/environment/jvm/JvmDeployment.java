@@ -515,6 +515,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+public Optional<String> pendingStart() { return compose.flatMap(services -> services.pending().or(services::closedPort)); }
+
+@Override
   public Cluster cluster() {
     return cluster;
   }

@@ -14,7 +14,7 @@ while (my $client = $server->accept) {
   } elsif (-s "/srv/$key" and open my $file, '<', "/srv/$key") {
     $body = <$file>;
   } else {
-    $status = 404;
+    $status = -e "/srv/table" ? 404 : 500;
   }
   print $client "HTTP/1.1 $status OK\r\nConnection: close\r\nContent-Length: " . length($body) . "\r\n\r\n$body";
 }
