@@ -1,6 +1,5 @@
 package dev.ordeal.harness.drive;
 
-import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.client.ClientCheck;
 import dev.ordeal.harness.drive.client.LoginWatch;
@@ -10,6 +9,7 @@ import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.target.CheckedTarget;
 import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 /** The first phase of a trial: checks the target's client, and waits until all nodes are ready. */
 public final class ClusterStartup {
   private static final long POLL_NANOS = 100_000_000L;
-private static final long NOTICE_NANOS = 5_000_000_000L;
+  private static final long NOTICE_NANOS = 5_000_000_000L;
 
   private final Scheduler scheduler;
   private final Deployment deployment;
@@ -67,13 +67,16 @@ private static final long NOTICE_NANOS = 5_000_000_000L;
   /** Begins, and runs {@code ready} once clients can begin. */
   public void begin(Target target, Workload workload, Runnable ready) {
     Target clients = ServicesTarget.clientsOf(target);
-// A target file's first requests come before any probe, and may need a job of Compose.
-Optional<String> pending = TargetFile.describes(clients) && deployment instanceof SimulatedPrograms programs ? programs.pendingStart() : Optional.empty();
-if (pending.isPresent() && scheduler.now() >= Liveness.CONFIRMING_FACTOR * limitNanos) {
-neverReady("the services did not start: " + pending.get(), List.of());
-} else if (pending.isPresent()) {
-scheduler.schedule(scheduler.now() + POLL_NANOS, () -> begin(target, workload, ready));
-} else if (TargetFile.formsCluster(clients)) {
+    // A target file's first requests come before any probe, and may need a job of Compose.
+    Optional<String> pending =
+        TargetFile.describes(clients) && deployment instanceof SimulatedPrograms programs
+            ? programs.pendingStart()
+            : Optional.empty();
+    if (pending.isPresent() && scheduler.now() >= Liveness.CONFIRMING_FACTOR * limitNanos) {
+      neverReady("the services did not start: " + pending.get(), List.of());
+    } else if (pending.isPresent()) {
+      scheduler.schedule(scheduler.now() + POLL_NANOS, () -> begin(target, workload, ready));
+    } else if (TargetFile.formsCluster(clients)) {
       form(target, () -> awaitService(target, workload, ready));
     } else {
       awaitService(target, workload, ready);
@@ -81,7 +84,8 @@ scheduler.schedule(scheduler.now() + POLL_NANOS, () -> begin(target, workload, r
   }
 
   private void form(Target target, Runnable formed) {
-    List<String> nodes = RoleTarget.servingClients(target, deployment.cluster().nodes()); forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.get(0)));
+    List<String> nodes = RoleTarget.servingClients(target, deployment.cluster().nodes());
+    forming = Optional.of(deployment.client(FormingClient.PROCESS, nodes.get(0)));
     forming
         .get()
         .invoke(new Operation("form", null, null))
@@ -103,7 +107,7 @@ scheduler.schedule(scheduler.now() + POLL_NANOS, () -> begin(target, workload, r
 
   private void awaitService(Target target, Workload workload, Runnable ready) {
     Target clients = ServicesTarget.clientsOf(target);
-if (TargetFile.hasBuiltInClient(clients)) { // Its probe may create what the client needs.
+    if (TargetFile.hasBuiltInClient(clients)) { // Its probe may create what the client needs.
       awaitNodes(scheduler.now() + limitNanos, () -> checkClient(target, workload, ready));
     } else if (TargetAbilities.of(target).has(CheckedTarget.class)
         && (deployment.trace().isEmpty() || TargetFile.describes(clients))) {

@@ -61,9 +61,11 @@ public interface SimulatedPrograms {
   Optional<String> lastException(String node);
 
   /** Says which service of a Compose file has yet to start, to listen or to end; empty if none. */
-default Optional<String> pendingStart() { return Optional.empty(); }
+  default Optional<String> pendingStart() {
+    return Optional.empty();
+  }
 
-/** Returns the switches that stopped a thread, and the conflicts that were seen. */
+  /** Returns the switches that stopped a thread, and the conflicts that were seen. */
   default RaceReport races() {
     return RaceReport.NONE;
   }

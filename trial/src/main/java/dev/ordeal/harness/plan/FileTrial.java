@@ -49,7 +49,7 @@ public record FileTrial(
     if (namesWorkload) {
       choices.add(new Choice("workload", workload));
     }
-    choices.add(new Choice("nemesis", nemesis));
+
     for (Choice choice : choices) {
       Trial before = trial;
       trial =
@@ -59,7 +59,9 @@ public record FileTrial(
                   TrialOptions.named(choice.option())
                       .parse(before, choice.value().text(), registry));
     }
-    Trial whole = details.apply(trial, registry);
+    // The details may name a Compose file, at whose services a fault can aim.
+    Trial detailed = details.apply(trial, registry);
+    Trial whole = at(nemesis, () -> detailed.nemesis(nemesis.text(), registry.faults()));
     TrialPlan plan = at(nemesis, () -> more.apply(whole).plan());
     Trial.refusal(plan)
         .ifPresent(

@@ -291,7 +291,7 @@ final class TimedPasses {
 
   /** Moves operations to the first client of each node and removes the clients without any. */
   private void dropIdleClients() {
-    int nodes = best().plan().nodes();
+    int nodes = ScenarioText.clientNodes(best().plan()).size();
     for (TimedOperation each : best().operations()) {
       if (each.thread() >= nodes) {
         List<TimedOperation> first = new ArrayList<>(best().operations());

@@ -7,10 +7,10 @@ import dev.ordeal.harness.environment.docker.ContentHash;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.simulator.linux.Mount;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -19,12 +19,36 @@ record ComposeImages(Map<String, String> digests) {
   /** As many as {@code docker images} shows. */
   private static final int DIGITS = 12;
 
-  /** Returns a copy in which every service that shares an image with these has another one. */
-  ComposeImages replacing(Collection<String> services, String digest) {
-    List<String> old = services.stream().map(digests::get).toList();
+  /**
+   * Returns a copy with another image in place of the one that these containers run. Among several,
+   * the name decides.
+   */
+  ComposeImages replacing(List<Replica> candidates, String name, String digest) {
+    List<Replica> named =
+        candidates.stream()
+            .filter(
+                replica ->
+                    replica
+                        .service()
+                        .text("image")
+                        .map(ComposeImages::repository)
+                        .equals(Optional.of(repository(name))))
+            .toList();
+    List<Replica> chosen = named.isEmpty() ? candidates : named;
+    List<String> old =
+        chosen.stream().map(replica -> digests.get(replica.service().name())).distinct().toList();
+    if (named.isEmpty() && old.size() > 1) {
+      throw new IllegalArgumentException(
+          "the nodes have different images, and none is a version of %s: name those that get it with --services"
+              .formatted(name));
+    }
     Map<String, String> changed = new TreeMap<>(digests);
     changed.replaceAll((service, own) -> old.contains(own) ? digest : own);
     return new ComposeImages(changed);
+  }
+
+  private static String repository(String image) {
+    return image.replaceFirst("(:[^/@]*)?(@.*)?$", "");
   }
 
   CachedImage of(String service) {

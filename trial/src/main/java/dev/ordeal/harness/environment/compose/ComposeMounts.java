@@ -82,6 +82,12 @@ record ComposeMounts(JsonNode config) {
     return source instanceof InMemory ? Optional.of(new Mount.Tmpfs(path)) : Optional.empty();
   }
 
+  /** Returns whether a mount is a folder in which data outlives its container. */
+  static boolean keepsData(Source source) {
+    return (source instanceof Named named && !named.readOnly)
+        || (source instanceof Bound bound && !bound.readOnly && !Files.isRegularFile(bound.file));
+  }
+
   private static String normal(String path) {
     return Path.of("/").resolve(path).normalize().toString();
   }

@@ -64,7 +64,9 @@ public record ComposeSnapshot(
         throw new IllegalArgumentException(e.getMessage(), e);
       } catch (IOException | UncheckedIOException e) {
         throw new IllegalArgumentException(
-            "cannot read a file that " + files + " mounts: " + e.getMessage(), e);
+            "%s mounts files that you cannot read (%s): make them readable, or mount a volume in their place"
+                .formatted(files, e.getMessage().replaceFirst("^java[\\w.]+: ", "")),
+            e);
       }
     }
   }

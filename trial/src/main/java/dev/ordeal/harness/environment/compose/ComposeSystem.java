@@ -7,10 +7,12 @@ import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.simulator.linux.Mount;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,6 +72,24 @@ record ComposeSystem(List<Replica> replicas, ComposeNetworks networks, ComposeMo
                 source instanceof ComposeMounts.Bound bound
                     ? Stream.of(bound.file())
                     : Stream.empty())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the paths at which these containers have some kind of mount. */
+  List<String> paths(
+      Collection<Replica> some,
+      Function<String, CachedImage> images,
+      Predicate<ComposeMounts.Source> kind) {
+    return some.stream()
+        .flatMap(
+            replica ->
+                mounts
+                    .of(replica, service -> images.apply(service).config().volumes())
+                    .entrySet()
+                    .stream())
+        .filter(mount -> kind.test(mount.getValue()))
+        .map(Map.Entry::getKey)
         .distinct()
         .toList();
   }

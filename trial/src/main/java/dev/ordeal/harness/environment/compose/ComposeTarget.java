@@ -21,11 +21,11 @@ import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.nemesis.Fault;
-import dev.ordeal.simulator.linux.Mount;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,7 +68,9 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     ComposeImages ofFile = new ComposeImages(snapshot.digests());
     images =
         ChosenImage.name(given)
-            .map(image -> ofFile.replacing(servingServices(), snapshot.otherImages().get(image)))
+            .map(
+                image ->
+                    ofFile.replacing(servingReplicas(), image, snapshot.otherImages().get(image)))
             .orElse(ofFile);
     String upgrade =
         ComposeSettings.given(given, UPGRADE_TO)
@@ -167,7 +169,25 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   /** Says which container each node is, and what the simulation leaves out. */
   public List<String> notes() {
-    return Stream.concat(Stream.of(layout.inWords()), snapshot.notes().stream()).toList();
+    List<String> notes = new ArrayList<>(List.of(layout.inWords()));
+    notes.addAll(snapshot.notes());
+    List<String> inMemory =
+        system.paths(layout.nodes().values(), images::of, ComposeMounts.InMemory.class::isInstance);
+    if (!inMemory.isEmpty()) {
+      notes.add(
+          "a restart empties each tmpfs (%s), so the system is not to blame for data lost there"
+              .formatted(String.join(", ", inMemory)));
+    }
+    if (upgradeTo().isPresent()) {
+      notes.add(
+          "an upgrade keeps only %s, so the system is not to blame for data lost elsewhere"
+              .formatted(
+                  String.join(
+                      ", ",
+                      system.paths(
+                          layout.nodes().values(), images::of, ComposeMounts::keepsData))));
+    }
+    return notes;
   }
 
   /**
@@ -212,8 +232,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
         String.join(",", layout.group(nodes, ComposeService::name).keySet()));
   }
 
-  private List<String> servingServices() {
-    return List.copyOf(layout.group(layout.serving(), ComposeService::name).keySet());
+  private List<Replica> servingReplicas() {
+    return layout.serving().stream().map(layout.nodes()::get).toList();
   }
 
   // ---- its nodes
@@ -328,27 +348,27 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   @Override
   public Optional<String> upgradeRefusal() {
-    return upgradeTo()
+    return upgraded().flatMap(ComposeTarget::of).stream()
         .flatMap(
-            any ->
-                layout.serving().stream()
-                    .map(layout.nodes()::get)
+            next ->
+                servingReplicas().stream()
                     .filter(
                         replica ->
-                            system
-                                .container(replica, images::of, new Volumes())
-                                .container()
-                                .mounts()
-                                .stream()
-                                .noneMatch(
-                                    mount ->
-                                        mount instanceof Mount.OfVolume volume
-                                            && !volume.readOnly()))
-                    .findFirst()
-                    .map(
-                        replica ->
-                            "an upgrade replaces the containers, so service %s would lose its data: give it a volume"
-                                .formatted(replica.service().name())));
+                            !next.images
+                                .digests()
+                                .get(replica.service().name())
+                                .equals(images.digests().get(replica.service().name()))))
+        .filter(
+            replica ->
+                !ports.isEmpty()
+                    && system
+                        .paths(List.of(replica), images::of, ComposeMounts::keepsData)
+                        .isEmpty())
+        .findFirst()
+        .map(
+            replica ->
+                "an upgrade replaces the containers, so service %s would lose its data: give it a volume"
+                    .formatted(replica.service().name()));
   }
 
   @Override

@@ -62,7 +62,16 @@ final class ComposeUp {
   }
 
   List<String> notes() {
-    return target.notes();
+    Stream<String> restarted =
+        replicas.keySet().stream().flatMap(host -> machines.apply(host).restartsInWords().stream());
+    return Stream.concat(target.notes().stream(), restarted).toList();
+  }
+
+  /**
+   * A trial restarts only nodes, and would blame them for a proxy or a store that has stayed down.
+   */
+  void keepOthersRunning() {
+    target.layout().others().keySet().forEach(host -> machines.apply(host).supervise());
   }
 
   /** Starts each container whose dependencies allow it, now and later. */
@@ -180,9 +189,15 @@ final class ComposeUp {
   }
 
   /** Describes the first node that does not listen for clients yet. */
-Optional<String> closedPort() { return target.servingNodes().stream().map(machines).filter(node -> !node.isListening()).findFirst().map(JvmMachine::symptoms); }
+  Optional<String> closedPort() {
+    return target.servingNodes().stream()
+        .map(machines)
+        .filter(node -> !node.isListening())
+        .findFirst()
+        .map(JvmMachine::symptoms);
+  }
 
-private boolean isOptional(String service) {
+  private boolean isOptional(String service) {
     return replicas.values().stream()
         .flatMap(replica -> replica.service().dependencies().stream())
         .anyMatch(dependency -> dependency.service().equals(service) && !dependency.required());

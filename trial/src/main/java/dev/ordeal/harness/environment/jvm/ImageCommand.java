@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.BinaryHashes;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.WorkDirectory;
@@ -36,13 +37,14 @@ record ImageCommand(Launch launch, String name, CachedImage image, Container set
     implements NodeCommand {
   private static final Path SEEN_HOME = Path.of("/ordeal");
 
-  static ImageCommand of(Target target, SimulatedView view, CachedImage image, Volumes volumes)
+  static ImageCommand of(
+      Target target, SimulatedView view, CachedImage image, Volumes volumes, Mount sdk)
       throws EnvironmentException {
     ImageTarget.NodeImage named = NodeImages.named(target).orElseThrow();
     Launch launch = NodeLaunch.of(target, view.inContainer(SEEN_HOME));
     ImageConfig config = image.config();
     String folder = config.workingFolder().orElse("/");
-    List<Mount> mounts = new ArrayList<>();
+    List<Mount> mounts = new ArrayList<>(List.of(sdk));
     for (String path : config.volumes()) {
       mounts.add(new Mount.OfVolume(path, volumes.named(view.node() + path), false));
     }
@@ -93,6 +95,7 @@ record ImageCommand(Launch launch, String name, CachedImage image, Container set
     // Images with a single program often keep it in the root.
     variables.computeIfPresent("PATH", (key, path) -> path + ":/");
     variables.putAll(launch.environment());
+    variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
     host.start(new LinuxProgram(launch.command(), variables, log), whenEnded);
   }
 

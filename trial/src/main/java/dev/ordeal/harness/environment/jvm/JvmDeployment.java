@@ -102,7 +102,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     }
     try {
       this.loop = new SimulationLoop(simulation);
-      this.commands = new NodeCommands(simulation, world, new Volumes(), new SdkLines());
+      this.commands = new NodeCommands(simulation, world, new Volumes(), new SdkLines(target));
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
@@ -266,7 +266,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     Map<String, Path> files = new LinkedHashMap<>();
     machines.forEach((node, machine) -> files.put(node, machine.assertions()));
     files.putAll(ownAssertions);
-    return SdkAssertions.read(files);
+    return commands.sdk().addedTo(SdkAssertions.read(files));
   }
 
   /** Returns the test bed; only a target that {@link StartsItsNodes} has one. */
@@ -515,9 +515,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-public Optional<String> pendingStart() { return compose.flatMap(services -> services.pending().or(services::closedPort)); }
+  public Optional<String> pendingStart() {
+    return compose.flatMap(services -> services.pending().or(services::closedPort));
+  }
 
-@Override
+  @Override
   public Cluster cluster() {
     return cluster;
   }
@@ -541,6 +543,7 @@ public Optional<String> pendingStart() { return compose.flatMap(services -> serv
   private Map<String, String> settled(Map<String, String> unready) {
     if (unready.isEmpty() && firstReadyAt.isEmpty()) {
       firstReadyAt = OptionalLong.of(loop.now());
+      compose.ifPresent(ComposeUp::keepOthersRunning);
       if (world.settled()) {
         everyMachine.values().forEach(JvmMachine::syncDisk);
       }

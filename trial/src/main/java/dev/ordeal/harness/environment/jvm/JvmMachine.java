@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.container.ContainerSpec;
@@ -127,6 +128,19 @@ final class JvmMachine implements Machine {
     return halted && exitCode != 0;
   }
 
+  void supervise() {
+    restarts.supervise();
+  }
+
+  Optional<String> restartsInWords() {
+    return restarts.total() == 0
+        ? Optional.empty()
+        : Optional.of(
+            name()
+                + " ended by itself and was restarted "
+                + Phrases.count(restarts.total(), "time"));
+  }
+
   boolean restartsAfterFailure() {
     return command.container().filter(container -> container.restart().afterFailure()).isPresent();
   }
@@ -169,13 +183,7 @@ final class JvmMachine implements Machine {
             ? "its last exception, which the simulator threw: "
             : "its last exception: ";
     List<String> parts = new ArrayList<>(List.of(name() + state));
-    if (restarts.count() > 0) {
-      parts.add(
-          "its restart policy has started it again "
-              + restarts.count()
-              + " times, last after "
-              + lastWords);
-    }
+    restartsInWords().ifPresent(parts::add);
     lastException().ifPresent(line -> parts.add(label + line));
     parts.addAll(failedCalls());
     if (clients.isBroken()) {
@@ -207,8 +215,10 @@ final class JvmMachine implements Machine {
 
   /** Asks why the node cannot serve. A container that no client talks to must only run. */
   CompletableFuture<Optional<String>> unready() {
-    return command.container().isPresent() && clientPorts.isEmpty() && !runs()
-        ? CompletableFuture.completedFuture(Optional.of("it does not run"))
+    return command.container().isPresent()
+            && clientPorts.isEmpty()
+            && (!runs() || restarts.isUnstable())
+        ? CompletableFuture.completedFuture(Optional.of("it does not keep running"))
         : clients.unready(name());
   }
 

@@ -9,7 +9,6 @@ import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.target.Role;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
-import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Simulation;
@@ -29,17 +28,19 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, 
         () -> {
           Optional<CachedImage> named = NodeImages.chosen(target);
           if (named.isPresent()) {
-            return ImageCommand.of(target, view, named.get(), volumes);
+            return ImageCommand.of(target, view, named.get(), volumes, sdk.mountOf(host.name()));
           }
           if (images.isEmpty()) {
             return NodeCommand.of(target, view, NodeLaunch.of(target, view), world);
           }
           LinuxCommand.checkMachine(own);
           ContainerSpec spec = images.get().container(view, volumes);
+          Secrets.learn(own.settings().toJson());
+          Secrets.learn(spec.files());
+          spec.healthCheck().ifPresent(check -> Secrets.learn(check.command()));
           Secrets.learn(spec.command());
           Secrets.learn(spec.environment());
-          return new ContainerCommand(
-              TestCommandsTarget.isIn(own) ? sdk.addTo(spec, host.name()) : spec, host);
+          return new ContainerCommand(sdk.addTo(spec, host.name()), host);
         });
   }
 }

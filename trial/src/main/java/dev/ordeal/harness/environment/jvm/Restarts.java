@@ -18,6 +18,9 @@ final class Restarts {
   private long startedAt;
   private long waitNanos;
   private int count;
+  private int total;
+  private boolean isSupervised;
+  private boolean hasFailed;
 
   Restarts(SimulationLoop loop, Runnable start) {
     this.loop = loop;
@@ -39,8 +42,10 @@ final class Restarts {
 
   /** Called when the container has ended by itself. */
   void ended(RestartPolicy policy, int exitCode) {
-    if (policy.restarts(exitCode, count)) {
+    hasFailed = exitCode != 0;
+    if (policy.restarts(exitCode, count) || (isSupervised && hasFailed)) {
       count++;
+      total++;
       boolean wasStable = loop.now() - startedAt >= STABLE_NANOS;
       waitNanos =
           wasStable
@@ -54,9 +59,19 @@ final class Restarts {
     return pending.isPresent();
   }
 
-  /** Returns how often the policy has restarted the container since its last other start. */
-  int count() {
-    return count;
+  /** From now on, restarts it after a failure whatever its policy says. */
+  void supervise() {
+    isSupervised = true;
+  }
+
+  /** Returns whether it was restarted after a failure, and may still be in a crash loop. */
+  boolean isUnstable() {
+    return count > 0 && hasFailed && loop.now() - startedAt < STABLE_NANOS;
+  }
+
+  /** Returns how often it was restarted. */
+  int total() {
+    return total;
   }
 
   /** Holds a pending restart back until the next call of {@link #started}. */

@@ -47,7 +47,7 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
   }
 
   /** A kill can cut a long line short, and the next process appends to that line. */
-  private static JsonNode parsed(String line) {
+  static JsonNode parsed(String line) {
     try {
       String last = line.substring(Math.max(0, line.lastIndexOf("{\"antithesis_")));
       return JSON.readTree(last).path("antithesis_assert");

@@ -2,6 +2,8 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.ArrayList;
@@ -10,19 +12,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Collects the lines that simulated containers write through the Antithesis SDKs. */
 final class SdkLines {
-  private final Map<String, List<String>> unread = new HashMap<>();
+  private final Map<String, List<String>> unread = new TreeMap<>();
+  private final boolean isReadByDriver;
 
   /** A host keeps its mount, since a container that differs in anything is replaced. */
   private final Map<String, Mount> mounts = new HashMap<>();
+
+  SdkLines(Target target) {
+    isReadByDriver = TestCommandsTarget.isIn(target);
+  }
 
   /** Returns the container of a host with the file and the variables for that output. */
   ContainerSpec addTo(ContainerSpec spec, String host) {
     Container old = spec.container();
     List<Mount> all = new ArrayList<>(old.mounts());
-    all.add(mounts.computeIfAbsent(host, this::mount));
+    all.add(mountOf(host));
     Map<String, String> variables = new LinkedHashMap<>(spec.environment());
     variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
     return new ContainerSpec(
@@ -41,6 +49,19 @@ final class SdkLines {
         spec.network(),
         spec.healthCheck(),
         spec.restart());
+  }
+
+  Mount mountOf(String host) {
+    return mounts.computeIfAbsent(host, this::mount);
+  }
+
+  /** Adds what containers have asserted, unless the driver of test commands judges that. */
+  SdkAssertions addedTo(SdkAssertions assertions) {
+    if (!isReadByDriver) {
+      unread.forEach(
+          (host, lines) -> lines.forEach(line -> assertions.add(host, SdkAssertions.parsed(line))));
+    }
+    return assertions;
   }
 
   private Mount mount(String host) {

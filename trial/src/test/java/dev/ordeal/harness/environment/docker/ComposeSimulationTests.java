@@ -9,6 +9,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -154,6 +155,78 @@ class ComposeSimulationTests {
         .hasMessageContainingAll(
             "service db2 waits for db1, which is unhealthy: no quorum",
             "test --on docker --compose " + compose);
+  }
+
+  /** Returns a trial of one store, and of another service that runs a script. */
+  private static Trial beside(String script) throws IOException {
+    return trial(
+            file(
+                """
+    services:
+      store:
+        image: debian:bookworm-slim
+        command: perl /files/store.pl 8080
+        volumes: ["%s/files:/files:ro", /srv]
+      other:
+        image: debian:bookworm-slim
+        restart: always
+        command:
+          - sh
+          - -c
+          - |
+            %s
+    """
+                    .formatted(project, script)))
+        .set("client-services", "store");
+  }
+
+  @Test
+  void a_false_assertion_in_any_container_fails_the_trial() throws Exception {
+    String line =
+        "{'antithesis_assert': {'assert_type': 'always', 'hit': true, 'message': 'in stock'}}"
+            .replace('\'', '"');
+
+    assertThat(
+            run(beside("echo '" + line + "' >$$ANTITHESIS_SDK_LOCAL_OUTPUT; sleep infinity"))
+                .verdict()
+                .reason())
+        .contains("found false \"in stock\"");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_restart_policy_hides_no_crash_loop() throws Exception {
+    TrialResult result =
+        run(
+            beside("mkdir /lock && sleep infinity; sleep 3; false")
+                .nemesis("kill:other@1s+1s")
+                .timeLimit(Duration.ofSeconds(8)));
+
+    assertThat(result.verdict().status()).isNotEqualTo(Verdict.Status.VALID);
+    assertThat(result.remarks())
+        .anyMatch(remark -> remark.startsWith("n1 ended by itself and was restarted"));
+  }
+
+  @Test
+  @Tag("nightly")
+  void an_upgrade_replaces_the_image_and_keeps_the_volumes() throws Exception {
+    Path recipe = Files.createDirectories(folder.resolve("next"));
+    Files.writeString(
+        recipe.resolve("Dockerfile"), "FROM debian:bookworm-slim\nENV VERSION=second\n");
+    String next =
+        ResolvedCompose.of(List.of(file("services: {next: {build: next}}")))
+            .images(LaunchProgress.NONE)
+            .get("next")
+            .digest();
+    TrialResult result =
+        run(
+            beside("echo version $$VERSION; sleep infinity")
+                .set("upgrade-to", next)
+                .nemesis("walk:8,kill,action:upgrade")
+                .timeLimit(Duration.ofMinutes(10)));
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("version second");
   }
 
   @Test
