@@ -91,6 +91,7 @@ final class ExploreOutput implements SearchProgress {
                             .outcome()
                             .run()
                             .map(run -> run.verdict().reason())
+                            .or(() -> probe.outcome().failure().map(Failure::words))
                             .orElse("the cluster did not become ready")));
     if (!space.world().isEmpty()) {
       say(
