@@ -286,54 +286,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
    * @throws EnvironmentException with one line that says why not
    */
   public static void checkCommand(Target target) throws EnvironmentException {
-    if (TargetAbilities.of(target).has(ContainerTarget.class)) {
-      LinuxCommand.checkMachine(target);
-      return;
-    }
-    Optional<DescribedTarget> described = FreshTarget.described(target);
-    Optional<String> lacking = described.flatMap(DescribedTarget::whyNoNodeStarts);
-    if (lacking.isPresent()) {
-      throw EnvironmentException.refusal(lacking.get());
-    }
-    if (described
-        .map(DescribedTarget::clientPrograms)
-        .filter(programs -> !programs.isEmpty())
-        .isPresent()) {
-      LinuxCommand.checkMachine(target);
-    }
-    Map<String, String> address = new LinkedHashMap<>();
-    if (StartsItsNodes.of(target).isEmpty()) {
-      target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));
-    }
-    for (String node : address.keySet()) {
-      for (Target version : Stream.concat(Stream.of(target), target.upgraded().stream()).toList()) {
-        NodeImages.choose(version, () -> checkCommand(version, node, address));
-      }
-    }
-  }
-
-  private static void checkCommand(Target target, String node, Map<String, String> address)
-      throws EnvironmentException {
-    Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
-    String cannot = "target " + target.name() + " cannot be simulated: ";
-    SimulatedView view = new SimulatedView(node, address, target.ports(), nowhere);
-    Launch launch;
-    try {
-      launch = target.launch(view);
-    } catch (RuntimeException e) {
-      throw NodeLaunch.missingArtifact(target, e)
-          .orElse(new EnvironmentException(cannot + e.getMessage(), e));
-    }
-    try {
-      NodeCommand.of(target, view, launch, ProgramWorld.DEFAULT);
-    } catch (RuntimeException e) {
-      throw EnvironmentException.refusal(cannot + e.getMessage(), e);
-    }
-    if (launch.container().isLimited()) {
-      throw EnvironmentException.refusal(
-          cannot + "limits of memory and processors need containers");
-    }
-  }
+LaunchCheck.run(target);
+}
 
   /**
    * Checks that the target's nodes can be simulated, by this JVM or by another one.

@@ -1,0 +1,69 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.container.ContainerTarget;
+import dev.ordeal.harness.target.DescribedTarget;
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.Launch;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.ordeal.harness.environment.NodeLaunch;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
+/** Tries to build each node's command, so that a target is refused before a simulation begins. */
+final class LaunchCheck {
+private LaunchCheck() {}
+
+static void run(Target target) throws EnvironmentException {
+    if (TargetAbilities.of(target).has(ContainerTarget.class)) {
+      LinuxCommand.checkMachine(target);
+      return;
+    }
+    Optional<DescribedTarget> described = FreshTarget.described(target);
+    Optional<String> lacking = described.flatMap(DescribedTarget::whyNoNodeStarts);
+    if (lacking.isPresent()) {
+      throw EnvironmentException.refusal(lacking.get());
+    }
+    if (described
+        .map(DescribedTarget::clientPrograms)
+        .filter(programs -> !programs.isEmpty())
+        .isPresent()) {
+      LinuxCommand.checkMachine(target);
+    }
+    Map<String, String> address = new LinkedHashMap<>();
+    if (StartsItsNodes.of(target).isEmpty()) {
+      target.nodeNames(1).forEach(node -> address.put(node, "10.0.0." + (address.size() + 1)));
+    }
+    for (String node : address.keySet()) {
+      for (Target version : Stream.concat(Stream.of(target), target.upgraded().stream()).toList()) {
+        NodeImages.choose(version, () -> checkNode(version, node, address));
+      }
+    }
+  }
+
+  private static void checkNode(Target target, String node, Map<String, String> address)
+      throws EnvironmentException {
+    Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
+    String cannot = "target " + target.name() + " cannot be simulated: ";
+    SimulatedView view = new SimulatedView(node, address, target.ports(), nowhere);
+    Launch launch;
+    try {
+      launch = target.launch(view);
+    } catch (RuntimeException e) {
+      throw NodeLaunch.missingArtifact(target, e)
+          .orElse(new EnvironmentException(cannot + e.getMessage(), e));
+    }
+    try {
+      NodeCommand.of(target, view, launch, ProgramWorld.DEFAULT);
+    } catch (RuntimeException e) {
+      throw EnvironmentException.refusal(cannot + e.getMessage(), e);
+    }
+    if (launch.container().isLimited()) {
+      throw EnvironmentException.refusal(
+          cannot + "limits of memory and processors need containers");
+    }
+  }
+
+}
