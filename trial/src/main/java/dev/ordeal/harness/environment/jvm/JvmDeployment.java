@@ -8,7 +8,6 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.NodeFiles;
-import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
@@ -17,15 +16,12 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceState;
-import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.DescribedTarget;
-import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
-import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.simulator.Host;
@@ -286,8 +282,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
    * @throws EnvironmentException with one line that says why not
    */
   public static void checkCommand(Target target) throws EnvironmentException {
-LaunchCheck.run(target);
-}
+    LaunchCheck.run(target);
+  }
 
   /**
    * Checks that the target's nodes can be simulated, by this JVM or by another one.

@@ -1,22 +1,23 @@
 package dev.ordeal.harness.environment.jvm;
 
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.target.DescribedTarget;
-import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.target.Launch;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.ordeal.harness.environment.NodeLaunch;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /** Tries to build each node's command, so that a target is refused before a simulation begins. */
 final class LaunchCheck {
-private LaunchCheck() {}
+  private LaunchCheck() {}
 
-static void run(Target target) throws EnvironmentException {
+  static void run(Target target) throws EnvironmentException {
     if (TargetAbilities.of(target).has(ContainerTarget.class)) {
       LinuxCommand.checkMachine(target);
       return;
@@ -65,5 +66,4 @@ static void run(Target target) throws EnvironmentException {
           cannot + "limits of memory and processors need containers");
     }
   }
-
 }
