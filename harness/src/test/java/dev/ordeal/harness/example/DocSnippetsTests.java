@@ -52,6 +52,9 @@ class DocSnippetsTests {
 
   /** A block may begin with only some of the imports of its file. */
   private static boolean holds(String file, String block) {
+    if (file.contains(block)) {
+      return true;
+    }
     return IMPORT.matcher(block).results().allMatch(line -> file.contains(line.group()))
         && file.contains(IMPORT.matcher(block).replaceAll("").stripLeading());
   }
