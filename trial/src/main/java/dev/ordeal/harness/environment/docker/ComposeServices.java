@@ -171,7 +171,7 @@ final class ComposeServices {
               .find(ServicesTarget.class)
               .map(ServicesTarget::jobs)
               .orElse(List.of())) {
-        progress.at("waiting for the end of service " + job, "");
+        progress.at("waiting for a job to end", job);
         own.awaitEnd(job, target.startLimit());
       }
       return new Borrower(engine, target, plan, progress, hint, commands)
