@@ -28,6 +28,7 @@ abstract class Description {
   static final int FIONBIO = 0x5421;
 
   private static final int SIOCOUTQ = 0x5411;
+  private static final int FICLONE = 0x4004_9409;
 
   private int references;
 
@@ -54,6 +55,9 @@ abstract class Description {
    */
   static ErrnoException unknownIoctl(Call call) {
     int request = call.intArg(1);
+    if (request == FICLONE) {
+      return Errno.EOPNOTSUPP.error(); // As on ext4; cp tries it first.
+    }
     return ((request >> Byte.SIZE) & 0xff) == 'T'
             && request != FIONREAD
             && request != FIONBIO

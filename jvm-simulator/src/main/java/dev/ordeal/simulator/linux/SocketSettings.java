@@ -41,6 +41,7 @@ final class SocketSettings {
     SO_ACCEPTCONN(SOCKET, 30),
     SO_PROTOCOL(SOCKET, 38),
     SO_DOMAIN(SOCKET, 39),
+    SO_INCOMING_NAPI_ID(SOCKET, 56),
     IP_TOS(IP, 1),
     IP_TTL(IP, 2),
     IP_PKTINFO(IP, 8),
