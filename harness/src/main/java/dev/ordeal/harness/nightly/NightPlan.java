@@ -5,15 +5,14 @@ import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.plan.FileTrial;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.history.text.Sha256;
 import dev.ordeal.report.secret.Secrets;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,7 +157,7 @@ public record NightPlan(NightFile file, long seed, Shard shard, List<NightTrial>
     String name = night + "-" + label.replaceAll("[^A-Za-z0-9._]+", "-");
     return name.length() <= FOLDER_LENGTH_MAX
         ? name
-        : name.substring(0, FOLDER_LENGTH_MAX - 9) + "-" + hex(digest(name), 4);
+        : name.substring(0, FOLDER_LENGTH_MAX - 9) + "-" + shortHash(name);
   }
 
   private static final int FOLDER_LENGTH_MAX = 100;
@@ -168,23 +167,11 @@ public record NightPlan(NightFile file, long seed, Shard shard, List<NightTrial>
    * configuration and the number, so every shard derives the same one.
    */
   static long seed(long nightSeed, String settings, int number) {
-    byte[] digest = digest(nightSeed + "\n" + number + "\n" + settings);
-    return (Long.parseLong(hex(digest, 4), 16) & Integer.MAX_VALUE) + 1;
+    String hash = shortHash(nightSeed + "\n" + number + "\n" + settings);
+    return (Long.parseLong(hash, 16) & Integer.MAX_VALUE) + 1;
   }
 
-  private static byte[] digest(String text) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("the Java platform lacks SHA-256", e);
-    }
-  }
-
-  private static String hex(byte[] bytes, int count) {
-    StringBuilder hex = new StringBuilder();
-    for (int i = 0; i < count; i++) {
-      hex.append(String.format("%02x", bytes[i]));
-    }
-    return hex.toString();
+  private static String shortHash(String text) {
+    return HexFormat.of().formatHex(Sha256.of(text), 0, 4);
   }
 }

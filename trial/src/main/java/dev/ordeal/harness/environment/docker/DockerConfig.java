@@ -1,15 +1,12 @@
 package dev.ordeal.harness.environment.docker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -68,7 +65,7 @@ record DockerConfig(Path folder) {
     if (name.isEmpty() || name.equals(DEFAULT_CONTEXT)) {
       return Optional.empty();
     }
-    String id = digest(name);
+    String id = HexFormat.of().formatHex(Sha256.of(name));
     String address =
         read(folder.resolve("contexts/meta/" + id + "/meta.json"), "Docker's context")
             .at("/Endpoints/docker/Host")
@@ -80,15 +77,6 @@ record DockerConfig(Path folder) {
     }
     return Optional.of(
         new Context(name, address, Files.exists(folder.resolve("contexts/tls/" + id + "/docker"))));
-  }
-
-  private static String digest(String name) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JVM has SHA-256", e);
-    }
   }
 
   /**

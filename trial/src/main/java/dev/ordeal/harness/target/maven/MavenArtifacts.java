@@ -4,12 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.harness.installed.UserCache;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -81,7 +80,8 @@ public final class MavenArtifacts {
   }
 
   private Path list(List<String> coordinates, List<String> exclusions) {
-    return lists.resolve(digest(coordinates + " without " + exclusions) + ".txt");
+    byte[] hash = Sha256.of(coordinates + " without " + exclusions);
+    return lists.resolve(HexFormat.of().formatHex(hash, 0, 16) + ".txt");
   }
 
   /** Returns the jars of a list; empty if there is no list, or a jar is gone. */
@@ -106,15 +106,6 @@ public final class MavenArtifacts {
       Files.move(written, list, java.nio.file.StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.info("cannot remember a class path, so it will be resolved again: {}", e.toString());
-    }
-  }
-
-  private static String digest(String text) {
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-      return HexFormat.of().formatHex(hash, 0, 16);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
     }
   }
 }
