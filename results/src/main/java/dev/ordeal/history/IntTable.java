@@ -55,9 +55,4 @@ final class IntTable {
       }
     }
   }
-
-  /** Returns how many keys have a number. */
-  int size() {
-    return size;
-  }
 }

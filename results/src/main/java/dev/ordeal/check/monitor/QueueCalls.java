@@ -22,7 +22,6 @@ final class QueueCalls {
   final EventRanks ranks;
 
   private final Map<Object, Integer> numbers = new HashMap<>();
-  private final List<Object> values = new ArrayList<>();
   private final String enqueuedWord;
   private final String dequeuedWord;
   private String objection;
@@ -79,22 +78,12 @@ final class QueueCalls {
   }
 
   private int number(Object value) {
-    return numbers.computeIfAbsent(
-        value,
-        v -> {
-          values.add(v);
-          return numbers.size();
-        });
+    return numbers.computeIfAbsent(value, v -> numbers.size());
   }
 
   /** Returns which element is enqueued twice, in words, or null if none is. */
   String objection() {
     return objection;
-  }
-
-  /** Returns the elements by number. */
-  List<Object> values() {
-    return values;
   }
 
   /** Returns the dequeues with an unknown result that were invoked before that rank. */

@@ -256,16 +256,6 @@ final class OrderSearch<S> {
     return Math.max(0, best);
   }
 
-  /** Returns the calls in the order that was found. */
-  List<Call> order() {
-    int[] at = new int[processes.size()];
-    List<Call> order = new ArrayList<>();
-    for (Step<S> step : path) {
-      order.add(processes.get(step.process()).get(at[step.process()]++));
-    }
-    return order;
-  }
-
   /** Says what the best order cannot explain. */
   Anomaly anomaly() {
     return Anomaly.of(
