@@ -1,12 +1,11 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,11 +54,9 @@ public final class BinaryHashes {
     Version version = new Version(file, Files.size(file), Files.getAttribute(file, "unix:ctime"));
     if (!KNOWN.containsKey(version)) {
       try (DigestInputStream in =
-          new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
+          new DigestInputStream(Files.newInputStream(file), Sha256.begin())) {
         in.transferTo(OutputStream.nullOutputStream());
         KNOWN.put(version, HexFormat.of().formatHex(in.getMessageDigest().digest()));
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every JDK has SHA-256", e);
       }
     }
     return KNOWN.get(version);

@@ -3,9 +3,9 @@ package dev.ordeal.harness.environment.compose;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
-import dev.ordeal.harness.environment.docker.ContentHash;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
+import dev.ordeal.history.text.Sha256;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,6 +106,6 @@ record ComposeImages(Map<String, String> digests) {
               system.networks().address(replica)));
     }
     // With few digits, the hash cannot confirm a guess at a password.
-    return ContentHash.of(all.toString()).substring(0, 4);
+    return Sha256.hex(all.toString()).substring(0, 4);
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.environment.compose;
 
-import dev.ordeal.harness.environment.docker.ContentHash;
+import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,10 +37,10 @@ final class MountedFiles {
       for (Path file : files.size() > MOST_FILES ? List.<Path>of() : files) {
         all.append(root.relativize(file)).append(' ').append(Files.size(file));
         if (Files.size(file) <= MOST_BYTES) {
-          all.append(ContentHash.of(Files.readString(file, StandardCharsets.ISO_8859_1)));
+          all.append(Sha256.hex(Files.readString(file, StandardCharsets.ISO_8859_1)));
         }
       }
     }
-    return ContentHash.of(all.toString());
+    return Sha256.hex(all.toString());
   }
 }

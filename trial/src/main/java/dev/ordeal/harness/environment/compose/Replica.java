@@ -1,6 +1,6 @@
 package dev.ordeal.harness.environment.compose;
 
-import dev.ordeal.harness.environment.docker.ContentHash;
+import dev.ordeal.history.text.Sha256;
 
 /** One container of a service, numbered from 1. */
 public record Replica(ComposeService service, int number) {
@@ -13,7 +13,7 @@ public record Replica(ComposeService service, int number) {
 
   /** Stands for the id that Docker draws. */
   String id() {
-    return ContentHash.of(name()).substring(0, ID_DIGITS);
+    return Sha256.hex(name()).substring(0, ID_DIGITS);
   }
 
   String hostName() {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageName;
 import dev.ordeal.harness.environment.image.SavedArchives;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.history.text.Sha256;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -183,7 +184,7 @@ public final class ResolvedCompose {
       build.remove(List.of("tags", "cache_to", "pull", "no_cache"));
     }
     return service.put(
-        "image", "ordeal/compose:" + ContentHash.of(service.toString()).substring(0, HASH_DIGITS));
+        "image", "ordeal/compose:" + Sha256.hex(service.toString()).substring(0, HASH_DIGITS));
   }
 
   /** Equal builds are made once. The tags stay, and with them the engine's cache of layers. */

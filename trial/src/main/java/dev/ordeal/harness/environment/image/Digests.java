@@ -1,7 +1,7 @@
 package dev.ordeal.harness.environment.image;
 
+import dev.ordeal.history.text.Sha256;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Computes digests in the form that images use. */
@@ -10,20 +10,12 @@ final class Digests {
 
   private Digests() {}
 
-  static MessageDigest begin() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
-    }
-  }
-
   static String finish(MessageDigest digest) {
     return PREFIX + HexFormat.of().formatHex(digest.digest());
   }
 
   static String of(byte[] content) {
-    MessageDigest digest = begin();
+    MessageDigest digest = Sha256.begin();
     digest.update(content);
     return finish(digest);
   }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.image;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -102,7 +103,7 @@ record ImageArchive(ArchiveFiles files) {
       throw ImageRefusal.damaged("the manifest does not match the configuration");
     }
     for (int n = 0; n < digests.size(); n++) {
-      MessageDigest digest = Digests.begin();
+      MessageDigest digest = Sha256.begin();
       try (InputStream file = open(image.layers().get(n));
           InputStream layer = new DigestInputStream(ArchiveFiles.uncompressed(file), digest)) {
         try {
