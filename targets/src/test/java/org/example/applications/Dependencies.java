@@ -43,7 +43,9 @@ class Dependencies {
 
   void postgres(World world) throws SQLException {
     world.start("first", Server.command("sleep", "1d"));
-    keepsCommits(world, world.start("db", Postgres.server()));
+    Service db = world.start("db", Postgres.server("max_connections=17"));
+    assertThat(sql(db, "show max_connections")).containsExactly("17");
+    keepsCommits(world, db);
   }
 
   void mariadb(World world) throws SQLException {

@@ -40,7 +40,8 @@ class TestcontainersTests {
             "builds_its_image(World) SUCCESSFUL",
             "expected: <[1]> but was: <[2]>",
             "counter was about to answer test: POST /count\n")
-        .doesNotContain("is_disabled", "is_not_enabled", "not repeatable", "ran differently");
+        .doesNotContain(
+            "is_disabled(World)", "is_not_enabled(World)", "not repeatable", "ran differently");
     assertThat(
             directory.resolve("target/ordeal/ContainerExamples.retries_blindly/latest/report.md"))
         .content(StandardCharsets.UTF_8)
