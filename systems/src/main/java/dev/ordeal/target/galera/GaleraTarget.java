@@ -12,7 +12,10 @@ import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.PreparingTarget;
 import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
+import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.Variation;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.sql.Isolation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
@@ -32,7 +35,7 @@ import java.util.concurrent.CompletionStage;
  *     commits are written to disk
  */
 public record GaleraTarget(Settings settings)
-    implements InstalledTarget, JoiningTarget, PreparingTarget {
+    implements InstalledTarget, JoiningTarget, PreparingTarget, SearchableTarget {
   static final String SQL = "sql";
   private static final String REPLICATION = "replication";
 
@@ -151,6 +154,18 @@ public record GaleraTarget(Settings settings)
   @Override
   public Image image() {
     return ChosenImage.of(settings).orElse(Image.debian("mariadb-server", "galera-4", "rsync"));
+  }
+
+  @Override
+  public List<Variation<?>> variations() {
+    return List.of();
+  }
+
+  /** A walk may stop all nodes, one after the other. */
+  @Override
+  public Optional<String> unpromised(Fault fault) {
+    return Optional.of("once all nodes have stopped, an operator may have to bootstrap one")
+        .filter(any -> List.of("kill", "power", "restarts", "shutdown").contains(fault.family()));
   }
 
   @Override
