@@ -15,7 +15,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -42,21 +41,18 @@ final class JunitFeatures {
     return Stream.iterate(type, Objects::nonNull, Class::getEnclosingClass);
   }
 
-  /** Returns whether JUnit may start servers when it sets a class up. */
+  /**
+   * Returns whether JUnit would start servers when it sets a class up. Other classes may rely on
+   * being set up outside the simulation too.
+   */
   static boolean hasFixture(Class<?> type) {
-    return extensions(type).anyMatch(each -> !each.getName().startsWith("org.junit."))
-        || methods(type, BeforeAll.class).findAny().isPresent()
-        || Stream.of(type.getDeclaredConstructors())
+    return extensions(type)
+            .anyMatch(each -> each.getName().matches("org\\.(springframework|testcontainers)\\..*"))
+        || Stream.concat(Stream.of(type.getDeclaredConstructors()), methods(type, BeforeAll.class))
             .anyMatch(each -> List.of(each.getParameterTypes()).contains(World.class))
-        || !ReflectionSupport.findFields(
-                type, JunitFeatures::isFixture, HierarchyTraversalMode.TOP_DOWN)
-            .isEmpty();
-  }
-
-  private static boolean isFixture(Field field) {
-    return AnnotationSupport.isAnnotated(field, RegisterExtension.class)
-        || Stream.<Class<?>>iterate(field.getType(), Objects::nonNull, Class::getSuperclass)
-            .anyMatch(type -> type.getName().startsWith("org.testcontainers."));
+        || Stream.<Class<?>>iterate(
+                type, each -> each != null && each != Object.class, Class::getSuperclass)
+            .anyMatch(ContainerUse::isIn);
   }
 
   static Stream<Class<?>> extensions(AnnotatedElement element) {
