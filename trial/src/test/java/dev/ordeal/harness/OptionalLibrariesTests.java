@@ -17,9 +17,9 @@ class OptionalLibrariesTests {
   @CsvSource({
     "org.slf4j.., environment.docker.*|log.Log|runner.HarnessLog.Logback.*|runner.QuietLogging",
     "ch.qos.logback.., environment.docker.DockerEngine|log.Log|runner.HarnessLog.Logback.*|runner.QuietLogging",
-    "org.testcontainers.., environment.docker.*|Environments",
-    "org.testcontainers.shaded.., ''",
-    "com.github.dockerjava.., environment.docker.*",
+    "org.testcontainers.., environment.docker.*|Environments|junit.SimulatedDocker.*|junit.ContainerOrigin",
+    "org.testcontainers.shaded.., junit.SimulatedDocker.Transport",
+    "com.github.dockerjava.., environment.docker.*|junit.SimulatedDocker.*|junit.ContainerOrigin",
     "com.sun.jna.., environment.traced.*",
     "org.snakeyaml.., file.*"
   })
