@@ -74,6 +74,8 @@ public final class Ordeal implements Runnable {
       Terminal.detect();
     }
     rememberJar();
+    // To look for Groovy, picocli would open every jar of the class path.
+    System.setProperty("picocli.disable.closures", "true");
     System.exit(execute(arguments));
   }
 

@@ -26,14 +26,13 @@ final class EdnInput {
 
   /** Returns the next character without taking it, or {@link #END}. */
   int peek() throws IOException {
-    if (position == limit) {
-      position = 0;
-      limit = Math.max(0, in.read(buffer, 0, buffer.length));
-      if (limit == 0) {
-        return END;
-      }
-    }
-    return buffer[position];
+    return position < limit ? buffer[position] : refill();
+  }
+
+  private int refill() throws IOException {
+    position = 0;
+    limit = Math.max(0, in.read(buffer, 0, buffer.length));
+    return limit == 0 ? END : buffer[0];
   }
 
   /** Takes the next character, or returns {@link #END}. */
@@ -51,15 +50,27 @@ final class EdnInput {
   }
 
   /** Takes all characters that follow and belong to a word; it may be none. */
-  void takeWord(StringBuilder word) throws IOException {
-    while (EdnTokens.belongsToWord(peek())) {
-      int begin = position;
-      while (position < limit && EdnTokens.belongsToWord(buffer[position])) {
-        position++;
-      }
-      word.append(buffer, begin, position - begin);
-      count(position - begin);
+  String takeWord() throws IOException {
+    String word = takeBufferedWord();
+    if (position < limit) {
+      return word;
     }
+    StringBuilder longer = new StringBuilder(word);
+    while (EdnTokens.belongsToWord(peek())) {
+      longer.append(takeBufferedWord());
+    }
+    return longer.toString();
+  }
+
+  private String takeBufferedWord() throws EdnSyntaxException {
+    int begin = position;
+    int end = begin;
+    while (end < limit && EdnTokens.belongsToWord(buffer[end])) {
+      end++;
+    }
+    position = end;
+    count(end - begin);
+    return new String(buffer, begin, end - begin);
   }
 
   private void count(int taken) throws EdnSyntaxException {

@@ -13,6 +13,17 @@ public record EdnKeyword(String name) {
     Objects.requireNonNull(name, "name");
   }
 
+  /** Written out, since the generated one is slow without the optimizing compiler. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof EdnKeyword keyword && name.equals(keyword.name);
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode();
+  }
+
   @Override
   public String toString() {
     return ":" + name;

@@ -3,7 +3,6 @@ package dev.ordeal.history.edn;
 import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.util.BitSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,13 +17,12 @@ final class EdnTokens {
   private static final int FIRST_BEYOND_ASCII = 128;
 
   /** Of ASCII, the characters of words; DEL, the last of it, is one. */
-  private static final BitSet IN_WORD = inWord();
+  private static final boolean[] IN_WORD = inWord();
 
   /** So many digits fit into a long whatever they are. */
   private static final int MOST_DIGITS = 18;
 
   private final EdnInput in;
-  private final StringBuilder text = new StringBuilder();
 
   EdnTokens(EdnInput in) {
     this.in = in;
@@ -32,25 +30,31 @@ final class EdnTokens {
 
   /** Takes what belongs to a word; it may be nothing. */
   String token() throws IOException {
-    text.setLength(0);
-    in.takeWord(text);
-    return text.toString();
+    return in.takeWord();
   }
 
   static boolean belongsToWord(int c) {
-    return c < IN_WORD.length() ? c != EdnInput.END && IN_WORD.get(c) : !Character.isWhitespace(c);
+    return c < IN_WORD.length ? c != EdnInput.END && IN_WORD[c] : !Character.isWhitespace(c);
   }
 
-  private static BitSet inWord() {
-    BitSet all = new BitSet();
+  private static boolean[] inWord() {
+    boolean[] all = new boolean[FIRST_BEYOND_ASCII];
     for (int c = 0; c < FIRST_BEYOND_ASCII; c++) {
-      all.set(c, !Character.isWhitespace(c) && "()[]{}\",;\\".indexOf(c) < 0);
+      all[c] = !Character.isWhitespace(c) && "()[]{}\",;\\".indexOf(c) < 0;
     }
     return all;
   }
 
   /** Reads a number, keyword, symbol, boolean or nil. */
   Object atom() throws IOException {
+    if (in.peek() == ':') {
+      in.take();
+      String name = token();
+      if (name.isEmpty()) {
+        throw in.brokenWord("there is a : without a name");
+      }
+      return new EdnKeyword(name);
+    }
     String token = token();
     if (token.isEmpty()) {
       throw in.brokenWord("there is a " + (char) in.peek() + " that begins no form");
@@ -62,12 +66,7 @@ final class EdnTokens {
       return token.equals("true");
     }
     char first = token.charAt(0);
-    if (first == ':') {
-      if (token.length() == 1) {
-        throw in.brokenWord("there is a : without a name");
-      }
-      return new EdnKeyword(token.substring(1));
-    }
+
     char begin = token.length() > 1 && (first == '-' || first == '+') ? token.charAt(1) : first;
     return begin >= '0' && begin <= '9' ? number(token) : new EdnSymbol(token);
   }
@@ -147,7 +146,6 @@ final class EdnTokens {
   /** Reads a string. */
   String string() throws IOException {
     in.take();
-    // Not the shared text: an escape reads no token, but a string may be long.
     StringBuilder string = new StringBuilder();
     while (true) {
       int c = in.take();
