@@ -51,6 +51,8 @@ public record SimulatorJvm(Path java) {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
+          // Otherwise the classes of the first trial cause several full collections.
+          "-XX:MetaspaceSize=160m",
           "-Djdk.trackAllThreads=false",
           // The garbage collector would call programs at any time, from a thread outside.
           "--finalization=disabled",
