@@ -15,6 +15,7 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.nemesis.NemesisStep;
 import dev.ordeal.nemesis.Schedule;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * The operations and faults of a trial.
@@ -103,8 +105,14 @@ public record TrialScript(
       List<List<String>> groups = plan.target().groups(nodes);
       boolean isUnknown = !Liveness.of(plan.environment()).assumesMajority(plan.target());
       List<Fault> injected =
-          plan.nemesis().faults().stream()
-              .filter(each -> WalkText.isInjected(each.family()) && !(each instanceof ActionFault))
+          Stream.concat(
+                  plan.nemesis().faults().stream()
+                      .filter(
+                          each ->
+                              WalkText.isInjected(each.family()) && !(each instanceof ActionFault)),
+                  text.get().faults().stream()
+                      .filter(WalkText::isPartial)
+                      .flatMap(each -> Faults.BUILT_IN.parse(each).stream()))
               .toList();
       RandomWalk random =
           new RandomWalk(

@@ -50,6 +50,9 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
           "all",
           "none");
 
+  private static final List<String> PARTIAL =
+      List.of("partition:bridge", "partition:mute", "partition:ring", "delay:link", "pause:thread");
+
   private static final List<String> USUAL = List.of("kill", "partition");
 
   /** Creates a walk that draws its rounds. */
@@ -111,9 +114,14 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
     return Optional.of(new WalkText(rounds(walk.get()), faults, kind));
   }
 
+  /** Returns whether a fault is a variant that weakens nodes or links, but takes no node out. */
+  public static boolean isPartial(String fault) {
+    return PARTIAL.contains(fault) || (fault.startsWith("disk:") && !FAULTS.contains(fault));
+  }
+
   /** Returns whether a walk can inject a fault as the nemesis chooses it. */
   public static boolean isInjected(String fault) {
-    return !NOT_INJECTED.contains(fault.split("[:@]", -1)[0]);
+    return isPartial(fault) || !NOT_INJECTED.contains(fault.split("[:@]", -1)[0]);
   }
 
   private static int rounds(String word) {
