@@ -145,8 +145,8 @@ class TrialTests {
 
     assertThat(Trial.refusal(trial.nemesis("disk").plan()))
         .contains(
-            "the fault 'disk' needs 'disk-flip', which the environment 'sim' cannot do; choose from"
-                + " disk:slow, disk:full, disk:eio");
+            "the fault 'disk' would also damage files, which few programs survive; choose from"
+                + " disk:slow, disk:full, disk:eio, disk:flip");
     assertThat(Trial.refusal(trial.on(new LocalEnvironment()).nemesis("clock").plan()))
         .contains(
             "the fault 'clock' needs 'clock', which the environment 'local' cannot do; choose from"

@@ -5,6 +5,7 @@ import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
 import dev.ordeal.simulator.linux.OutputCopies;
+import dev.ordeal.simulator.linux.ThreadStall;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -48,6 +49,16 @@ public record LinuxHost(Host host) {
     return host.kernel()
         .orElseThrow(() -> new IllegalStateException(host + " runs no Linux program"))
         .startBeside(command, whenEnded);
+  }
+
+  /** Holds the thread that makes this one of the next I/O calls; empty if no Linux program runs. */
+  public Optional<ThreadStall> stallThread(int call) {
+    return host.kernel().map(kernel -> kernel.stallThread(call));
+  }
+
+  /** Returns the real paths of its volumes that other hosts mount too. */
+  public List<Path> sharedVolumes() {
+    return host.files().sharedVolumes();
   }
 
   /** Copies what later programs print to streams, which must not use the simulation. */

@@ -61,7 +61,11 @@ public enum Capability {
   /** Break the connections of a node: {@link Cluster#reset}. */
   RESET,
   /** Do what an operator does: {@link Cluster#act}. */
-  ACTION;
+  ACTION,
+  /** Stop one thread of a process and let it go on: {@link Cluster#pauseThread}. */
+  PAUSE_THREAD,
+  /** Give a file a content that it had earlier. */
+  DISK_OLDER;
 
   /** Returns the word used on the command line and in messages. */
   public String word() {

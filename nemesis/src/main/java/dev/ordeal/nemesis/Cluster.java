@@ -85,6 +85,20 @@ public interface Cluster {
   CompletionStage<Evidence> resume(Set<String> nodes);
 
   /**
+   * Stops one thread on each of these nodes, just before it reads, writes or syncs.
+   *
+   * @param call which of the node's next such calls is held, from 1
+   */
+  default CompletionStage<Evidence> pauseThread(int call, Set<String> nodes) {
+    return unable(nodes, Capability.PAUSE_THREAD);
+  }
+
+  /** Continues the threads that {@link #pauseThread} stopped. */
+  default CompletionStage<Evidence> resumeThread(Set<String> nodes) {
+    return unable(nodes, Capability.PAUSE_THREAD);
+  }
+
+  /**
    * Degrades links without cutting them; one impairment of each kind can be in force. The effect is
    * observed by probes on links that are not cut.
    */

@@ -40,7 +40,9 @@ public record DiskFault(List<Kind> kinds) implements Fault {
      * what is left; nothing heals that. It looks like a torn write, so the node goes on without
      * what it had promised: beyond what it must survive.
      */
-    TRUNCATE(Capability.DISK_TRUNCATE);
+    TRUNCATE(Capability.DISK_TRUNCATE),
+    /** Like {@link #TRUNCATE}, but one file has a content again that was on the disk earlier. */
+    OLDER(Capability.DISK_OLDER);
 
     private final Capability capability;
 
@@ -58,11 +60,16 @@ public record DiskFault(List<Kind> kinds) implements Fault {
       return capability;
     }
 
+    /** Returns whether it changes data that is already stored. */
+    public boolean isDamage() {
+      return this == FLIP || this == TRUNCATE || this == OLDER;
+    }
+
     private List<NodeSelector> selectors() {
       return switch (this) {
         case SLOW, FULL, EIO -> ProcessFault.CHOICES;
         case FLIP -> List.of(NodeSelector.ONE, NodeSelector.LEADER);
-        case TRUNCATE -> List.of(NodeSelector.ONE);
+        case TRUNCATE, OLDER -> List.of(NodeSelector.ONE);
       };
     }
   }
@@ -92,7 +99,7 @@ public record DiskFault(List<Kind> kinds) implements Fault {
   public String description() {
     return "make disks fail: "
         + Variants.words(kinds, Kind::word)
-        + (kinds.equals(TOLERABLE) ? "; truncate only by name" : "");
+        + (kinds.equals(TOLERABLE) ? "; truncate and older only by name" : "");
   }
 
   @Override

@@ -86,6 +86,11 @@ public final class HealedCore implements Cluster {
   }
 
   @Override
+  public CompletionStage<Evidence> resumeThread(Set<String> nodes) {
+    return healed(nodes, cluster::resumeThread);
+  }
+
+  @Override
   public CompletionStage<Evidence> restore(DiskFault.Kind kind, Set<String> nodes) {
     return healed(nodes, core -> cluster.restore(kind, core));
   }

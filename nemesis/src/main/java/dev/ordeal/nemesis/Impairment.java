@@ -15,9 +15,16 @@ import java.util.Map;
  * @param nanos how much later a message arrives: at least, for a delay; at most, for one that is
  *     overtaken; 0 otherwise
  * @param jitterNanos how much more a delay may be, drawn anew for each message
+ * @param peers the nodes at the other end of those links; empty for all
  */
 public record Impairment(
-    Kind kind, List<String> nodes, Way way, int perMillion, long nanos, long jitterNanos) {
+    Kind kind,
+    List<String> nodes,
+    Way way,
+    int perMillion,
+    long nanos,
+    long jitterNanos,
+    List<String> peers) {
 
   /** What happens to messages. */
   public enum Kind {
@@ -64,9 +71,16 @@ public record Impairment(
     }
   }
 
+  /** Degrades the links between these nodes and all others. */
+  public Impairment(
+      Kind kind, List<String> nodes, Way way, int perMillion, long nanos, long jitterNanos) {
+    this(kind, nodes, way, perMillion, nanos, jitterNanos, List.of());
+  }
+
   /** Copies the nodes. */
   public Impairment {
     nodes = List.copyOf(nodes);
+    peers = List.copyOf(peers);
     if (perMillion < 1 || perMillion > 1_000_000) {
       throw new IllegalArgumentException(
           "an impairment affects 1 to 1000000 of a million messages, not " + perMillion);
@@ -78,14 +92,21 @@ public record Impairment(
 
   /** Returns whether it affects messages from {@code sender} to {@code receiver}. */
   public boolean concerns(String sender, String receiver) {
-    return (way != Way.TO && nodes.contains(sender))
-        || (way != Way.FROM && nodes.contains(receiver));
+    return (way != Way.TO && nodes.contains(sender) && isPeer(receiver))
+        || (way != Way.FROM && nodes.contains(receiver) && isPeer(sender));
+  }
+
+  private boolean isPeer(String node) {
+    return peers.isEmpty() || peers.contains(node);
   }
 
   /** Returns this as a JSON value. */
   public Map<String, Object> toJson() {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("nodes", nodes);
+    if (!peers.isEmpty()) {
+      json.put("peers", peers);
+    }
     json.put("way", way.word());
     json.put("perMillion", perMillion);
     json.put("nanos", nanos);

@@ -13,10 +13,30 @@ record InjectionDetails(String family, Map<String, Object> json) {
 
   /** Returns the victims; at least one. */
   List<String> nodes() {
-    if (!(json.get("nodes") instanceof List<?> nodes) || nodes.isEmpty()) {
-      throw wrong("nodes", "a list of nodes");
+    return nodes("nodes");
+  }
+
+  List<String> nodes(String name) {
+    if (!(json.get(name) instanceof List<?> nodes) || nodes.isEmpty()) {
+      throw wrong(name, "a list of nodes");
     }
     return nodes.stream().map(Object::toString).toList();
+  }
+
+  /** Returns whether they are of the only kind that the family has beside its usual one. */
+  boolean isOfKind(String kind) {
+    if (json.containsKey("kind") && !kind.equals(json.get("kind"))) {
+      throw wrong("kind", "'" + kind + "'");
+    }
+    return json.containsKey("kind");
+  }
+
+  int positive(String name) {
+    long number = number(name);
+    if (number < 1 || number > Integer.MAX_VALUE) {
+      throw wrong(name, "a number from 1 to " + Integer.MAX_VALUE);
+    }
+    return (int) number;
   }
 
   String word(String name) {

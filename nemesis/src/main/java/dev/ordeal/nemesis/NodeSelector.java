@@ -48,6 +48,15 @@ public enum NodeSelector {
     return Variants.find(family, word, List.of(values()), NodeSelector::word);
   }
 
+  /** The same for a family with one more variant, which an error names too. */
+  static NodeSelector find(String family, String word, String other) {
+    try {
+      return find(family, word);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(e.getMessage() + ", " + other, e);
+    }
+  }
+
   /** Returns the chosen nodes, in the cluster's order; at least one. */
   public List<String> select(FaultContext context, RandomGenerator random) {
     List<String> nodes = context.nodes();

@@ -74,7 +74,10 @@ public record ProcessFault(Kind kind, List<NodeSelector> selectors) implements F
   public String description() {
     return kind.description
         + ": "
-        + selectors.stream().map(NodeSelector::word).collect(Collectors.joining(", "));
+        + selectors.stream().map(NodeSelector::word).collect(Collectors.joining(", "))
+        + (kind == Kind.PAUSE && selectors.size() > 1
+            ? "; only by name: " + ThreadPause.VARIANT
+            : "");
   }
 
   @Override
@@ -94,6 +97,12 @@ public record ProcessFault(Kind kind, List<NodeSelector> selectors) implements F
 
   @Override
   public Fault only(String variant) {
+    if (kind == Kind.PAUSE) {
+      return variant.equals(ThreadPause.VARIANT)
+          ? new ThreadPause(this)
+          : new ProcessFault(
+              kind, List.of(NodeSelector.find(family(), variant, ThreadPause.VARIANT)));
+    }
     return new ProcessFault(kind, List.of(NodeSelector.find(family(), variant)));
   }
 
@@ -106,7 +115,10 @@ public record ProcessFault(Kind kind, List<NodeSelector> selectors) implements F
 
   @Override
   public FaultInjection repeat(String what, Map<String, Object> json) {
-    return new OnProcesses(kind, what, new InjectionDetails(family(), json).nodes());
+    InjectionDetails details = new InjectionDetails(family(), json);
+    return kind == Kind.PAUSE && details.isOfKind(ThreadPause.VARIANT)
+        ? ThreadPause.repeat(details)
+        : new OnProcesses(kind, what, details.nodes());
   }
 
   private record OnProcesses(Kind kind, String what, List<String> nodes) implements NodeInjection {

@@ -72,6 +72,7 @@ class FaultsPageTests {
           case "disk" -> Stream.of(DiskFault.Kind.values()).map(DiskFault.Kind::word);
           case "clock" -> Stream.of(Skew.Kind.values()).map(Skew.Kind::word);
           case "partition" -> Stream.of("leader-clients");
+          case "pause" -> Stream.of("thread");
           case "restarts" -> Stream.of("rolling", "upgrade");
           default -> Stream.empty();
         };

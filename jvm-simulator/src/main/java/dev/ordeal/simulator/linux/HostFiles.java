@@ -189,6 +189,19 @@ public final class HostFiles {
     return !spared.isEmpty();
   }
 
+  /** Returns the real paths of its volumes that other hosts mount too. */
+  public List<Path> sharedVolumes() {
+    return container.stream()
+        .flatMap(files -> files.settings().mounts().stream())
+        .flatMap(
+            mount ->
+                mount instanceof Mount.OfVolume given && given.volume().isShared()
+                    ? given.volume().layer().stream()
+                    : Stream.empty())
+        .map(layer -> path(layer.top()))
+        .toList();
+  }
+
   Path path(RealPath name) {
     return Unsimulated.get(() -> name.toPath(disk.directory()));
   }

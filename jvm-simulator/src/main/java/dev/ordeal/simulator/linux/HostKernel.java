@@ -9,6 +9,7 @@ import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinProbe;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
 import dev.ordeal.simulator.linux.ptrace.Struct;
+import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
 import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.process.HostDisk;
@@ -68,6 +69,7 @@ public final class HostKernel extends Kernel {
   private String failure;
 
   private boolean terminated;
+  private Optional<ThreadStall> stall = Optional.empty();
 
   /** The calls of the process whose crash or exit is the {@link #failure}. */
   private Optional<FailedCalls.Recent> beforeFailure = Optional.empty();
@@ -198,6 +200,25 @@ public final class HostKernel extends Kernel {
   @Override
   void progressed() {
     Preemption.progress();
+  }
+
+  /** Holds the thread that makes this one of the next reads, writes and syncs, counted from 1. */
+  public ThreadStall stallThread(int call) {
+    stall.ifPresent(ThreadStall::end);
+    stall = Optional.of(new ThreadStall(this, call));
+    return stall.get();
+  }
+
+  @Override
+  void beforeCall(Task task, Sys call) {
+    if (stall.isPresent()) {
+      stall.get().beforeCall(task, call);
+    }
+  }
+
+  @Override
+  boolean holdsThread() {
+    return stall.isPresent() && stall.get().holds();
   }
 
   @Override
@@ -350,7 +371,10 @@ public final class HostKernel extends Kernel {
       rememberCalls(process);
     }
     if (status.isCrash()) {
-      crashed(failure);
+      // A watchdog may abort a program whose thread does not answer.
+      if (!holdsThread() || status.signal() != Signal.SIGABRT) {
+        crashed(failure);
+      }
     } else {
       output.panic(status).ifPresent(line -> crashed(process.name() + " ended with: " + line));
     }

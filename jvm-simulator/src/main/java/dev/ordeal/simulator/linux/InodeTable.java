@@ -257,6 +257,7 @@ final class InodeTable {
       Files.setAttribute(path, "unix:mode", Inode.realPermissions(file.mode));
     }
     disk.keepAsItIs(path);
+    disk.damage().spare(path);
     lower.orElseThrow().copied(file.name);
     file.original = Optional.empty();
     file.key = Files.getAttribute(path, "fileKey", LinkOption.NOFOLLOW_LINKS);

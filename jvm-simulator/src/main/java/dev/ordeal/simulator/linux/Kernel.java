@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.ptrace.AuxiliaryVector;
 import dev.ordeal.simulator.linux.ptrace.Registers;
 import dev.ordeal.simulator.linux.ptrace.Spawner;
 import dev.ordeal.simulator.linux.ptrace.SpinWatchdog;
+import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.Tracee;
 import dev.ordeal.simulator.process.HostClock;
 import java.io.IOException;
@@ -83,6 +84,14 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
 
   /** Called at each stop of a thread. It may take time, and end the thread's turn. */
   abstract void worked();
+
+  /** Called before a system call that takes time. It may hold the thread. */
+  void beforeCall(Task task, Sys call) {}
+
+  /** Returns whether a fault holds one of its threads. */
+  boolean holdsThread() {
+    return false;
+  }
 
   /** Called by a thread whose process has made {@link Progress}. */
   void progressed() {}

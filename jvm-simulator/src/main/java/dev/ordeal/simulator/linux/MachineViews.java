@@ -54,11 +54,9 @@ final class MachineViews {
   }
 
   private Tree settings() {
-    Tree tree = new Tree();
-    if (kernel.hasCapabilities()) {
-      tree.line("kernel/cap_last_cap", Capabilities.LAST);
-    }
-    return tree.line("kernel/hostname", kernel.hostName())
+    return new Tree()
+        .line("kernel/cap_last_cap", Capabilities.LAST)
+        .line("kernel/hostname", kernel.hostName())
         .line("kernel/ostype", "Linux")
         .line("kernel/osrelease", MachineCalls.RELEASE)
         .line("kernel/pid_max", 4_194_304)

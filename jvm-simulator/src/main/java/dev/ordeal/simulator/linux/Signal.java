@@ -18,6 +18,7 @@ record Signal(int number, int code, int sender, long value) {
   static final int SIGHUP = 1;
   static final int SIGINT = 2;
   static final int SIGQUIT = 3;
+  static final int SIGABRT = 6;
   static final int SIGKILL = 9;
   static final int SIGSEGV = 11;
   static final int SIGPIPE = 13;

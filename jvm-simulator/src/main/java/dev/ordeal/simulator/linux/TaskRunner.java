@@ -25,6 +25,9 @@ final class TaskRunner {
   private static final int MOST_YIELD_DOUBLINGS = 10;
   private static final long SPIN_REST_NANOS = 1_000_000;
 
+  /** A thread may spin for one that a fault holds, so its count stays below the kernel's limit. */
+  private static final int MOST_SPINS_BESIDE_STALL = 12;
+
   private static final int SI_CODE = 8;
 
   private final Task task;
@@ -77,6 +80,9 @@ final class TaskRunner {
     if (known.filter(kernel.table()::isFree).isEmpty()) {
       spins = 0;
       work();
+      if (known.isPresent()) {
+        kernel.beforeCall(task, known.get());
+      }
     }
     Optional<Call> call = known.map(sys -> new Call(task, sys));
     long result =
@@ -147,6 +153,9 @@ final class TaskRunner {
       return letRun(Tracee::proceed);
     }
     endRun();
+    if (kernel.holdsThread()) {
+      spins = Math.min(spins, MOST_SPINS_BESIDE_STALL);
+    }
     rest(SPIN_REST_NANOS << spins++);
     return resume();
   }

@@ -95,6 +95,10 @@ public final class DiskChanges {
 
   /** A file or a folder gets another name. */
   public DiskAction renaming(Path from, Path to) throws IOException {
+    if (files.keepsVersions() && Files.isRegularFile(from) && Files.isRegularFile(to)) {
+      Optional<DiskFile> replaced = files.at(to.toRealPath());
+      files.at(from.toRealPath()).ifPresent(file -> replaced.ifPresent(file::inheritVersions));
+    }
     Optional<Path> before = nameOf(from);
     Optional<Path> after = nameOf(to);
     return before.isEmpty() || after.isEmpty()

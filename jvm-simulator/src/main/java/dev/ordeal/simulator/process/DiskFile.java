@@ -25,6 +25,8 @@ final class DiskFile {
     }
   }
 
+  private static final int MOST_VERSIONS = 16;
+
   /** Counts the files of its disk. */
   private final int index;
 
@@ -63,6 +65,13 @@ final class DiskFile {
 
   private int writes;
 
+  /** Some of the contents that were on the disk under its name, the oldest first. */
+  private List<FileContent> versions = new ArrayList<>();
+
+  private boolean keepsVersions;
+  private boolean written;
+  private boolean forced;
+
   DiskFile(int index, Path link) {
     this.index = index;
     this.link = link;
@@ -85,6 +94,7 @@ final class DiskFile {
   }
 
   void wrote(long from, long to) {
+    written = true;
     int first = (int) (from / PAGE);
     int end = pagesFor(to);
     changed.set(first, end);
@@ -175,6 +185,7 @@ final class DiskFile {
     if (durable.isOlderThan(state)) {
       durable.keep(state);
       writes = 0;
+      addVersion();
     }
   }
 
@@ -214,10 +225,12 @@ final class DiskFile {
     }
 
     void succeed() {
+      forced = true;
       if (isWhole) {
         keep(state);
       } else if (durable.isOlderThan(state)) {
         durable.keep(state, pages, length);
+        addVersion();
       }
       // Otherwise they may stand for changes that came during this force.
       if (state.number() == latest.number() && changed.isEmpty()) {
@@ -292,5 +305,52 @@ final class DiskFile {
     size = content.size();
     latest = new State(this, content, latest.number() + 1);
     return true;
+  }
+
+  // ---- damage
+
+  /** Returns whether a program has written to it. */
+  boolean isWritten() {
+    return written || copiedTo || mapped;
+  }
+
+  /** Returns whether a program has forced it. */
+  boolean isForced() {
+    return forced;
+  }
+
+  void keepVersions() {
+    keepsVersions = true;
+  }
+
+  List<FileContent> versions() {
+    return versions;
+  }
+
+  void inheritVersions(DiskFile replaced) {
+    versions = new ArrayList<>(replaced.versions);
+    addVersion();
+  }
+
+  private void addVersion() {
+    if (!keepsVersions
+        || (!versions.isEmpty() && versions.get(versions.size() - 1).isSame(durable.content()))) {
+      return;
+    }
+    if (versions.size() == MOST_VERSIONS) {
+      // Every second one goes, so old ones become rare.
+      for (int i = MOST_VERSIONS - 1; i > 0; i -= 2) {
+        versions.remove(i);
+      }
+    }
+    versions.add(durable.content());
+  }
+
+  /** Gives it a content, also on the disk. */
+  void replace(FileContent content) throws IOException {
+    restore(content);
+    durable.forgetFailure();
+    durable.keep(read());
+    writes = 0;
   }
 }

@@ -25,10 +25,19 @@ final class DiskFiles {
   private final Path links;
   private final Map<Object, DiskFile> byKey = new HashMap<>();
   private int count;
+  private boolean keepsVersions;
 
   DiskFiles(Path directory, Path links) {
     this.directory = directory;
     this.links = links;
+  }
+
+  void keepVersions() {
+    keepsVersions = true;
+  }
+
+  boolean keepsVersions() {
+    return keepsVersions;
   }
 
   /** Returns the file with this key; null if nobody has asked for it by its name yet. */
@@ -73,6 +82,9 @@ final class DiskFiles {
       }
       int index = count++;
       file = new DiskFile(index, Files.createLink(links.resolve("file-" + index), path));
+      if (keepsVersions) {
+        file.keepVersions();
+      }
       byKey.put(attributes.fileKey(), file);
     }
     file.hasSize(attributes.size());

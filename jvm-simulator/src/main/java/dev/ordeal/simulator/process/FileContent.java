@@ -114,6 +114,37 @@ final class FileContent {
     return index < blocks.size() ? blocks.get(index) : ZEROS;
   }
 
+  /** Returns its size without the zeros at the end, with which servers reserve space. */
+  long usedSize() {
+    for (int i = blocks.size() - 1; i >= 0; i--) {
+      byte[] block = blocks.get(i);
+      if (!isSame(block, ZEROS, 0, block.length)) {
+        int end = block.length;
+        while (block[end - 1] == 0) {
+          end--;
+        }
+        return (long) i * BLOCK + end;
+      }
+    }
+    return 0;
+  }
+
+  byte at(long position) {
+    return blocks.get((int) (position / BLOCK))[(int) (position % BLOCK)];
+  }
+
+  FileContent flipped(long position, int bit) {
+    List<byte[]> changed = new ArrayList<>(blocks);
+    int index = (int) (position / BLOCK);
+    changed.set(index, blocks.get(index).clone());
+    changed.get(index)[(int) (position % BLOCK)] ^= (byte) (1 << bit);
+    return new FileContent(changed);
+  }
+
+  FileContent cutTo(long size) {
+    return with(this, new BitSet(), size);
+  }
+
   /** Writes this to a file that holds another content. */
   void writeOver(Path file, FileContent present) throws IOException {
     try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {

@@ -35,6 +35,7 @@ public final class HostDisk {
   private final FileTimes times = new FileTimes();
   private final DiskFiles files;
   private final DiskChanges changes;
+  private final DiskDamage damage;
 
   /** Names that were forced, with their file or their folder. */
   private final Set<Path> forcedNames = new HashSet<>();
@@ -60,6 +61,7 @@ public final class HostDisk {
     this.trouble = new DiskTrouble(random);
     this.files = new DiskFiles(directory, links);
     this.changes = new DiskChanges(directory, files);
+    this.damage = new DiskDamage(this, files);
   }
 
   /** Returns the folder that it holds. */
@@ -140,6 +142,11 @@ public final class HostDisk {
   /** Returns what is wrong with it. */
   public DiskTrouble trouble() {
     return trouble;
+  }
+
+  /** Returns what damages its files. */
+  public DiskDamage damage() {
+    return damage;
   }
 
   /** Returns when its files were changed. */

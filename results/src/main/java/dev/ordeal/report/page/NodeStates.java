@@ -35,6 +35,11 @@ final class NodeStates {
     return KILLS.contains(fault.fault());
   }
 
+  /** A node goes on if only one of its threads is paused. */
+  private static boolean pauses(FaultWindow fault) {
+    return fault.fault().equals(PAUSE) && !fault.what().startsWith("thread: ");
+  }
+
   /**
    * Begins a fault.
    *
@@ -46,7 +51,7 @@ final class NodeStates {
       if (kills(fault)) {
         stop(node);
         exited.remove(node);
-      } else if (fault.fault().equals(PAUSE)) {
+      } else if (pauses(fault)) {
         processes.putIfAbsent(node, State.PAUSED);
       } else if (!fault.fault().equals("partition")) {
         marked.put(node, State.IMPAIRED);
@@ -93,7 +98,7 @@ final class NodeStates {
       if (kills(fault)) {
         processes.remove(node, State.DOWN);
         exited.remove(node);
-      } else if (fault.fault().equals(PAUSE)) {
+      } else if (pauses(fault)) {
         processes.remove(node, State.PAUSED);
       }
     }

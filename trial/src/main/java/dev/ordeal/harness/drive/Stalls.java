@@ -73,6 +73,10 @@ public final class Stalls {
     Optional<Trace> trace = deployment.trace();
     if (trace.isEmpty()) {
       doubts.add("The cluster did not recover: " + how.observed() + ".");
+    } else if (deployment instanceof SimulatedPrograms programs && !programs.damaged().isEmpty()) {
+      doubts.add(
+          "The cluster did not recover: %s. That is no failure, since %s may refuse to serve with damaged files."
+              .formatted(how.observed(), String.join(" ", programs.damaged())));
     } else if (failure.isEmpty()) {
       failure =
           Optional.of(new ObservedViolation(how, deployment.loop().now(), trace.get().events()));
@@ -112,7 +116,7 @@ public final class Stalls {
     return failure;
   }
 
-  /** Returns a sentence for each time that real nodes did not recover. */
+  /** Returns a sentence for each time that real or damaged nodes did not recover. */
   public List<String> doubts() {
     return List.copyOf(doubts);
   }

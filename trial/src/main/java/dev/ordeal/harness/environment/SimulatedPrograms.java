@@ -74,4 +74,9 @@ public interface SimulatedPrograms {
   default List<String> missedSwitches() {
     return List.of();
   }
+
+  /** Returns the nodes whose files a fault has damaged in this trial. */
+  default List<String> damaged() {
+    return List.of();
+  }
 }

@@ -129,7 +129,9 @@ public record ExplorationSpace(
       faults.addAll(neededBy(bugOf(target), target, known));
     }
     for (Fault fault : known.parse(nemesis, RoleTarget.aims(target))) {
-      boolean possible = simulation.capabilities(target).containsAll(fault.needs());
+      boolean possible =
+          simulation.capabilities(target).containsAll(fault.needs())
+              && !SimEnvironment.hidesDamage(target, fault);
       Optional<String> refusal =
           possible
               ? target.refusal(fault)

@@ -105,6 +105,12 @@ final class PlanRefusals {
                       + otherVariants(fault, capabilities));
         }
       }
+      if (plan.environment() instanceof SimEnvironment
+          && SimEnvironment.hidesDamage(plan.target(), fault)) {
+        return Optional.of(
+            "the fault 'disk' would also damage files, which few programs survive"
+                + otherVariants(fault, capabilities));
+      }
       if (fault instanceof ProgramFault program) {
         Optional<String> refusal = program.refusal(plan.target().programs());
         if (refusal.isPresent()) {

@@ -1,8 +1,10 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,14 @@ public interface SearchableTarget extends Target {
    */
   default Optional<String> unpromised(Fault fault) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the {@linkplain DiskFault.Kind#isDamage damage} to the files of a minority after which
+   * the system gives no wrong answer. A search injects any other only if it is named.
+   */
+  default Set<DiskFault.Kind> survivedDamage() {
+    return Set.of();
   }
 
   /**

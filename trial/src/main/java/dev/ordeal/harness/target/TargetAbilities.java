@@ -112,6 +112,14 @@ public final class TargetAbilities {
    * any node, so all roles must promise it.
    */
   public Optional<String> unpromised(Fault fault) {
+    if (target.simulated().isEmpty()
+        && fault instanceof DiskFault disk
+        && disk.kinds().size() == 1
+        && disk.kinds().get(0).isDamage()) {
+      return survives(disk.kinds().get(0))
+          ? Optional.empty()
+          : Optional.of(target.name() + " does not say that it survives such damage to its files");
+    }
     if (target instanceof PromisingTarget stated && stated.survivedFaults().isPresent()) {
       return isAmong(fault, stated.survivedFaults().get())
           ? Optional.empty()
@@ -127,8 +135,27 @@ public final class TargetAbilities {
   private static boolean isAmong(Fault fault, List<String> names) {
     return names.contains(fault.family())
         || (fault instanceof DiskFault disk
-            && disk.kinds().stream()
-                .allMatch(kind -> names.contains(DiskFault.FAMILY + ":" + kind.word())));
+            && disk.kinds().stream().allMatch(kind -> names.contains(name(kind))));
+  }
+
+  private static String name(DiskFault.Kind kind) {
+    return DiskFault.FAMILY + ":" + kind.word();
+  }
+
+  /** Returns the faults that damage files and are promised by name, such as {@code disk:flip}. */
+  public List<String> promisedDamage() {
+    return Stream.of(DiskFault.Kind.values())
+        .filter(kind -> kind.isDamage() && survives(kind))
+        .map(TargetAbilities::name)
+        .toList();
+  }
+
+  private boolean survives(DiskFault.Kind damage) {
+    if (target instanceof PromisingTarget stated && stated.survivedFaults().isPresent()) {
+      return stated.survivedFaults().get().contains(name(damage));
+    }
+    return (target instanceof SearchableTarget own && own.survivedDamage().contains(damage))
+        || (!wrapped.isEmpty() && wrapped.stream().allMatch(part -> part.survives(damage)));
   }
 
   /** Returns the losses of nodes that the system promises to survive; empty if it does not say. */

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
  * deaf to n1}, or the family with the details in JSON for all others.
  */
 public final class InjectionText {
+  /** The delay of a single link, as on the command line. */
+  public static final String LATE_LINK = "delay:link";
+
   private static final TypeReference<LinkedHashMap<String, Object>> OBJECT =
       new TypeReference<>() {};
   private static final String DEAF = "deaf";
@@ -101,6 +104,9 @@ public final class InjectionText {
   static List<String> nodes(FaultInjection injection) {
     Set<String> nodes = names(injection.details().get(NODES));
     nodes.addAll(names(injection.details().get(DEAF)));
+    if (fault(injection).equals(LATE_LINK)) {
+      nodes.addAll(names(injection.details().get("to")));
+    }
     return List.copyOf(nodes);
   }
 

@@ -110,7 +110,7 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
     List<String> words = new ArrayList<>(Arrays.asList(text.action.split(" +", -1)));
     String first = words.remove(0);
     Optional<Way> way = Stream.of(Way.values()).filter(each -> each.word.equals(first)).findFirst();
-    if (way.isPresent()) {
+    if (way.isPresent() && !(way.get() == Way.PAUSE && text.action.contains("\"kind\""))) {
       return new WalkStep.Out(way.get(), nodes(first, words));
     }
     if (isInjection(text.action)) {

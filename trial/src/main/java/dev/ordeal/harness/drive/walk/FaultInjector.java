@@ -2,10 +2,12 @@ package dev.ordeal.harness.drive.walk;
 
 import dev.ordeal.harness.drive.NemesisProcess;
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.Victims;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
+import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.nemesis.Capability;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,7 +35,8 @@ import java.util.function.Consumer;
 
 /**
  * Takes nodes out and brings them back. The history gets ordinary faults: one for each process and
- * disk, and at most one partition and one delay at a time.
+ * disk, and at most one partition and one delay at a time. A simulation can delay a single link
+ * beside that.
  */
 public class FaultInjector {
   private static final long MILLI = 1_000_000;
@@ -90,6 +94,9 @@ public class FaultInjector {
 
   /** The nodes that no step starts, since they were removed. */
   private final Set<String> retired = new TreeSet<>();
+
+  /** The partition of an {@link WalkStep.Inject}, which adds to the walk's own cuts. */
+  private Optional<FaultInjection> injectedCut = Optional.empty();
 
   private int numbers;
 
@@ -204,13 +211,7 @@ public class FaultInjector {
     } else if (fault instanceof WalkStep.Slow slow) {
       slow(slow, then);
     } else if (fault instanceof WalkStep.Inject any) {
-      heal(
-          any,
-          () -> {
-            Join all = new Join(then);
-            begin(place(any), any.injection(), deployment.cluster(), all);
-            all.run();
-          });
+      injectAny(any.injection(), then);
     } else {
       int count =
           fault.nodes().stream().mapToInt(((SimulatedPrograms) deployment)::resetConnections).sum();
@@ -219,6 +220,50 @@ public class FaultInjector {
       }
       then.run();
     }
+  }
+
+  private void injectAny(FaultInjection fault, Runnable then) {
+    if (fault.family().equals(PARTITION)) {
+      injectedCut = Optional.of(fault);
+      recut(true, then);
+    } else if (pausesProcesses(fault)) {
+      out(new WalkStep.Out(Way.PAUSE, Victims.of(fault)), then);
+    } else {
+      Join ended =
+          new Join(
+              () -> {
+                Join all = new Join(then);
+                begin(place(fault), fault, isLateLink(fault) ? cluster : deployment.cluster(), all);
+                all.run();
+              });
+      end(place(fault), ended);
+      ended.run();
+    }
+  }
+
+  private void healAny(FaultInjection fault, Runnable then) {
+    if (injectedCut.equals(Optional.of(fault))) {
+      injectedCut = Optional.empty();
+      recut(true, then);
+    } else if (pausesProcesses(fault)) {
+      heal(new WalkStep.Out(Way.PAUSE, Victims.of(fault)), then);
+    } else {
+      Join all = new Join(then);
+      InForce present = inForce.get(place(fault));
+      if (present != null && present.injection().equals(fault)) {
+        end(place(fault), all);
+      }
+      all.run();
+    }
+  }
+
+  /** A scenario writes this as the walk's own pause, so it must act as that. */
+  private static boolean pausesProcesses(FaultInjection fault) {
+    return InjectionText.fault(fault).equals(Way.PAUSE.fault());
+  }
+
+  private static boolean isLateLink(FaultInjection fault) {
+    return InjectionText.fault(fault).equals(InjectionText.LATE_LINK);
   }
 
   /** Ends the fault of a step, and leaves other faults of its nodes in force. */
@@ -237,17 +282,21 @@ public class FaultInjector {
       }
       return;
     }
-    Join all = new Join(then);
     if (fault instanceof WalkStep.Inject any) {
-      end(place(any), all);
-    } else {
-      endSlow(all);
+      healAny(any.injection(), then);
+      return;
     }
+    Join all = new Join(then);
+    endSlow(all);
     all.run();
   }
 
-  private static String place(WalkStep.Inject fault) {
-    return INJECTED + fault.injection().family();
+  /** Where the network holds only one delay, the later one takes the place of the earlier. */
+  private String place(FaultInjection fault) {
+    boolean isApart =
+        !fault.family().equals(DELAY)
+            || (isLateLink(fault) && deployment.cluster() instanceof MachineCluster<?>);
+    return isApart ? INJECTED + fault.family() : DELAY;
   }
 
   /** Takes nodes out. */
@@ -368,7 +417,7 @@ public class FaultInjector {
   }
 
   private void cutAnew(Join all) {
-    if (cut.isEmpty() && held.isEmpty()) {
+    if (cut.isEmpty() && held.isEmpty() && injectedCut.isEmpty()) {
       end(PARTITION, all);
       return;
     }
@@ -386,6 +435,16 @@ public class FaultInjector {
       deaf.computeIfAbsent(link.to(), any -> new LinkedHashSet<>()).add(link.from());
       nodes.add(link.from());
       what.add("held: " + link.from() + " to " + link.to());
+    }
+    if (injectedCut.isPresent()) {
+      FaultInjection other = injectedCut.get();
+      ((Map<?, ?>) other.details().get("deaf"))
+          .forEach(
+              (to, from) ->
+                  deaf.computeIfAbsent(to.toString(), any -> new LinkedHashSet<>())
+                      .addAll(((List<?>) from).stream().map(Object::toString).toList()));
+      nodes.addAll(Victims.of(other));
+      what.add(other.what());
     }
     Map<String, Object> details =
         Map.of("nodes", List.copyOf(nodes), "deaf", new Grudge(deaf).toJson());
@@ -421,6 +480,7 @@ public class FaultInjector {
   public void fast(Runnable then) {
     Join all = new Join(then);
     endSlow(all);
+    injectedCut.ifPresent(fault -> healAny(fault, all.one()));
     List.copyOf(inForce.keySet()).stream()
         .filter(place -> place.startsWith(INJECTED))
         .forEach(place -> end(place, all));

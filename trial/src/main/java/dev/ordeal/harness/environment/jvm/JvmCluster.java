@@ -7,16 +7,25 @@ import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.environment.machine.MachineNetwork;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.nemesis.FaultInjection;
 import dev.ordeal.nemesis.OperatorAction;
+import dev.ordeal.nemesis.ProcessFault;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxHost;
+import dev.ordeal.simulator.linux.ThreadStall;
 import dev.ordeal.simulator.net.HostNetwork;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -38,6 +47,10 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
           Capability.DISK_SLOW,
           Capability.DISK_FULL,
           Capability.DISK_EIO,
+          Capability.DISK_FLIP,
+          Capability.DISK_TRUNCATE,
+          Capability.DISK_OLDER,
+          Capability.PAUSE_THREAD,
           Capability.RESET,
           Capability.UPGRADE,
           Capability.ACTION,
@@ -48,10 +61,14 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
   /** As long as Kubernetes waits. */
   private static final long GRACE_SECONDS = 30;
 
+  private static final long START_SECONDS = 15;
+
   private final SimulationLoop loop;
   private final Map<String, JvmMachine> machines;
   private final ClientHost clients;
   private final ClusterActions actions;
+  private final DamageFaults damage;
+  private final Map<String, ThreadStall> stalls = new HashMap<>();
   private Map<String, String> leaders;
   private long askedAt;
 
@@ -60,17 +77,99 @@ final class JvmCluster extends MachineCluster<JvmMachine> {
       MachineNetwork network,
       Map<String, JvmMachine> machines,
       ClientHost clients,
-      ClusterActions actions) {
+      ClusterActions actions,
+      DamageFaults damage) {
     super(loop, network, machines);
     this.loop = loop;
     this.machines = machines;
     this.clients = clients;
     this.actions = actions;
+    this.damage = damage;
   }
 
   @Override
   public Set<Capability> capabilities() {
     return CAPABILITIES;
+  }
+
+  @Override
+  public CompletionStage<Evidence> spoil(DiskFault.Kind kind, Set<String> nodes) {
+    return kind.isDamage()
+        ? restarting(nodes, machine -> damage.inflict(kind, machine))
+        : super.spoil(kind, nodes);
+  }
+
+  @Override
+  public CompletionStage<Evidence> restore(DiskFault.Kind kind, Set<String> nodes) {
+    return kind.isDamage() ? restarting(nodes, damage::heal) : super.restore(kind, nodes);
+  }
+
+  /** Completes when the nodes listen again, or have given up. */
+  private CompletionStage<Evidence> restarting(
+      Set<String> nodes, Function<JvmMachine, Evidence.Effect> action) {
+    return atOnce(nodes, action)
+        .thenCompose(
+            evidence -> {
+              CompletableFuture<Evidence> seen = new CompletableFuture<>();
+              observer()
+                  .await(
+                      () ->
+                          observer().chosen(nodes).stream()
+                              .allMatch(each -> each.isListening() || !each.runs()),
+                      START_SECONDS * SECOND,
+                      () -> seen.complete(evidence));
+              return seen;
+            });
+  }
+
+  private CompletionStage<Evidence> atOnce(
+      Set<String> nodes, Function<JvmMachine, Evidence.Effect> action) {
+    return observer()
+        .to(nodes, () -> CompletableFuture.completedFuture(observer().evidence(nodes, action)));
+  }
+
+  /** Does not wait for the thread, since it may take the next request to make it work. */
+  @Override
+  public CompletionStage<Evidence> pauseThread(int call, Set<String> nodes) {
+    return atOnce(
+        nodes,
+        machine -> {
+          Optional<ThreadStall> stall = new LinuxHost(machine.host()).stallThread(call);
+          if (stall.isEmpty()) {
+            return new Evidence.Effect(
+                Evidence.Status.REFUSED,
+                machine.host().isRunning()
+                    ? "it runs a Java program, and pause:thread is for Linux programs"
+                    : "no process is running");
+          }
+          stalls.put(machine.name(), stall.get());
+          return stalled(machine);
+        });
+  }
+
+  private Evidence.Effect stalled(JvmMachine machine) {
+    return Optional.ofNullable(stalls.get(machine.name()))
+        .flatMap(ThreadStall::victim)
+        .map(words -> new Evidence.Effect(Evidence.Status.INSTALLED, words))
+        .orElse(
+            new Evidence.Effect(Evidence.Status.UNOBSERVED, "no thread has made that call yet"));
+  }
+
+  @Override
+  public CompletionStage<Evidence> resumeThread(Set<String> nodes) {
+    return atOnce(
+        nodes,
+        machine -> {
+          Optional.ofNullable(stalls.remove(machine.name())).ifPresent(ThreadStall::end);
+          return new Evidence.Effect(Evidence.Status.INSTALLED, "no thread is held");
+        });
+  }
+
+  @Override
+  public Optional<Evidence> effectSoFar(FaultInjection fault, List<String> nodes) {
+    return fault.family().equals(ProcessFault.Kind.PAUSE.word())
+        ? Optional.of(observer().evidence(nodes, this::stalled))
+        : super.effectSoFar(fault, nodes);
   }
 
   @Override

@@ -24,6 +24,7 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
+import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
@@ -76,6 +77,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final JvmCluster cluster;
   private final ProgramWorld world;
   private final boolean tracksFiles;
+  private final boolean keepsVersions;
   private final Optional<String> imageNote;
   private final Optional<TestBed> testBed;
   private final Map<String, Path> ownAssertions;
@@ -107,7 +109,12 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       List<String> nodes = isTest ? List.of() : plan.nodes();
       // A full disk must know the holes of its files.
       this.tracksFiles =
-          isTest || plan.losesPower() || plan.faults().contains(Capability.DISK_FULL);
+          isTest
+              || plan.losesPower()
+              || plan.faults().contains(Capability.DISK_FULL)
+              || Stream.of(DiskFault.Kind.values())
+                  .anyMatch(kind -> kind.isDamage() && plan.faults().contains(kind.capability()));
+      this.keepsVersions = plan.faults().contains(Capability.DISK_OLDER);
       this.compose =
           ComposeTarget.of(target)
               .map(services -> new ComposeUp(loop, services, everyMachine::get));
@@ -158,7 +165,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
               machines,
               clients,
               new ClusterActions(
-                  loop, target, new SimulatedNodes(commands, directory, machines, clients)));
+                  loop, target, new SimulatedNodes(commands, directory, machines, clients)),
+              new DamageFaults(loop, machines, target, plan.seed()));
 
       create(target, nodes);
       if (compose.isPresent()) {
@@ -182,6 +190,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     Host host = simulation.addHost(name, directory.nodeDirectory(name));
     if (!tracksFiles) {
       host.disk().neverLosesPower();
+    }
+    if (keepsVersions) {
+      host.disk().damage().keepVersions();
     }
     world.prepare(host);
     compose.ifPresent(services -> services.setAddress(host));
@@ -429,6 +440,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return machines.get(node).lastException();
   }
 
+  @Override
+  public List<String> damaged() {
+    return machines.keySet().stream().filter(node -> machine(node).damage().hasHappened()).toList();
+  }
+
   void excuseSpins() {
     spinsFail = false;
   }
@@ -451,6 +467,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private boolean isOfSystem(ProgramDefect defect) {
     boolean isAtStart = defect.atNanos() < firstReadyAt.orElse(Long.MAX_VALUE);
     return machines.containsKey(defect.host())
+        && !machines.get(defect.host()).damage().excuses(defect)
         && !(isAtStart && machines.get(defect.host()).restartsAfterFailure());
   }
 

@@ -10,6 +10,9 @@ import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.simulator.Host;
+import dev.ordeal.simulator.LinuxHost;
+import dev.ordeal.simulator.linux.ContainerFiles;
+import dev.ordeal.simulator.process.DiskDamage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,6 +47,8 @@ final class JvmMachine implements Machine {
   /** A log of process starts and unprompted exits, which the history does not record. */
   private final StringBuilder lives = new StringBuilder();
 
+  private final NodeDamage damage = new NodeDamage();
+  private boolean keptDown;
   private int starts;
   private int erased;
   private boolean halted;
@@ -252,6 +257,8 @@ final class JvmMachine implements Machine {
     if (host.isRunning()) {
       return;
     }
+    damage.repair(loop.now()).forEach(this::noteLife);
+    keptDown = false;
     int number = ++starts;
     noteLife("starts");
     restarts.started();
@@ -318,6 +325,7 @@ final class JvmMachine implements Machine {
     Optional<String> cause = logsLastExceptions && code != 0 ? lastException() : Optional.empty();
     noteLife("exits by itself with code " + code + cause.map(", after "::concat).orElse(""));
     lastWords = "exit code " + code;
+    damage.exited();
     command.container().ifPresent(container -> restarts.ended(container.restart(), code));
     if (!restarts.isPending()) {
       halted = true;
@@ -328,6 +336,7 @@ final class JvmMachine implements Machine {
   /** Notes that the harness ends the process, which no restart policy undoes. */
   private void endedBy(String why) {
     killed = starts;
+    keepDown();
     lastWords = why;
     restarts.cancel();
   }
@@ -385,6 +394,34 @@ final class JvmMachine implements Machine {
   void terminate() {
     endedBy("it is shut down");
     host.terminate();
+  }
+
+  @Override
+  public void keepDown() {
+    keptDown = true;
+  }
+
+  /** Returns whether its process has ended by itself, and no fault has hit it since. */
+  boolean awaitsStart() {
+    return (halted && !keptDown) || restarts.isPending();
+  }
+
+  NodeDamage damage() {
+    return damage;
+  }
+
+  boolean hasLostData() {
+    return erased > 0 || damage.hasHappened();
+  }
+
+  DiskDamage.Places placesOfData() {
+    List<Path> spared = new ArrayList<>(logs());
+    Path top = host.disk().directory();
+    spared.add(top.resolve(WorkDirectory.CONFIG));
+    spared.addAll(new LinuxHost(host).sharedVolumes());
+    return new DiskDamage.Places(
+        List.of(top.resolve(WorkDirectory.DATA), top.resolve(ContainerFiles.VOLUMES_FOLDER)),
+        spared);
   }
 
   void syncDisk() {

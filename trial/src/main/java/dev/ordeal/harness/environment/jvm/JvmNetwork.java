@@ -100,6 +100,12 @@ final class JvmNetwork extends FaultyNetwork {
     applyImpairments();
   }
 
+  @Override
+  public void end(Impairment asked) {
+    super.end(asked);
+    applyImpairments();
+  }
+
   /** Returns a note if duplicate or reorder was injected but no node has sent UDP. */
   List<String> notes() {
     return wasDisordered

@@ -31,7 +31,7 @@ final class DiskFaults<M extends Machine> {
       case SLOW -> slow(nodes, MachineDisk.SLOW_NANOS_MIN, MachineDisk.SLOW_NANOS_MAX);
       case FULL -> fill(nodes);
       case EIO -> failForces(nodes);
-      case FLIP, TRUNCATE -> throw new IllegalArgumentException(kind.word());
+      case FLIP, TRUNCATE, OLDER -> throw new IllegalArgumentException(kind.word());
     };
   }
 
@@ -46,7 +46,7 @@ final class DiskFaults<M extends Machine> {
         observer.chosen(nodes).forEach(machine -> machine.faultyDisk().setFailing(false));
         yield processes.startHalted(nodes, "fsync works again; ");
       }
-      case FLIP, TRUNCATE -> throw new IllegalArgumentException(kind.word());
+      case FLIP, TRUNCATE, OLDER -> throw new IllegalArgumentException(kind.word());
     };
   }
 
@@ -55,7 +55,7 @@ final class DiskFaults<M extends Machine> {
       case SLOW -> Optional.of(observer.evidence(nodes, machine -> slow(machine, 0)));
       case FULL -> Optional.of(observer.evidence(nodes, DiskFaults::full));
       case EIO -> Optional.of(observer.evidence(nodes, DiskFaults::failed));
-      case FLIP, TRUNCATE -> Optional.empty();
+      case FLIP, TRUNCATE, OLDER -> Optional.empty();
     };
   }
 

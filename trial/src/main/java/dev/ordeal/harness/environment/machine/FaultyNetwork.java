@@ -46,6 +46,16 @@ public abstract class FaultyNetwork implements MachineNetwork {
   }
 
   @Override
+  public void end(Impairment asked) {
+    if (Impairments.isOfSingleLinks(asked)) {
+      world.note("unimpair", "link", 0);
+      impairments.endOfSingleLinks();
+    } else {
+      unimpair(asked.kind());
+    }
+  }
+
+  @Override
   public final boolean reaches(String from, String to) {
     return grudge.reaches(from, to);
   }

@@ -55,7 +55,7 @@ public final class LinkFaults {
   }
 
   public CompletionStage<Evidence> unimpair(Impairment impairment) {
-    network.unimpair(impairment.kind());
+    network.end(impairment);
     return observeShares(impairment, false);
   }
 

@@ -36,6 +36,9 @@ public interface Machine {
   /** Kills the process; describes what happened to its data. */
   String kill(String why);
 
+  /** Notes that a fault wants it down, even if its process has ended already. */
+  default void keepDown() {}
+
   /** Cuts the power; describes what happened to the data. */
   String powerOff();
 

@@ -47,8 +47,11 @@ public abstract class MachineCluster<M extends Machine> implements Cluster {
     return new PromptCluster(this, observer, network);
   }
 
-  /** Returns which calls have met a disk fault that is in force; empty for any other fault. */
-  public final Optional<Evidence> effectSoFar(FaultInjection fault, List<String> nodes) {
+  /**
+   * Returns which calls have met a fault of disks or threads that is in force; empty for any other
+   * fault.
+   */
+  public Optional<Evidence> effectSoFar(FaultInjection fault, List<String> nodes) {
     return Stream.of(DiskFault.Kind.values())
         .filter(
             kind ->

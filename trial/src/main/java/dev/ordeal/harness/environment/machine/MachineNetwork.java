@@ -27,6 +27,11 @@ public interface MachineNetwork {
   /** Ends an impairment. */
   void unimpair(Impairment.Kind kind);
 
+  /** The same, but a delay of single links and any other delay end separately. */
+  default void end(Impairment asked) {
+    unimpair(asked.kind());
+  }
+
   /** Returns whether the link from one node to another is not cut. */
   boolean reaches(String from, String to);
 

@@ -41,6 +41,7 @@ public final class ProcessFaults<M extends Machine> {
   }
 
   static String kill(Machine machine) {
+    machine.keepDown();
     return machine.lives()
         ? "process " + machine.starts() + " is gone; " + machine.kill("it is killed")
         : "no process was running";

@@ -107,9 +107,12 @@ record PromptCluster(
 
   @Override
   public CompletionStage<Evidence> unimpair(Impairment impairment) {
-    network.unimpair(impairment.kind());
+    long before = network.addedNanosMax();
+    network.end(impairment);
     return act(
-        impairment.nodes(), machine -> "its links are fast", each -> network.addedNanosMax() == 0);
+        impairment.nodes(),
+        machine -> "its links are fast",
+        each -> network.addedNanosMax() == 0 || network.addedNanosMax() < before);
   }
 
   @Override
@@ -126,7 +129,7 @@ record PromptCluster(
       case SLOW -> onDisks(nodes, disk -> disk.setSlow(0, 0), "as fast as before");
       case FULL -> onDisks(nodes, disk -> disk.setFull(false), "it has space again");
       case EIO -> onDisks(nodes, disk -> disk.setFailing(false), "fsync works again");
-      case FLIP, TRUNCATE -> cluster.restore(kind, nodes);
+      case FLIP, TRUNCATE, OLDER -> cluster.restore(kind, nodes);
     };
   }
 
@@ -135,7 +138,7 @@ record PromptCluster(
     return switch (kind) {
       case FULL -> unmet(nodes, disk -> disk.setFull(true), "no space from now on");
       case EIO -> unmet(nodes, disk -> disk.setFailing(true), "the next fsync fails");
-      case SLOW, FLIP, TRUNCATE -> cluster.spoil(kind, nodes);
+      case SLOW, FLIP, TRUNCATE, OLDER -> cluster.spoil(kind, nodes);
     };
   }
 

@@ -47,6 +47,8 @@ final class SimCluster extends MachineCluster<SimMachine> {
             Capability.MACHINES,
             Capability.RESET,
             Capability.ACTION,
+            Capability.PAUSE_THREAD,
+            Capability.DISK_OLDER,
             Capability.PARTITION_CLIENTS));
   }
 
@@ -104,7 +106,7 @@ final class SimCluster extends MachineCluster<SimMachine> {
     return switch (kind) {
       case FLIP -> observer().to(nodes, () -> corruption.flip(nodes));
       case TRUNCATE -> observer().to(nodes, () -> corruption.truncate(nodes));
-      case SLOW, FULL, EIO -> super.spoil(kind, nodes);
+      case SLOW, FULL, EIO, OLDER -> super.spoil(kind, nodes);
     };
   }
 
@@ -114,7 +116,7 @@ final class SimCluster extends MachineCluster<SimMachine> {
       case FLIP -> observer().to(nodes, () -> corruption.flipBack(nodes));
       case TRUNCATE ->
           observer().to(nodes, () -> processes().startHalted(nodes, "the lost data stays lost; "));
-      case SLOW, FULL, EIO -> super.restore(kind, nodes);
+      case SLOW, FULL, EIO, OLDER -> super.restore(kind, nodes);
     };
   }
 }

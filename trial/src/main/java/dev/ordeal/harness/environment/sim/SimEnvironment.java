@@ -17,6 +17,8 @@ import dev.ordeal.harness.target.MessageProgram;
 import dev.ordeal.harness.target.SimulatedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
+import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.nemesis.Fault;
 import dev.ordeal.simulator.Simulation;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -213,5 +215,13 @@ public final class SimEnvironment implements Environment {
   @Override
   public List<Leftover> leftovers() {
     return List.of();
+  }
+
+  /** Returns whether a fault would damage the files of programs without naming that variant. */
+  public static boolean hidesDamage(Target target, Fault fault) {
+    return target.simulated().isEmpty()
+        && fault instanceof DiskFault disk
+        && disk.kinds().size() > 1
+        && disk.kinds().stream().anyMatch(DiskFault.Kind::isDamage);
   }
 }
