@@ -13,6 +13,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.target.ChosenImage;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
@@ -356,7 +357,7 @@ public final class Trial implements Cloneable {
             system,
             ComposeTarget.environmentFor(system, environment),
             nodes == null ? usualNodes(system) : nodes,
-            chosenWorkload(),
+            FileLevel.applied(system, chosenWorkload()),
             nemesis,
             heal,
             interval == null ? intervalFor(timeLimit) : interval,

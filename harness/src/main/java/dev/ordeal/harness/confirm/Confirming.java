@@ -280,6 +280,9 @@ public final class Confirming {
           .filter(replayPlan.wanted()::isShownBy)
           .map(Failure::words);
     }
+    if (LivenessFailure.tellsOfStaleCopy(replayPlan.standstill().get().observed())) {
+      return Optional.of(result.verdict().reason()).filter(LivenessFailure::tellsOfStaleCopy);
+    }
     List<String> exceptions = LivenessFailure.exceptions(replayPlan.standstill().get());
     Optional<RealStandstill.Seen> real = replay.standstill();
     if (real.isEmpty() || exceptions.isEmpty()) {

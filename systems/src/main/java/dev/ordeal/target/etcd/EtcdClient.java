@@ -30,8 +30,19 @@ final class EtcdClient extends JsonRegisterClient<JsonHttp> {
   @Override
   protected String read(JsonHttp etcd, String key)
       throws IOException, RefusedException, InterruptedException {
+    return range(etcd, key, serializableReads);
+  }
+
+  @Override
+  protected String readLocal(JsonHttp etcd, String key)
+      throws IOException, RefusedException, InterruptedException {
+    return range(etcd, key, /* serializable= */ true);
+  }
+
+  private static String range(JsonHttp etcd, String key, boolean serializable)
+      throws IOException, RefusedException, InterruptedException {
     JsonNode answer =
-        etcd.post("/v3/kv/range", Map.of("key", base64(key), "serializable", serializableReads));
+        etcd.post("/v3/kv/range", Map.of("key", base64(key), "serializable", serializable));
     JsonNode pair = answer.path("kvs").path(0);
     return pair.isMissingNode() ? null : text(pair);
   }

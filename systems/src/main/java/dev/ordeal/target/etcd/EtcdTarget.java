@@ -138,7 +138,17 @@ public record EtcdTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "txn", "acquire", "release", "change", "watch");
+    return Set.of(
+        "read",
+        "write",
+        "cas",
+        "delete",
+        "txn",
+        "acquire",
+        "release",
+        "change",
+        "watch",
+        "read-local");
   }
 
   @Override

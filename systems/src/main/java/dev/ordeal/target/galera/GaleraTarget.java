@@ -14,6 +14,7 @@ import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TransactionalTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.sql.Isolation;
@@ -35,7 +36,11 @@ import java.util.concurrent.CompletionStage;
  *     commits are written to disk
  */
 public record GaleraTarget(Settings settings)
-    implements InstalledTarget, JoiningTarget, PreparingTarget, SearchableTarget {
+    implements InstalledTarget,
+        JoiningTarget,
+        PreparingTarget,
+        SearchableTarget,
+        TransactionalTarget {
   static final String SQL = "sql";
   private static final String REPLICATION = "replication";
 
@@ -238,6 +243,12 @@ public record GaleraTarget(Settings settings)
   @Override
   public Client client(int process, ClientView view) {
     return new Galera(view, settings.get(WAIT)).client(view.workload(), settings.get(ISOLATION));
+  }
+
+  /** Stronger levels hold only among the transactions of one node. */
+  @Override
+  public Optional<String> promisedLevel() {
+    return Optional.of("read-committed");
   }
 
   @Override

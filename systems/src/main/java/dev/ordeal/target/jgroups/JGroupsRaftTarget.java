@@ -27,6 +27,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -205,6 +206,11 @@ public record JGroupsRaftTarget(Settings settings)
   @Override
   public String name() {
     return "jgroups-raft";
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of("read", "write", "cas", "delete", "read-local");
   }
 
   @Override

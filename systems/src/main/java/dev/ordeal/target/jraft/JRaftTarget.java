@@ -22,6 +22,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -169,6 +170,11 @@ public record JRaftTarget(Settings settings)
   @Override
   public String name() {
     return "sofa-jraft";
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of("read", "write", "cas", "delete", "read-local");
   }
 
   @Override

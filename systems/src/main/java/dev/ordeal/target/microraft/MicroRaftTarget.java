@@ -122,7 +122,7 @@ public record MicroRaftTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "change", "watch");
+    return Set.of("read", "write", "cas", "delete", "change", "watch", "read-local");
   }
 
   @Override

@@ -46,6 +46,11 @@ record PostgresDatabase(ClientView view, boolean readsOwnNode, Optional<String> 
     return readsOwnNode ? connect(view.node()) : connectForChanges();
   }
 
+  @Override
+  public Connection connectToOwnNode() throws SQLException {
+    return connect(view.node());
+  }
+
   /** Runs a command at the server from which it reads. */
   void maintain(String command) throws SQLException {
     try (Connection connection = connectForReads();

@@ -16,9 +16,11 @@ import dev.ordeal.harness.target.Probe;
 import dev.ordeal.harness.target.PublishedFinding;
 import dev.ordeal.harness.target.SearchableTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TransactionalTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.target.sql.Isolation;
 import dev.ordeal.workload.Client;
+import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -45,7 +47,8 @@ public record PostgresTarget(Settings settings)
         SearchableTarget,
         MaintainedTarget,
         JoiningTarget,
-        PreparingTarget {
+        PreparingTarget,
+        TransactionalTarget {
   static final String SQL = "sql";
 
   /**
@@ -70,7 +73,7 @@ public record PostgresTarget(Settings settings)
       FUNCTIONS
           + """
       create --no-sync --wal-segsize=1
-      sed -i -E -e 's/^(shared_buffers) .*/\\1 = 16MB/' -e 's/^#(wal_keep_size) .*/\\1 = 16MB/' \\
+      sed -i -E -e 's/^(shared_buffers) .*/\\1 = 16MB/' -e 's/^#(wal_keep_size) .*/\\1 = 1GB/' \\
         -e 's/^#(recovery_init_sync_method) .*/\\1 = syncfs/' \\
         -e 's/^#(max_files_per_process) .*/\\1 = 100/' -e '/^\\s*(#|$)/d' "$data/db/postgresql.conf"
       """;
@@ -146,7 +149,7 @@ public record PostgresTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "transfer", "txn");
+    return Set.of("read", "write", "cas", "delete", "transfer", "txn", "read-local");
   }
 
   @Override
@@ -294,8 +297,22 @@ public record PostgresTarget(Settings settings)
   }
 
   Client client(ClientView view, Optional<String> schema) {
-    return new PostgresDatabase(view, settings.get(READS) == Reads.STANDBY, schema)
-        .client(view.workload(), settings.get(ISOLATION));
+    PostgresDatabase servers =
+        new PostgresDatabase(view, settings.get(READS) == Reads.STANDBY, schema);
+    return servers.readsOwnNode() && TransactionWorkloads.contains(view.workload())
+        ? StandbyTransactions.of(servers, settings.get(ISOLATION))
+        : servers.client(view.workload(), settings.get(ISOLATION));
+  }
+
+  @Override
+  public Optional<String> promisedLevel() {
+    boolean atStandbys = settings.get(READS) == Reads.STANDBY;
+    return Optional.of(
+        switch (settings.get(ISOLATION)) {
+          case READ_COMMITTED -> "read-committed";
+          case REPEATABLE_READ -> atStandbys ? "snapshot-isolation" : "strong-snapshot-isolation";
+          case SERIALIZABLE -> atStandbys ? "snapshot-isolation" : "strict-serializable";
+        });
   }
 
   @Override

@@ -80,6 +80,12 @@ public final class RaftClient extends JsonRegisterClient<NodeConnection> {
   }
 
   @Override
+  protected String readLocal(NodeConnection connection, String key)
+      throws IOException, RefusedException {
+    return URLDecoder.decode(ask(connection, "peek", key)[1], UTF_8);
+  }
+
+  @Override
   protected void write(NodeConnection connection, String key, String text)
       throws IOException, RefusedException {
     ask(connection, "write", key, text);

@@ -22,6 +22,7 @@ import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -156,6 +157,11 @@ public record RatisTarget(Settings settings)
   @Override
   public String name() {
     return "ratis";
+  }
+
+  @Override
+  public Set<String> functions() {
+    return Set.of("read", "write", "cas", "delete", "read-local");
   }
 
   @Override

@@ -61,6 +61,9 @@ final class RedisClient extends BlockingClient<RedisNode> {
   @Override
   protected Object execute(RedisNode node, Operation operation)
       throws IOException, RefusedException {
+    if (operation.f().equals("read-local")) {
+      return execute(node.server(view.node()), operation);
+    }
     Jedis master = node.server(node.master());
     Object result;
     try {
@@ -81,7 +84,8 @@ final class RedisClient extends BlockingClient<RedisNode> {
   private Object execute(Jedis master, Operation operation) throws RefusedException {
     String key = operation.key();
     return switch (operation.f()) {
-      case "read" -> master.smembers(key).stream().map(StoredText::number).sorted().toList();
+      case "read", "read-local" ->
+          master.smembers(key).stream().map(StoredText::number).sorted().toList();
       case "add" -> {
         master.sadd(key, operation.value().toString());
         yield operation.value();

@@ -100,7 +100,7 @@ public record RedisTarget(Settings settings)
 
   @Override
   public Set<String> functions() {
-    return Set.of("add", "read", "acquire", "release");
+    return Set.of("add", "read", "acquire", "release", "read-local");
   }
 
   @Override

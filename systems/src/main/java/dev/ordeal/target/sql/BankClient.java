@@ -19,7 +19,7 @@ final class BankClient extends IsolatedClient {
 
   /** Creates a client, which connects at the first operation. */
   BankClient(Database database, Isolation isolation) {
-    super(database, isolation);
+    super(database, database::connectForChanges, isolation);
   }
 
   @Override

@@ -21,6 +21,11 @@ public interface Database {
     return connectForChanges();
   }
 
+  /** Connects to the client's own node, whatever its role. */
+  default Connection connectToOwnNode() throws SQLException {
+    return connectForReads();
+  }
+
   /** Asks the server that answers reads for its version. */
   default String version() throws SQLException {
     try (Connection connection = connectForReads()) {
@@ -47,9 +52,14 @@ public interface Database {
    */
   default Client client(String workload, Isolation isolation) {
     if (TransactionWorkloads.contains(workload)) {
-      return new TransactionClient(this, isolation, workload);
+      return new TransactionClient(this, this::connectForChanges, isolation, workload);
     }
     return workload.equals("bank") ? new BankClient(this, isolation) : new RegisterClient(this);
+  }
+
+  /** Returns a client for transactions at the server that answers reads. */
+  default Client readOnlyTransactions(String workload, Isolation isolation) {
+    return new TransactionClient(this, this::connectForReads, isolation, workload);
   }
 
   /**

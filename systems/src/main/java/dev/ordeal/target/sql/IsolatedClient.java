@@ -1,18 +1,21 @@
 package dev.ordeal.target.sql;
 
 import dev.ordeal.harness.target.BlockingClient;
+import dev.ordeal.harness.target.SqlTransactions;
 import dev.ordeal.history.Operation;
-import dev.ordeal.workload.RefusedException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.Callable;
 
 /** Executes each operation in one transaction of a given isolation level. */
 abstract class IsolatedClient extends BlockingClient<Connection> {
   final Database database;
+  private final Callable<Connection> server;
   private final Isolation isolation;
 
-  IsolatedClient(Database database, Isolation isolation) {
+  IsolatedClient(Database database, Callable<Connection> server, Isolation isolation) {
     this.database = database;
+    this.server = server;
     this.isolation = isolation;
   }
 
@@ -20,8 +23,8 @@ abstract class IsolatedClient extends BlockingClient<Connection> {
   abstract Object executeUncommitted(Connection connection, Operation operation) throws Exception;
 
   @Override
-  protected Connection connect() throws SQLException {
-    Connection connection = database.connectForChanges();
+  protected Connection connect() throws Exception {
+    Connection connection = server.call();
     connection.setTransactionIsolation(isolation.level());
     connection.setAutoCommit(false);
     return connection;
@@ -30,15 +33,9 @@ abstract class IsolatedClient extends BlockingClient<Connection> {
   @Override
   protected Object execute(Connection connection, Operation operation) throws Exception {
     try {
-      Object result = executeUncommitted(connection, operation);
-      connection.commit();
-      return result;
-    } catch (SQLException | RefusedException e) {
-      Exception meaning = e instanceof SQLException failure ? database.meaning(failure) : e;
-      if (meaning instanceof RefusedException) {
-        connection.rollback();
-      }
-      throw meaning;
+      return SqlTransactions.commit(connection, () -> executeUncommitted(connection, operation));
+    } catch (SQLException e) {
+      throw database.meaning(e);
     }
   }
 }

@@ -45,6 +45,13 @@ final class RegisterClient extends JsonRegisterClient<RegisterClient.Connections
   }
 
   @Override
+  protected String readLocal(Connections connections, String key) throws SQLException {
+    try (Connection own = database.connectToOwnNode()) {
+      return Statements.readRegister(own, key);
+    }
+  }
+
+  @Override
   protected void write(Connections connections, String key, String text) throws SQLException {
     Statements.update(connections.changes(), database.writeRegister(), key, text);
   }

@@ -107,10 +107,30 @@ public final class FinalPhase {
     phase = "final reads";
     List<String> nodes = RoleTarget.servingClients(trial.target(), healed);
     if (serving == Liveness.Serving.LEADER) {
-      trial.clients().finishAtLeader(nodes, () -> comeToRest(healed));
+      trial.clients().finishAtLeader(nodes, () -> checkReplicas(healed));
     } else {
-      trial.clients().finish(nodes, () -> comeToRest(healed));
+      trial.clients().finish(nodes, () -> checkReplicas(healed));
     }
+  }
+
+  private void checkReplicas(List<String> healed) {
+    boolean hasRecovered =
+        doubts.isEmpty()
+            && trial.stalls().failure().isEmpty()
+            && trial.clients().unanswered().isEmpty();
+    // A node that is lost for good may be the one from which the others copy.
+    if (!hasRecovered || !heal.lost().isEmpty()) {
+      comeToRest(healed);
+      return;
+    }
+    phase = "catching up";
+    ReplicaCheck.run(
+        trial,
+        undecided -> {
+          undecided.ifPresent(
+              why -> doubts.add("It is not known whether all nodes catch up: " + why + "."));
+          comeToRest(healed);
+        });
   }
 
   private void comeToRest(List<String> healed) {

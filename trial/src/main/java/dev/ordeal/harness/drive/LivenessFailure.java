@@ -15,11 +15,15 @@ public class LivenessFailure {
   /** A node exits at every start. */
   public static final String CANNOT_START = "cannot-start";
 
-  /** A node runs, but never serves again although others do. */
+  /** A node runs, but never serves or gets a write again although others do. */
   public static final String LEFT_BEHIND = "left-behind";
 
   /** A node that has exited is restarted this many times, as a supervisor would do. */
   static final int RESTARTS = 3;
+
+  private static final String STALE_COPY = "its own copy showed no new write";
+  private static final String CATCHES_UP =
+      "a node that runs and is connected to a majority catches up";
 
   /** Only the deprecated {@code Standstill} extends this class. */
   protected LivenessFailure() {}
@@ -32,6 +36,11 @@ public class LivenessFailure {
   /** Returns whether a failure of this kind rests on how long the trial waited. */
   public static boolean isStall(String kind) {
     return kind.equals(NO_ANSWER) || kind.equals(LEFT_BEHIND);
+  }
+
+  /** Returns whether a text tells of a node that gets no more writes, although it may serve. */
+  public static boolean tellsOfStaleCopy(String words) {
+    return words.contains(STALE_COPY);
   }
 
   /**
@@ -60,9 +69,17 @@ public class LivenessFailure {
   static Violation leftBehind(List<String> nodes, long nanos) {
     return new Violation(
         LEFT_BEHIND,
-        "a node that runs and is connected to a majority catches up",
+        CATCHES_UP,
         "%s ran and was connected, but did not serve for %s s, while other nodes did"
             .formatted(String.join(" ", nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  }
+
+  static Violation staleCopy(List<String> nodes, long nanos) {
+    return new Violation(
+        LEFT_BEHIND,
+        CATCHES_UP,
+        "%s ran and was connected, but %s for %s s, while those of other nodes did"
+            .formatted(String.join(" ", nodes), STALE_COPY, TimeUnit.NANOSECONDS.toSeconds(nanos)));
   }
 
   static Violation cannotStart(String node, Deployment deployment) {

@@ -9,6 +9,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Durations;
@@ -319,8 +320,7 @@ public final class TrialOptions {
         .forEach(
             (name, value) ->
                 settings.put(workload.find(name).isPresent() ? "target." + name : name, value));
-    workload
-        .changes()
+    FileLevel.changes(plan.target(), workload)
         .forEach(
             (name, value) ->
                 settings.put(target.find(name).isPresent() ? "workload." + name : name, value));

@@ -9,6 +9,7 @@ import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.TimeText;
@@ -65,7 +66,8 @@ public final class ScenarioText {
       line(
           text,
           "workload",
-          plan.workload().name() + settings(plan.workload().settings().changes()));
+          plan.workload().name()
+              + settings(FileLevel.changes(plan.target(), plan.workload().settings())));
     }
     Map<String, Object> world = new LinkedHashMap<>(plan.environment().settings());
     world.remove(Races.SWITCHES);

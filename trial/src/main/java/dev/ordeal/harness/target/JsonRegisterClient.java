@@ -59,6 +59,17 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   }
 
   /**
+   * Returns the text that the client's node has in its own copy, however stale, or null. Only a
+   * target with the function {@code read-local} needs it; its trials end with a check that every
+   * node still gets writes.
+   *
+   * @throws Exception as {@link #execute}
+   */
+  protected String readLocal(C connection, String key) throws Exception {
+    throw new RefusedException("unknown function read-local");
+  }
+
+  /**
    * Returns whether the store tells an empty text from none. If so, the empty string is stored
    * without its quotes.
    */
@@ -82,6 +93,10 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
           read(connection, key);
           return text;
         }
+      }
+      case "read-local" -> {
+        String text = readLocal(connection, key);
+        return text == null ? null : stored.json(text);
       }
       case "write" -> write(connection, key, text(operation.value()));
       case "delete" -> deleteKey(connection, key);

@@ -34,6 +34,7 @@ class TargetFileTests {
        "http": {"headers": {"Accept": "a/b"}, "fail": [429, {"status": 500, "contains": "busy"}],
          "setup": [{"request": "PUT /db"}],
          "read": {"request": "GET /${key}", "absent": 404, "value": "/v", "base64": true, "version": "ETag"},
+         "read-local": {"request": "GET /${key}?stale"},
          "write": {"request": "PUT /${key}", "body": "${value}"},
          "cas": {"request": "POST /", "json": {"v": ["${value}"]}, "mismatch": {"status": 200, "json": {"/ok": false}}},
          "create": {"request": "POST /", "form": {"v": "${value}"}, "ok": 201}}}
@@ -41,7 +42,8 @@ class TargetFileTests {
   private static final String SQL =
       """
       {"port": 1, "sql": {"driver": "a:b:1", "url": "jdbc:x://${host}", "user": "u", "password": "p",
-        "fail": ["57P03"], "setup": ["s"], "read": "r", "write": "w", "cas": "c", "create": "i"}}
+        "fail": ["57P03"], "setup": ["s"], "read": "r", "write": "w", "cas": "c", "create": "i",
+        "read-local": "l", "isolation": "repeatable-read", "level": "snapshot-isolation", "append": "a"}}
       """;
   private static final String PROGRAM =
       """
@@ -96,6 +98,7 @@ class TargetFileTests {
           {built-in: '${A:-${B}}'}        | 1:12: expected ${A} or
           {port: '${WORD}', http: 1}      | 1:8: expected a whole number from 1 to 65535, found the value of '${WORD}'
           {port: 1, sql: {driver: a.jar, url: '${host}', user: '${me}'}} | 1:54: there are no placeholders here
+          {port: 1, sql: {append: a}}     | 1:25: this is for transactions: give their 'isolation' too
           {sql: {password: '${NONE}'}}    | 1:18: the environment variable NONE is not set
           {built-in: paxos, survives: {nodes: majority}} | 1:37: expected minority or one or all-but-one or nothing
           {built-in: paxos, survives: {faults: [kil]}} | 1:39: unknown fault 'kil'; did you mean kill?

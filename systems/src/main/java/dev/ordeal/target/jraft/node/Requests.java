@@ -38,6 +38,9 @@ final class Requests {
       PeerId leader = node.getLeaderId();
       return now(leader == null || leader.isEmpty() ? "fail no leader" : "ok " + leader.getIp());
     }
+    if (request.startsWith("peek ")) {
+      return now("ok " + map.get(request.split(" ", -1)[1]));
+    }
     if (request.startsWith("read ") && !reads.equals("log")) {
       String key = request.split(" ", -1)[1];
       return reads.equals("local") ? now("ok " + map.get(key)) : read(key);

@@ -60,6 +60,13 @@ final class Requests {
   }
 
   private CompletableFuture<Ordered<Object>> execute(String request) {
+    if (request.startsWith("peek ")) {
+      return node.query(
+          request.replaceFirst("peek", "read"),
+          QueryPolicy.EVENTUAL_CONSISTENCY,
+          Optional.empty(),
+          Optional.empty());
+    }
     return request.startsWith("read ") && !reads.equals("log")
         ? node.query(request, policy(), Optional.empty(), Optional.empty())
         : node.replicate(request);

@@ -48,7 +48,7 @@ final class Requests {
       return now(leader == null ? "fail no leader" : "ok " + leader);
     }
     boolean isRead = request.startsWith("read ");
-    if (isRead && reads.equals("local")) {
+    if (request.startsWith("peek ") || (isRead && reads.equals("local"))) {
       return now("ok " + map.get(request.split(" ", -1)[1]));
     }
     boolean isQuery = isRead && !reads.equals("log");

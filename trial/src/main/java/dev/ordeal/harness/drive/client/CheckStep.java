@@ -1,11 +1,13 @@
 package dev.ordeal.harness.drive.client;
 
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Completion;
+import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +52,9 @@ record CheckStep(Operation operation, Expectation expectation, Object result) {
    */
   static List<CheckStep> of(Target target, Workload workload, String key) {
     boolean emulated = !WorkloadClients.isDirect(target, workload);
+    if (TransactionWorkloads.contains(workload.name()) && FileLevel.isStated(target)) {
+      return ofTransactions(TransactionWorkloads.hasLists(workload.name()), key);
+    }
     String kind = emulated ? "register" : workload.name();
     return switch (kind) {
       case "register" ->
@@ -99,6 +104,17 @@ record CheckStep(Operation operation, Expectation expectation, Object result) {
               read("read", other, 7)));
     }
     return steps;
+  }
+
+  private static List<CheckStep> ofTransactions(boolean lists, String key) {
+    String f = lists ? "append" : "w";
+    List<?> empty = List.of(Arrays.asList("r", "x", null));
+    Operation read = new Operation("txn", key, empty);
+    return List.of(
+        new CheckStep(read, Expectation.INITIAL, empty),
+        change("txn", key, List.of(List.of(f, "x", 1), List.of(f, "x", 2))),
+        new CheckStep(
+            read, Expectation.RESULT, List.of(List.of("r", "x", lists ? List.of(1, 2) : 2))));
   }
 
   private static List<CheckStep> ofDeletion(Workload workload, String key) {

@@ -23,6 +23,7 @@ import dev.ordeal.harness.target.RefusedLogin;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TransactionalTarget;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Settings;
@@ -67,6 +68,7 @@ record FileTarget(
         LargeValueTarget,
         NodePortsTarget,
         PromisingTarget,
+        TransactionalTarget,
         UpgradableTarget,
         MaintainedTarget,
         MembershipTarget {
@@ -192,6 +194,13 @@ record FileTarget(
   @Override
   public Optional<List<String>> survivedFaults() {
     return promises.faults();
+  }
+
+  @Override
+  public Optional<String> promisedLevel() {
+    return TargetAbilities.of(clients)
+        .find(TransactionalTarget.class)
+        .flatMap(TransactionalTarget::promisedLevel);
   }
 
   @Override

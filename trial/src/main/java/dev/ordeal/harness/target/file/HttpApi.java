@@ -28,7 +28,16 @@ record HttpApi(
   static HttpApi read(Value section) {
     Fields http =
         section.fields(
-            List.of("headers", "fail", "setup", "read", "write", "delete", "cas", "create"));
+            List.of(
+                "headers",
+                "fail",
+                "setup",
+                "read",
+                "write",
+                "delete",
+                "cas",
+                "create",
+                "read-local"));
     Map<RegisterCall, Call> calls = RegisterCall.read(http, (kind, each) -> call(http, kind, each));
     List<Call> setup =
         http.optional("setup").stream()
@@ -41,11 +50,10 @@ record HttpApi(
     if (delete != null && !delete.request().uses(RegisterCall.KEY)) {
       throw http.required("delete").wrong(RegisterCall.DELETES_MORE);
     }
-    if (delete != null) {
-      calls.put(
-          RegisterCall.DELETE,
-          new Call(
-              delete.request(), delete.answers().absentAs(calls.get(RegisterCall.READ).answers())));
+    HttpAnswers ofRead = calls.get(RegisterCall.READ).answers();
+    for (RegisterCall kind : List.of(RegisterCall.DELETE, RegisterCall.READ_LOCAL)) {
+      calls.computeIfPresent(
+          kind, (same, call) -> new Call(call.request(), call.answers().absentAs(ofRead)));
     }
     Call cas = calls.get(RegisterCall.CAS);
     if (cas != null && cas.request().uses(RegisterCall.VERSION) && version.isEmpty()) {
@@ -69,7 +77,7 @@ record HttpApi(
   private static List<String> ownKeys(RegisterCall kind) {
     return switch (kind) {
       case READ -> List.of("absent", "value", "base64", "version");
-      case WRITE -> List.of();
+      case WRITE, READ_LOCAL -> List.of();
       case DELETE -> List.of("absent");
       case CAS, CREATE -> List.of("mismatch");
     };

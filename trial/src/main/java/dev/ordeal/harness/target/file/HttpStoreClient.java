@@ -72,6 +72,11 @@ final class HttpStoreClient extends TemplateClient<AutoCloseable> {
     return ask(api.calls().get(RegisterCall.READ), Map.of(RegisterCall.KEY, key));
   }
 
+  @Override
+  protected String readLocal(AutoCloseable none, String key) throws IOException, RefusedException {
+    return text(ask(api.calls().get(RegisterCall.READ_LOCAL), Map.of(RegisterCall.KEY, key)));
+  }
+
   /** Returns the value in the answer to a read; null if there is none. */
   private String text(Reply read) throws IOException {
     if (read.meaning() == Meaning.ABSENT) {

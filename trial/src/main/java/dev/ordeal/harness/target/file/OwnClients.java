@@ -5,6 +5,7 @@ import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.harness.target.TransactionalTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
 /**
  * The clients that a file describes itself, instead of using a built-in target's.
  *
- * @param unusable returns why the clients cannot be created, such as a missing driver
+ * @param unusable returns why the clients cannot run a workload, such as a missing driver
  * @param libraries returns the jars that they load
  * @param program what each of them starts
  */
@@ -31,10 +32,11 @@ record OwnClients(
     boolean storesAnyValue,
     int valueBytes,
     Function<ClientView, Client> clients,
-    Supplier<Optional<String>> unusable,
+    Function<String, Optional<String>> unusable,
     Supplier<List<Path>> libraries,
-    Optional<String> program)
-    implements LargeValueTarget {
+    Optional<String> program,
+    Optional<String> promisedLevel)
+    implements LargeValueTarget, TransactionalTarget {
   static final String PORT = "client";
 
   private static final long READ_SECONDS = 5;
@@ -62,7 +64,7 @@ record OwnClients(
 
   @Override
   public Optional<String> refusal(String workload) {
-    return unusable.get();
+    return unusable.apply(workload);
   }
 
   @Override

@@ -15,6 +15,8 @@ import java.util.function.BiFunction;
 /** What a client over HTTP or SQL can ask of a store, and the placeholders of each. */
 enum RegisterCall {
   READ,
+  /** A read of the node's own copy. */
+  READ_LOCAL,
   WRITE,
   DELETE,
   CAS,
@@ -28,12 +30,12 @@ enum RegisterCall {
   static final String DELETES_MORE = "it must use ${key}, or it would delete other data too";
 
   String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   List<String> placeholders() {
     return switch (this) {
-      case READ, DELETE -> List.of(KEY);
+      case READ, READ_LOCAL, DELETE -> List.of(KEY);
       case WRITE, CREATE -> List.of(KEY, VALUE);
       case CAS -> List.of(KEY, VALUE, EXPECTED);
     };

@@ -2,10 +2,12 @@ package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.Value;
+import dev.ordeal.workload.TransactionWorkloads;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -20,7 +22,9 @@ record SqlApi(
     Map<RegisterCall, Template> calls,
     List<String> setup,
     Set<String> failures,
-    Set<Integer> failureCodes) {
+    Set<Integer> failureCodes,
+    Optional<SqlIsolation> isolation,
+    Optional<Template> append) {
   /**
    * Serialization failure, deadlock and read-only transaction. Not their whole classes: 40003 says
    * that the outcome is unknown.
@@ -41,7 +45,16 @@ record SqlApi(
                 "write",
                 "delete",
                 "cas",
-                "create"));
+                "create",
+                "read-local",
+                "isolation",
+                "level",
+                "append"));
+    for (String key : List.of("level", "append")) {
+      if (sql.optional(key).isPresent() && sql.optional("isolation").isEmpty()) {
+        throw sql.required(key).wrong("this is for transactions: give their 'isolation' too");
+      }
+    }
     Set<String> failures = new TreeSet<>(ROLLED_BACK);
     Set<Integer> codes = new TreeSet<>();
     for (Value each : sql.optional("fail").map(Value::list).orElse(List.of())) {
@@ -60,7 +73,9 @@ record SqlApi(
             .map(Variables::plain)
             .toList(),
         failures,
-        codes);
+        codes,
+        sql.optional("isolation").map(value -> SqlIsolation.read(value, sql.optional("level"))),
+        sql.optional("append").map(value -> statement(RegisterCall.WRITE, value)));
   }
 
   private static String state(Value value) {
@@ -93,6 +108,18 @@ record SqlApi(
   }
 
   Set<String> functions() {
-    return RegisterCall.functions(calls.keySet(), !setup.isEmpty());
+    Set<String> functions = new TreeSet<>(RegisterCall.functions(calls.keySet(), !setup.isEmpty()));
+    isolation.ifPresent(any -> functions.add("txn"));
+    return functions;
+  }
+
+  Optional<String> refusal(String workload) {
+    boolean appends =
+        TransactionWorkloads.contains(workload) && TransactionWorkloads.hasLists(workload);
+    return appends && isolation.isPresent() && append.isEmpty()
+        ? Optional.of(
+            "the workload '%s' needs the statement 'append' in 'sql'; register-txn does not"
+                .formatted(workload))
+        : driver.refusal();
   }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.harness.target.file;
 
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.RefusedLogin;
+import dev.ordeal.harness.target.SqlTransactions;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.sql.Connection;
@@ -12,7 +13,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 
-/** Executes the statements of an {@link SqlApi}, each in a transaction of its own. */
+/** Executes the statements of an {@link SqlApi}, each operation in a transaction of its own. */
 final class SqlStoreClient extends TemplateClient<Connection> {
   /** The class of the SQL states for a violated constraint, such as a duplicate key. */
   private static final String VIOLATED = "23";
@@ -21,11 +22,13 @@ final class SqlStoreClient extends TemplateClient<Connection> {
 
   private final SqlApi api;
   private final HostPort node;
+  private final SqlTransactions transactions;
 
-  SqlStoreClient(SqlApi api, boolean numbers, HostPort node) {
+  SqlStoreClient(SqlApi api, boolean numbers, HostPort node, String workload) {
     super(numbers);
     this.api = api;
     this.node = node;
+    this.transactions = new SqlTransactions(workload, this::read, this::write, this::append);
   }
 
   @Override
@@ -42,7 +45,14 @@ final class SqlStoreClient extends TemplateClient<Connection> {
   @Override
   protected Object execute(Connection connection, Operation operation) throws Exception {
     try {
-      return super.execute(connection, operation);
+      boolean isSingle = !operation.f().equals("txn");
+      if (api.isolation().isPresent() && connection.getAutoCommit() != isSingle) {
+        connection.setTransactionIsolation(api.isolation().get().jdbc());
+        connection.setAutoCommit(isSingle);
+      }
+      return isSingle
+          ? super.execute(connection, operation)
+          : SqlTransactions.commit(connection, () -> transactions.execute(connection, operation));
     } catch (SQLException e) {
       String words = words(e);
       exchange.answered(words);
@@ -70,8 +80,17 @@ final class SqlStoreClient extends TemplateClient<Connection> {
 
   @Override
   protected String read(Connection connection, String key) throws SQLException {
+    return select(connection, RegisterCall.READ, key);
+  }
+
+  @Override
+  protected String readLocal(Connection connection, String key) throws SQLException {
+    return select(connection, RegisterCall.READ_LOCAL, key);
+  }
+
+  private String select(Connection connection, RegisterCall call, String key) throws SQLException {
     try (PreparedStatement query =
-            prepare(connection, RegisterCall.READ, Map.of(RegisterCall.KEY, key));
+            prepare(connection, api.calls().get(call), Map.of(RegisterCall.KEY, key));
         ResultSet rows = query.executeQuery()) {
       if (!rows.next()) {
         exchange.answered("no row");
@@ -89,6 +108,10 @@ final class SqlStoreClient extends TemplateClient<Connection> {
   @Override
   protected void write(Connection connection, String key, String text) throws SQLException {
     change(connection, RegisterCall.WRITE, values(key, null, text));
+  }
+
+  private void append(Connection connection, String key, String text) throws SQLException {
+    change(connection, api.append().orElseThrow(), values(key, null, text));
   }
 
   @Override
@@ -118,7 +141,12 @@ final class SqlStoreClient extends TemplateClient<Connection> {
 
   private int change(Connection connection, RegisterCall call, Map<String, Object> values)
       throws SQLException {
-    try (PreparedStatement statement = prepare(connection, call, values)) {
+    return change(connection, api.calls().get(call), values);
+  }
+
+  private int change(Connection connection, Template template, Map<String, Object> values)
+      throws SQLException {
+    try (PreparedStatement statement = prepare(connection, template, values)) {
       int rows = statement.executeUpdate();
       exchange.answered("changed rows: " + rows);
       return rows;
@@ -126,8 +154,8 @@ final class SqlStoreClient extends TemplateClient<Connection> {
   }
 
   private PreparedStatement prepare(
-      Connection connection, RegisterCall call, Map<String, Object> values) throws SQLException {
-    Template template = api.calls().get(call);
+      Connection connection, Template template, Map<String, Object> values) throws SQLException {
+
     String sql = template.fill(each -> "?");
     List<Object> bound = template.placeholders().stream().map(each -> each.in(values)).toList();
     exchange.asked(sql + " with " + bound);

@@ -158,21 +158,27 @@ public final class TargetFile {
           !numbers,
           bytes,
           view -> new HttpStoreClient(api, numbers, view.address(OwnClients.PORT)),
-          Optional::empty,
+          any -> Optional.empty(),
           List::of,
+          Optional.empty(),
           Optional.empty());
     }
     if (file.optional("sql").isPresent()) {
       SqlApi api = SqlApi.read(file.required("sql"), folder);
+      if (numbers && api.append().isPresent()) {
+        throw file.required("values")
+            .wrong("a store of numbers holds no lists: leave this or 'append' out");
+      }
       return new OwnClients(
           port,
           api.functions(),
           !numbers,
           bytes,
-          view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT)),
-          api.driver()::refusal,
+          view -> new SqlStoreClient(api, numbers, view.address(OwnClients.PORT), view.workload()),
+          api::refusal,
           api.driver()::jars,
-          Optional.empty());
+          Optional.empty(),
+          api.isolation().map(stated -> stated.promised().word()));
     }
     ClientProgram program = ClientProgram.read(file.required("program"), folder);
     return new OwnClients(
@@ -181,8 +187,9 @@ public final class TargetFile {
         !numbers,
         bytes,
         view -> new ProgramClient(program.process(view)),
-        program::refusal,
+        any -> program.refusal(),
         List::of,
-        Optional.of(program.beside().words().get(0).scalar()));
+        Optional.of(program.beside().words().get(0).scalar()),
+        Optional.empty());
   }
 }

@@ -34,7 +34,7 @@ class SqlStoreClientTests {
 
   private static Client client(String yaml) {
     SqlApi api = SqlApi.read(Yaml.parse("t.yml", yaml), Path.of("."));
-    Client client = new SqlStoreClient(api, false, new HostPort("store", 1));
+    Client client = new SqlStoreClient(api, false, new HostPort("store", 1), "register");
     assertThat(invoke(client, "setup", null, null)).isEqualTo(Completion.ok(null));
     return client;
   }
@@ -72,7 +72,7 @@ class SqlStoreClientTests {
     SqlApi api = SqlApi.read(Yaml.parse("t.yml", API), Path.of("."));
     try (Connection creator = api.driver().connect(new HostPort("locked", 1));
         Statement statement = creator.createStatement();
-        Client client = new SqlStoreClient(api, false, new HostPort("locked", 1))) {
+        Client client = new SqlStoreClient(api, false, new HostPort("locked", 1), "register")) {
       statement.execute("SET PASSWORD 'other'");
 
       assertThat(invoke(client, "read", "k", null).error())

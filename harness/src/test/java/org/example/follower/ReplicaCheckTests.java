@@ -1,0 +1,69 @@
+package org.example.follower;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+@Tag("nightly")
+class ReplicaCheckTests {
+  private static final String FILE =
+      """
+    port: 7000
+    http:
+      read: {request: 'GET /read/${key}'}
+      read-local: {request: 'GET /local/%s'}
+      write: {request: 'GET /write/${key}/${value}'}
+    node:
+      peer-ports: [7001]
+      command: [java, -cp, '%s', org.example.follower.CopyingServer, '${node}', '${host}', '${port}', %d]
+    """;
+
+  @TempDir private Path folder;
+
+  private SimulatedTrial run(TrialSimulator simulator, String key, int staleSeconds)
+      throws Exception {
+    Path file =
+        Files.writeString(
+            Files.createTempFile(folder, "target", ".yml"),
+            FILE.formatted(key, Path.of("target/test-classes").toAbsolutePath(), staleSeconds));
+    String text = "target " + file + "\nnodes 3\nkill n2\nwrite n1\nback n2";
+    return ScenarioTrial.run(
+        ScenarioReader.read(text, Registry.load(), new SimEnvironment()), simulator);
+  }
+
+  @Test
+  void only_a_copy_that_never_gets_a_write_is_left_behind() throws Exception {
+    Needs.tool(SimulatorJvm::find);
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      SimulatedTrial prompt = run(simulator, "${key}", 0);
+      SimulatedTrial late = run(simulator, "${key}", 400);
+      SimulatedTrial never = run(simulator, "${key}", 9_999);
+      Verdict mistaken = run(simulator, "other", 0).verdict();
+
+      assertThat(prompt.verdict().status())
+          .as(prompt.verdict().reason())
+          .isEqualTo(Verdict.Status.VALID);
+      assertThat(late.verdict().status()).isEqualTo(Verdict.Status.VALID);
+      assertThat(late.course().lateRecoveries()).singleElement().asString().contains("n2");
+      assertThat(Failure.of(never).map(Failure::kind)).contains("left-behind");
+      assertThat(never.verdict().reason()).contains(": n2 ran and was connected, but its own copy");
+      assertThat(mistaken.status()).isEqualTo(Verdict.Status.UNKNOWN);
+      assertThat(mistaken.reason()).contains("at no node");
+    }
+  }
+}
