@@ -108,8 +108,7 @@ final class ExploreCommand implements Callable<Integer> {
   @Option(
       names = "--corpus",
       paramLabel = "DIR",
-      description =
-          "Begin with the trials that a file in DIR names, and add those that reach new states.")
+      description = "Go on from what earlier searches have tried, and keep that in a file in DIR.")
   private Path corpus;
 
   @Option(
@@ -221,6 +220,7 @@ final class ExploreCommand implements Callable<Integer> {
         ofPrograms && stopAfter == null && known == null
             ? SearchPlan.Ending.LOST_WRITE
             : SearchPlan.Ending.TRIALS,
+        share.number(),
         share.count(),
         file.map(each -> new SearchPlan.CorpusFile(each.path(), share::of)),
         folder,
@@ -252,6 +252,7 @@ final class ExploreCommand implements Callable<Integer> {
       Map<String, Object> all =
           ExploreTable.json(
               plant == null ? "none" : plant, progress, List.copyOf(result.fresh().keySet()), kept);
+      result.plan().ifPresent(status -> all.put("plan", status));
       all.put("world", result.space().world());
       all.put("failures", search.failures());
       all.put("page", result.page().path().toString());

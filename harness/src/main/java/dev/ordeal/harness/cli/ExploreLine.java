@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.explore.Coverage;
+import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import java.io.PrintWriter;
 import java.util.Locale;
@@ -20,6 +21,7 @@ final class ExploreLine {
 
   private final LiveLine line;
   private long printedAt;
+  private String ofPlan = "";
 
   private ExploreLine(LiveLine line) {
     this.line = line;
@@ -29,10 +31,14 @@ final class ExploreLine {
     return new ExploreLine(LiveLine.on(out));
   }
 
+  void planned(CoveragePlan.Status status) {
+    ofPlan = status.percent() + " % of the plan, ";
+  }
+
   void show(ExplorationProgress progress) {
     boolean due = progress.nanos() < printedAt || progress.nanos() - printedAt >= EVERY_NANOS;
     if (due || line.terminal().present()) {
-      line.show(words(progress));
+      line.show(ofPlan + words(progress));
       printedAt = progress.nanos();
     }
   }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.explore.Coverage;
+import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
@@ -119,6 +120,11 @@ final class ExploreOutput implements SearchProgress {
     }
     say("kept in " + directory);
     say("again:  " + command);
+  }
+
+  @Override
+  public synchronized void planned(CoveragePlan.Status status) {
+    line.planned(status);
   }
 
   /** Shows the progress, and each new reason for a missing verdict. */

@@ -183,6 +183,7 @@ final class NightSearches {
         new Explorer.Bounds(
             seed + shard.number() - 1, entry.seeds(), time, entry.stopAfter(), entry.threads()),
         SearchPlan.Ending.BUDGET,
+        shard.number(),
         shard.count(),
         Optional.of(new SearchPlan.CorpusFile(corpus, possible)),
         search.known,

@@ -96,39 +96,11 @@ class CorpusTests {
     assertThat(tried).containsExactlyInAnyOrder("5.3", "5.2", "6", "7");
   }
 
-  @Test
-  void small_walks_run_first_and_no_walk_is_skipped_or_repeated() {
-    Registry registry = Registry.load();
-    ExplorationSpace space =
-        ExplorationSpace.of(
-            registry.target("paxos"), registry.workload("register"), registry.faults(), "walk");
-    Corpus corpus = new Corpus(1);
+  @Test void a_walk_joins_the_corpus_but_is_not_mutated() { Corpus corpus = new Corpus(1);
 
-    corpus.sortFirstWalks(20, WalkParameters.smallFirst(space));
-    List<SeedPath> walks = new ArrayList<>(List.of(corpus.nextWalk()));
-    corpus.sortFirstWalks(20, WalkParameters.smallFirst(space));
-    Stream.generate(corpus::nextWalk).limit(29).forEach(walks::add);
+corpus.add(corpus.fresh(SeedPath.Kind.WALK), BitSet.valueOf(new long[] {1}));
 
-    assertThat(walks.subList(0, 20))
-        .map(walk -> walk.plan(space).nodes())
-        .contains(3, 5)
-        .isSorted();
-    assertThat(walks)
-        .containsExactlyInAnyOrderElementsOf(
-            LongStream.rangeClosed(1, 30).mapToObj(SeedPath::ofWalk).toList());
-  }
-
-  @Test
-  void walks_join_the_corpus_and_do_not_keep_timed_trials_out() {
-    Corpus corpus = new Corpus(1);
-    BitSet coverage = BitSet.valueOf(new long[] {1});
-
-    corpus.add(corpus.nextWalk(), coverage);
-    corpus.add(corpus.next(), coverage);
-
-    assertThat(corpus.fruitful()).map(SeedPath::toString).containsExactly("w1", "1");
-    assertThat(Stream.generate(corpus::nextWalk).limit(4)).contains(SeedPath.parse("w1.3"));
-  }
+assertThat(corpus.fruitful()).map(SeedPath::toString).containsExactly("w1"); assertThat(corpus.waiting()).isZero(); }
 
   @Test
   void earlier_trials_can_take_turns_with_new_ones() {

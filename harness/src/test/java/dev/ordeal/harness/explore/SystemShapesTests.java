@@ -194,7 +194,7 @@ class SystemShapesTests {
         List.of(new SystemProfile.Loss("kill n1", 1, Duration.ZERO, true));
 
     assertThat(
-            new SystemProfile(Liveness.Serving.ALL, first, Duration.ZERO, 1)
+            new SystemProfile(Liveness.Serving.ALL, first, Duration.ZERO, 1, false)
                 .applyTo(space(new StandbyTarget(), "register", "hot=true"))
                 .world())
         .hasToString("{survives=one}");

@@ -1,39 +1,50 @@
 package dev.ordeal.harness.explore;
 
-import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.runner.SimulatedTrial;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
+import java.util.Optional;
 
-/** Searches a cluster with walks and timed faults, and mutates the trials that reach new states. */
+/**
+ * Searches a cluster with walks and timed faults: by a plan if its nodes are programs, and else by
+ * mutating the trials that reach new states.
+ */
 final class ClusterStrategy implements Strategy {
-  /** Among this many first walks, those of three nodes run first: they cost half as much. */
-  private static final long SORTED_WALKS = 24;
-
-  /** After those, one trial in so many switches threads. The first one loads all classes again. */
-  private static final long SWITCHES_EVERY = 8;
-
   private final ExplorationSpace space;
   private final Corpus corpus;
-  private final AtomicLong turns = new AtomicLong();
-  private final AtomicLong chosen = new AtomicLong();
+  private final Explorer.Bounds bounds;
+  private final Optional<CoveragePlan> plan;
 
-  ClusterStrategy(ExplorationSpace space, Corpus corpus, long trials) {
+  ClusterStrategy(ExplorationSpace space, Corpus corpus, Explorer.Bounds bounds) {
     this.space = space;
     this.corpus = corpus;
-    corpus.sortFirstWalks(Math.min(SORTED_WALKS, trials), WalkParameters.smallFirst(space));
+    this.bounds = bounds;
+    this.plan = space.isPlanned() ? Optional.of(corpus.plan(space)) : Optional.empty();
   }
 
   @Override
   public SeedPath next() {
-    long turn = turns.incrementAndGet();
-    if (turn > SORTED_WALKS
-        && turn % SWITCHES_EVERY == 0
-        && space.isOfJavaPrograms()
-        && !space.walkFaults().isEmpty()
-        && !isFixed(Races.LOOKING)) {
-      return corpus.nextWithSwitches();
+    if (plan.isPresent()) {
+      return corpus.nextEarlier().orElseGet(() -> plan.get().next(bounds));
     }
-    return space.walksAt(chosen.incrementAndGet()) ? corpus.nextWalk() : corpus.next();
+    return space.onlyWalks()
+        ? corpus.nextEarlier().orElseGet(() -> corpus.fresh(SeedPath.Kind.WALK))
+        : corpus.next();
+  }
+
+  @Override
+  public boolean isTentative(Choice trial) {
+    return plan.isPresent() && trial.plan().nodes() == 1 && space.size(3) > 1;
+  }
+
+  @Override
+  public String giveUp() {
+    plan.orElseThrow().dropSingleNode();
+    return "a single node does not serve, so the search tries only clusters";
+  }
+
+  @Override
+  public void took(SeedPath path, Duration time) {
+    plan.ifPresent(each -> each.took(path, time));
   }
 
   @Override
@@ -44,6 +55,7 @@ final class ClusterStrategy implements Strategy {
   @Override
   public void learn(SeedPath path, SimulatedTrial run) {
     corpus.add(path, run.footprint());
+    plan.ifPresent(each -> each.learn(path, run));
   }
 
   @Override

@@ -73,8 +73,6 @@ public record ExplorationSpace(
   /** Faults that programs for Maelstrom must tolerate, even if they keep everything in memory. */
   private static final List<String> OF_MESSAGE_PROGRAMS = List.of("partition", "pause", "delay");
 
-  private static final int SCHEDULE_EVERY = 30;
-
   private static final String PLANT = "plant";
   private static final Setting<Boolean> ACTIONS =
       new Setting<>(
@@ -375,15 +373,32 @@ public record ExplorationSpace(
         && (fault.equals("disk:slow") || promises(target, known, "kill"));
   }
 
-  /**
-   * Returns whether the trial with this number is a walk. Java programs get mostly walks, which are
-   * cheaper than random schedules. Other targets walk only if the nemesis names the walk.
-   */
-  boolean walksAt(long number) {
-    return WalkText.parse(nemesis).isPresent()
-        || (!walkFaults().isEmpty()
-            && isOfJavaPrograms()
-            && (number % SCHEDULE_EVERY != 0 || hasTestCommands()));
+  /** Returns whether all trials are walks, as when the nemesis names the walk. */
+  boolean onlyWalks() {
+    return WalkText.parse(nemesis).isPresent() || (isPlanned() && hasTestCommands());
+  }
+
+  /** Returns whether its trials are so dear that a {@link CoveragePlan} chooses them. */
+  public boolean isPlanned() {
+    return isOfJavaPrograms() && !walkFaults().isEmpty();
+  }
+
+  /** Returns whether some walks may have a single node in place of a cluster. */
+  boolean mayRunAlone() {
+    try {
+      return size(3) > 1 && size(1) == 1 && !withNodes(1).walkFaults().isEmpty();
+    } catch (IllegalArgumentException needsMoreNodes) {
+      return false;
+    }
+  }
+
+  /** Returns the faults that only some walks of a cluster of this size get. */
+  List<String> otherWalkFaults(int size) {
+    Stream<String> ofLinks =
+        size > 2 ? Stream.of("partition:bridge", "partition:mute", "loss") : Stream.empty();
+    return Stream.concat(Stream.of("clock"), ofLinks)
+        .filter(each -> faults.contains(each.split(":", -1)[0]) && promises(target, known, each))
+        .toList();
   }
 
   /** Returns how fast things happen in its trials. */

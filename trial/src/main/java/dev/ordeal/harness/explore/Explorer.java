@@ -80,7 +80,7 @@ public final class Explorer {
 
   /** Prepares an exploration that runs its trials with this simulator. */
   public Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
-    this(new ClusterStrategy(space, corpus, bounds.seeds()), bounds, simulator);
+    this(new ClusterStrategy(space, corpus, bounds), bounds, simulator);
   }
 
   /** Prepares a search with any strategy. */
@@ -229,8 +229,7 @@ public final class Explorer {
       while (more()) {
         path = strategy.next();
         Strategy.Choice trial = strategy.trial(path);
-        attempt(
-            () -> settle(trial, runner.run(trial, seen -> isToReport(trial, seen), trialListener)));
+        attempt(() -> runTrial(trial));
         attempt(() -> compare(shortcuts::due));
       }
       if (isLastWithoutFinding() && concludes.getAsBoolean()) {
@@ -240,6 +239,24 @@ public final class Explorer {
       // If the thread just ended, the exploration would report "nothing found".
       crashed(path, e);
     }
+  }
+
+  private void runTrial(Strategy.Choice trial)
+      throws TrialException, IOException, InterruptedException {
+    if (strategy.isTentative(trial) && !runner.serves(trial.plan())) {
+      trialListener.note(trial.path(), strategy.giveUp());
+      synchronized (this) {
+        started--;
+      }
+      return;
+    }
+    long begun = System.nanoTime();
+    Predicate<RunOutcome> isDoubtful =
+        seen -> {
+          strategy.took(trial.path(), Duration.ofNanos(System.nanoTime() - begun));
+          return isToReport(trial, seen);
+        };
+    settle(trial, runner.run(trial, isDoubtful, trialListener));
   }
 
   private synchronized boolean isLastWithoutFinding() {

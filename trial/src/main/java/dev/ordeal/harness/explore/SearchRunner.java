@@ -8,8 +8,11 @@ import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.walk.WalkStep;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -76,6 +79,27 @@ final class SearchRunner {
     }
     shortcuts.add(sample);
     return sample.outcome();
+  }
+
+  /** Returns whether the cluster of a walk starts and takes a write. */
+  boolean serves(TrialPlan plan) throws TrialException {
+    Scenario write =
+        new Scenario(plan, List.of(), List.of(), Optional.empty())
+            .withSteps(List.of(new WalkStep.Write(plan.nodeNames())));
+    try {
+      return among(
+              abortable,
+              () ->
+                  RunOutcome.unconfirmed(write.plan(), RunOutcome.Runner.of(write, check.quick())))
+          .run()
+          .filter(run -> !run.course().steps().isEmpty())
+          .isPresent();
+    } catch (TrialException e) {
+      if (e.kind() == TrialException.Kind.INTERRUPTED) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   private Sample sample(Strategy.Choice trial, SearchListener listener) throws TrialException {

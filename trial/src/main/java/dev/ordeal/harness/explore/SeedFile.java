@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A text file with the trials of earlier explorations that reached new states, one seed path a
@@ -22,6 +23,9 @@ import java.util.Set;
  */
 public record SeedFile(Path path, String command) {
   private static final String COMMENT = "#";
+
+  /** Begins an item of the {@link CoveragePlan}. Releases without a plan read it as a comment. */
+  private static final String TRIED = "# tried: ";
 
   /** Returns the file of a space. In another space, the same seed is a different trial. */
   public static SeedFile in(Path directory, ExplorationSpace space) {
@@ -56,6 +60,14 @@ public record SeedFile(Path path, String command) {
     return List.copyOf(paths);
   }
 
+  /** Returns what earlier searches of programs have tried. */
+  public List<String> tried() throws IOException {
+    return lines().stream()
+        .filter(line -> line.startsWith(TRIED))
+        .map(line -> line.substring(TRIED.length()))
+        .toList();
+  }
+
   private List<String> lines() throws IOException {
     List<String> lines = Files.exists(path) ? Files.readAllLines(path) : List.of();
     for (String line : lines) {
@@ -66,9 +78,18 @@ public record SeedFile(Path path, String command) {
 
   /** Replaces the trials. They are sorted, so that a new one only adds a line. */
   public void write(Collection<SeedPath> paths) throws IOException {
-    lines(); // A later version may have replaced the file since it was read.
+    write(paths, List.of());
+  }
+
+  /** The same, and adds items that were tried. */
+  public void write(Collection<SeedPath> paths, Collection<String> tried) throws IOException {
+    // This refuses the file if a later version has replaced it.
+    Set<String> items = new TreeSet<>(tried());
+    items.addAll(tried);
     List<String> lines = new ArrayList<>(List.of(COMMENT + " " + command + " SEED"));
     paths.stream().map(SeedPath::toString).sorted().distinct().forEach(lines::add);
+    // An event may name a file, whose name need not be a line of text.
+    items.stream().filter(item -> item.matches("\\P{C}*")).forEach(item -> lines.add(TRIED + item));
     Files.createDirectories(path.toAbsolutePath().getParent());
     Path written = path.resolveSibling(path.getFileName() + ".new");
     Files.write(written, lines);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,19 +17,21 @@ import java.util.stream.Stream;
  * Identifies a trial of an exploration by the seed that its parameters are drawn from and the
  * mutations applied to them since. Written {@code 4711} or {@code 4711.3.1}. The same sources
  * always derive the same trial from it. A walk is written {@code w4711}, one that also switches
- * threads {@code r4711}, and the probe of a search {@code p4711}.
+ * threads {@code r4711}, a short one {@code s4711}, and the probe of a search {@code p4711}. The
+ * mutation of a walk keeps its cluster and faults, and changes its steps and aims.
  *
  * @param seed the seed of the original parameters
  * @param changes the number of each mutation, in order
  */
 public record SeedPath(long seed, List<Integer> changes, Kind kind) {
   private static final Pattern FORM =
-      Pattern.compile("(?:w|r|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
+      Pattern.compile("(?:w|r|s|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
 
   /** How the trial chooses its faults. */
   public enum Kind {
     WALK("w"),
     RACES("r"),
+    SHORT("s"),
     PROBE("p"),
     TIMED("");
     private final String prefix;
@@ -118,11 +119,13 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
     }
     return switch (kind) {
       case TIMED -> parameters(space).plan(space);
-      case WALK ->
-          mutated(
-                  WalkParameters.draw(new SplittableRandom(seed), space),
-                  (walk, random) -> walk.changed(random, space))
-              .plan(space);
+      case WALK, SHORT -> {
+        TrialPlan walk =
+            WalkParameters.draw(new SplittableRandom(seed), space).plan(space, kind == Kind.SHORT);
+        yield walk.change()
+            .seed(walk.seed() + changes.stream().mapToLong(each -> each).sum())
+            .plan();
+      }
       case RACES -> {
         TrialPlan walk = new SeedPath(~seed, changes, Kind.WALK).plan(space);
         yield walk.with(
@@ -136,17 +139,11 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
 
   /** Derives the parameters of the trial. */
   TrialParameters parameters(ExplorationSpace space) {
-    return mutated(
-        TrialParameters.draw(new SplittableRandom(seed), space),
-        (trial, random) -> trial.changed(random, space));
-  }
-
-  private <P> P mutated(P drawn, BiFunction<P, SplittableRandom, P> mutation) {
-    P parameters = drawn;
+    TrialParameters parameters = TrialParameters.draw(new SplittableRandom(seed), space);
     long mixed = seed;
     for (int change : changes) {
       mixed = mixed * 0x9E37_79B9_7F4A_7C15L + change;
-      parameters = mutation.apply(parameters, new SplittableRandom(mixed));
+      parameters = parameters.changed(new SplittableRandom(mixed), space);
     }
     return parameters;
   }

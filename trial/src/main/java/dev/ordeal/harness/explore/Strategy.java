@@ -4,6 +4,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import java.time.Duration;
 import java.util.function.Function;
 
 /** Chooses the trials of a search. Several threads call it. */
@@ -27,6 +28,19 @@ public interface Strategy {
 
   /** Hears how a trial went. */
   void learn(SeedPath path, SimulatedTrial run);
+
+  /** Hears how much real time the first run of a trial took. */
+  default void took(SeedPath path, Duration time) {}
+
+  /** Returns whether the system may rightly fail to start as a trial sets it up. */
+  default boolean isTentative(Choice trial) {
+    return false;
+  }
+
+  /** Stops choosing tentative trials, since one did not start, and says so in words. */
+  default String giveUp() {
+    throw new IllegalStateException("no trial is tentative");
+  }
 
   /** Returns how many different states the trials have reached. */
   int states();

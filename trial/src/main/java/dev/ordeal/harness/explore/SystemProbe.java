@@ -92,7 +92,7 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
     world.put(Liveness.SURVIVES.name(), isPromised ? "as-promised" : "all-but-one");
     int nodes = space.size(3);
     return new WalkParameters(
-            nodes, ways, 1, space.target(1, nodes), new SimEnvironment().with(world), seed)
+            nodes, ways, 1, space.target(1, nodes), new SimEnvironment().with(world), seed, 0)
         .plan(space, WalkText.endless(WalkText.Kind.PROBE, ways));
   }
 

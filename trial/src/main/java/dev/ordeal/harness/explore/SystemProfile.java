@@ -7,10 +7,12 @@ import dev.ordeal.harness.environment.Liveness.Serving;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.EventType;
 import dev.ordeal.workload.settings.Settings;
@@ -24,15 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a {@link SystemProbe} has shown of a system, and the settings of the world that follow.
  *
  * @param losses each time that a node of a larger group was taken out
  * @param start the longest time until the new cluster, or a returning node, served
+ * @param isPartial whether the probe left out some losses to save time
  */
 public record SystemProfile(
-    Serving serving, List<Loss> losses, Duration start, long eventsPerSecond) {
+    Serving serving, List<Loss> losses, Duration start, long eventsPerSecond, boolean isPartial) {
   /** A walk takes about this many starts and failovers, and this many seconds besides. */
   private static final int ROUNDS = 12;
 
@@ -81,7 +85,10 @@ public record SystemProfile(
         probe.course().serving(),
         losses,
         start,
-        Math.round(probe.trace().events() * 1e9 / probe.endedAtNanos()));
+        Math.round(probe.trace().events() * 1e9 / probe.endedAtNanos()),
+        probe.trace().events() >= ProbeSteps.COST_MAX
+            && TrialScript.of(plan).walk().orElseThrow() instanceof ProbeSteps all
+            && steps.size() < all.steps().size());
   }
 
   /** Returns the single losses after which no write succeeded. */
@@ -111,6 +118,9 @@ public record SystemProfile(
     }
     if (!fatal().isEmpty()) {
       return Survives.NOTHING;
+    }
+    if (isPartial) {
+      return Survives.AS_PROMISED;
     }
     Target target = space.target();
     int largest =
@@ -180,6 +190,13 @@ public record SystemProfile(
           + (survives(space) == Survives.NOTHING
               ? "; so it must answer only while all nodes run"
               : "; but the target promises to survive that");
+    }
+    if (isPartial) {
+      return losses.stream()
+              .filter(Loss::isSurvived)
+              .map(Loss::step)
+              .collect(Collectors.joining(", "))
+          + "; other losses cost too much to probe, so only the target's promise or --set survives counts";
     }
     boolean mustServe = Liveness.DEFAULT.with(space.world()).isPromised(space.target(), 1, 1);
     return (survives(space) == Survives.ALL_BUT_ONE

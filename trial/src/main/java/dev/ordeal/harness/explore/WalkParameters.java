@@ -14,7 +14,6 @@ import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.WatchWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,16 +24,29 @@ import java.util.stream.Stream;
  * The parameters that an exploration varies from walk to walk.
  *
  * @param perKey how many operations each key gets
+ * @param load how many writes a minority misses at once
  */
 record WalkParameters(
-    int nodes, List<String> faults, int perKey, Target target, Environment world, long seed) {
+    int nodes,
+    List<String> faults,
+    int perKey,
+    Target target,
+    Environment world,
+    long seed,
+    int load) {
   private static final int ROUNDS = 12;
+  private static final int ROUNDS_OF_SHORT = 3;
+
+  private static final int SMALL_LOAD = 100;
+
+  /** Raft libraries keep up to some thousand entries for followers that are behind. */
+  static final int LARGE_LOAD = 6_000;
 
   /** One read shows a whole set, and no later write hides a loss, so a walk needs few sets. */
   private static final int ELEMENTS_OF_SET = 500;
 
   static WalkParameters draw(SplittableRandom random, ExplorationSpace space) {
-    int nodes = nodes(space, random);
+    int nodes = space.size(random.nextInt(4) == 0 ? 5 : 3);
     List<String> faults = faults(space.walkFaults(), random);
     // On a new key, no later write can hide that this one was lost.
     Set<String> functions = space.workload().draw(0).functions();
@@ -42,32 +54,49 @@ record WalkParameters(
     if (space.workload() instanceof SetWorkload) {
       perKey = ELEMENTS_OF_SET;
     }
-    return new WalkParameters(
-        nodes,
-        faults,
-        perKey,
-        space.drawn(space.target(1, nodes), random.split()),
-        world(space, random.split()).with(space.world()),
-        random.nextLong(1, Integer.MAX_VALUE));
+    WalkParameters usual =
+        new WalkParameters(
+            nodes,
+            faults,
+            perKey,
+            space.drawn(space.target(1, nodes), random.split()),
+            world(space, random.split()).with(space.world()),
+            random.nextLong(1, Integer.MAX_VALUE),
+            0);
+    return space.isOfJavaPrograms() && space.isGeneral() ? usual.widened(space, random) : usual;
   }
 
-  /** Returns the same cluster with other steps, and perhaps other faults or another world. */
-  WalkParameters changed(SplittableRandom random, ExplorationSpace space) {
-    WalkParameters other = draw(random, space);
-    int which = random.nextInt(3);
-    return new WalkParameters(
-        nodes,
-        which == 0 ? other.faults : faults,
-        perKey,
-        target,
-        which == 1 ? other.world : world,
-        other.seed);
+  /** Gives some walks a single node, many writes, or faults that take no node out. */
+  private WalkParameters widened(ExplorationSpace space, SplittableRandom random) {
+    boolean isAlone = random.nextInt(10) == 0 && space.mayRunAlone();
+    int writes =
+        random.nextInt(8) > 0 || isAlone || space.hasTestCommands()
+            ? 0
+            : random.nextInt(8) > 0 ? SMALL_LOAD : LARGE_LOAD;
+    List<String> all =
+        isAlone ? faults(space.withNodes(1).walkFaults(), random) : new ArrayList<>(faults);
+    if (random.nextInt(5) == 0) {
+      space.otherWalkFaults(isAlone ? 1 : nodes).stream()
+          .filter(any -> random.nextBoolean())
+          .forEach(all::add);
+    }
+    Target tuned = isAlone ? space.drawn(space.target(1, 1), random) : target;
+    // By default, few systems take a snapshot after so few writes.
+    for (int tries = writes > 0 ? 4 : 0; tries > 0; tries--) {
+      Target other = space.drawn(space.target(1, nodes), random);
+      tuned = other.settings().changes().size() > tuned.settings().changes().size() ? other : tuned;
+    }
+    return new WalkParameters(isAlone ? 1 : nodes, all, perKey, tuned, world, seed, writes);
   }
 
-  TrialPlan plan(ExplorationSpace space) {
+  TrialPlan plan(ExplorationSpace space, boolean isShort) {
     WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
     WalkText walk =
-        new WalkText(ROUNDS, Stream.concat(actions.faults().stream(), faults.stream()).toList());
+        new WalkText(
+            isShort ? ROUNDS_OF_SHORT : ROUNDS,
+            Stream.concat(actions.faults().stream(), faults.stream()).toList(),
+            WalkText.Kind.ROUNDS,
+            load);
     TrialPlan usual = plan(space, walk).with(actions.target());
     TrialPlan plan =
         WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
@@ -92,16 +121,6 @@ record WalkParameters(
         .checkTimeout(Duration.ofSeconds(10))
         .seed(seed)
         .plan();
-  }
-
-  /** Orders walks by their number of nodes. */
-  static Comparator<SeedPath> smallFirst(ExplorationSpace space) {
-    return Comparator.comparingInt(walk -> nodes(space, new SplittableRandom(walk.seed())));
-  }
-
-  /** Must be the first draw of a walk, because {@link #smallFirst} repeats it. */
-  private static int nodes(ExplorationSpace space, SplittableRandom random) {
-    return space.size(random.nextInt(4) == 0 ? 5 : 3);
   }
 
   /** With few kinds of fault, a trial gets far with each. */

@@ -189,6 +189,7 @@ public final class Search {
             new Explorer.Bounds(first, most, time(), Integer.MAX_VALUE, threads()),
             SearchPlan.Ending.BUDGET,
             1,
+            1,
             Optional.empty(),
             known,
             Set.of(),

@@ -4,6 +4,7 @@ import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.drive.walk.TakenStep;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.walk.RoleEvent;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.List;
  * @param serving which nodes answered clients
  * @param warnings what a user should know although it is no failure, such as a stall that broke no
  *     promise
+ * @param events what the nodes of a walk did in each role, and the faults there
  */
 public record Course(
     List<ObservedViolation> violations,
@@ -32,7 +34,8 @@ public record Course(
     List<String> lateRecoveries,
     Liveness.Serving serving,
     RaceReport races,
-    List<String> warnings) {
+    List<String> warnings,
+    List<RoleEvent.Seen> events) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -49,6 +52,7 @@ public record Course(
         List.of(),
         Liveness.Serving.ALL,
         RaceReport.NONE,
+        List.of(),
         List.of());
   }
 
@@ -63,6 +67,20 @@ public record Course(
   /** Returns the course of a trial without a walk and without doubts. */
   static Course of(List<ObservedViolation> violations) {
     return new Course(violations, List.of(), List.of(), List.of(), List.of());
+  }
+
+  Course with(List<RoleEvent.Seen> seen) {
+    return new Course(
+        violations,
+        doubts,
+        steps,
+        eventKinds,
+        struckKinds,
+        lateRecoveries,
+        serving,
+        races,
+        warnings,
+        seen);
   }
 
   /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
@@ -82,6 +100,15 @@ public record Course(
       }
     }
     return new Course(
-        confirmed, more, steps, eventKinds, struckKinds, lateRecoveries, serving, races, warnings);
+        confirmed,
+        more,
+        steps,
+        eventKinds,
+        struckKinds,
+        lateRecoveries,
+        serving,
+        races,
+        warnings,
+        events);
   }
 }

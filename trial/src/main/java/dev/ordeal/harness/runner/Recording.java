@@ -42,12 +42,12 @@ record Recording(
   }
 
   /** Runs a trial in the calling thread. */
-  static Recording of(TrialPlan plan, TrialScript script) throws TrialException {
+  static Recording of(TrialPlan plan, TrialScript script, TrialListener listener)
+      throws TrialException {
     Memory memory = new Memory();
     try (Deployment deployment =
         plan.environment().launch(plan.target(), plan.cluster("rehearsal"))) {
-      TrialRunner run =
-          RunLoop.run(plan, script, deployment, memory, TrialListener.NONE, ready -> {});
+      TrialRunner run = RunLoop.run(plan, script, deployment, memory, listener, ready -> {});
       if (!script.inspection().folder().isEmpty()) {
         Path nodes = Path.of(script.inspection().folder());
         script.inspection().collect(deployment, nodes);

@@ -129,6 +129,6 @@ public record SimulatedTrial(
 
   /** Runs the plan with a given script. */
   public static SimulatedTrial of(TrialPlan plan, TrialScript script) throws TrialException {
-    return Recording.of(plan, script).judged(plan, script);
+    return Recording.of(plan, script, TrialListener.NONE).judged(plan, script);
   }
 }

@@ -278,7 +278,8 @@ final class TrialRunner {
         stalls.lateRecoveries(),
         driven.serving().orElse(Liveness.of(plan.environment()).serving()),
         races,
-        Stream.concat(deployment.warnings().stream(), stalls.unpromised().stream()).toList());
+        Stream.concat(deployment.warnings().stream(), stalls.unpromised().stream()).toList(),
+        driven.course().events());
   }
 
   /** Returns observations that weaken the verdict, in words. */

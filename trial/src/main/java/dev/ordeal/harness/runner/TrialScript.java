@@ -87,11 +87,10 @@ public record TrialScript(
 
   /** Draws the script from the plan's seed. */
   public static TrialScript of(TrialPlan plan) {
-    SplittableRandom seeds = new SplittableRandom(plan.seed());
-    SplittableRandom ofWorkload = seeds.split();
+    SplittableRandom ofWorkload = new SplittableRandom(plan.seed()).split();
     Workload drawn =
         WorkloadClients.fitted(plan.target(), plan.workload().draw(ofWorkload.nextLong()));
-    long seed = seeds.split().nextLong();
+    long seed = nemesisSeed(plan.seed());
     if (SelfDriven.of(plan).isPresent()) {
       return new TrialScript(drawn, Schedule.NONE, heal(plan));
     }
@@ -128,8 +127,7 @@ public record TrialScript(
               ? WalkText.Kind.ROUNDS
               : text.get().kind()) {
             case ROUNDS -> random;
-            case PROBE ->
-                new Walk.Listed(ProbeSteps.of(nodes, groups, text.get(), isUnknown), true);
+            case PROBE -> ProbeSteps.of(nodes, groups, text.get(), isUnknown);
             case TIMED -> new TimedWalk(random, plan.interval().toNanos());
           };
       // A walk has few operations, and each of them is there to prove something.
@@ -142,6 +140,13 @@ public record TrialScript(
 
     return new TrialScript(
         staggered, SingleNode.nemesis(plan).draw(seed, plan.interval()), heal(plan));
+  }
+
+  /** Returns the seed of a trial's faults. */
+  public static long nemesisSeed(long seed) {
+    SplittableRandom seeds = new SplittableRandom(seed);
+    seeds.split(); // The first is the workload's.
+    return seeds.split().nextLong();
   }
 
   /** Returns which nodes recover at the end, drawn from the seed if the plan leaves it open. */

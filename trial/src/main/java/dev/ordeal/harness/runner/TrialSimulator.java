@@ -46,6 +46,7 @@ public final class TrialSimulator implements AutoCloseable {
   private final boolean keepsClasses;
   private final Runnable whenReused;
   private final Inspection inspection;
+  private final TrialListener ofSlowTrials;
 
   /** Creates a simulator that loads new classes for each process. */
   public TrialSimulator() {
@@ -71,11 +72,16 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   private TrialSimulator(Pools workers, boolean keepsClasses, Inspection inspection) {
-    this(workers, keepsClasses, () -> {}, inspection);
+    this(workers, keepsClasses, () -> {}, inspection, TrialListener.NONE);
   }
 
   private TrialSimulator(
-      Pools workers, boolean keepsClasses, Runnable whenReused, Inspection inspection) {
+      Pools workers,
+      boolean keepsClasses,
+      Runnable whenReused,
+      Inspection inspection,
+      TrialListener ofSlowTrials) {
+    this.ofSlowTrials = ofSlowTrials;
     this.whenReused = whenReused;
     this.inspection = inspection;
     this.workers = workers;
@@ -93,12 +99,17 @@ public final class TrialSimulator implements AutoCloseable {
 
   /** The same, and tells of each run in which a process got the classes of an earlier one. */
   public TrialSimulator keepingClasses(Runnable whenReused) {
-    return new TrialSimulator(workers, true, whenReused, inspection);
+    return new TrialSimulator(workers, true, whenReused, inspection, ofSlowTrials);
   }
 
   /** Returns a view on the same workers whose trials are inspected. */
   public TrialSimulator with(Inspection other) {
-    return new TrialSimulator(workers, keepsClasses, whenReused, other);
+    return new TrialSimulator(workers, keepsClasses, whenReused, other, ofSlowTrials);
+  }
+
+  /** Returns a view on the same workers whose {@code run} tells the progress of a slow trial. */
+  public TrialSimulator telling(TrialListener listener) {
+    return new TrialSimulator(workers, keepsClasses, whenReused, inspection, listener);
   }
 
   /** A trial to run. */
@@ -205,7 +216,7 @@ public final class TrialSimulator implements AutoCloseable {
               new WorkerChannel.Search(
                   trial, history.toString(), keepsClasses && !Debugging.isOn()),
               WorkerChannel.Searched.class,
-              TrialListener.NONE);
+              ofSlowTrials);
       if (answer.reusedClasses()) {
         whenReused.run();
       }

@@ -52,10 +52,10 @@ final class WalkDriver implements Driver {
 
   @Override
   public Result result() {
-    return walker.map(WalkDriver::result).orElse(Result.NONE);
+    return walker.map(this::result).orElse(Result.NONE);
   }
 
-  private static Result result(Walker walker) {
+  private Result result(Walker walker) {
     List<TakenStep> steps = walker.steps();
     Course course =
         new Course(
@@ -68,7 +68,7 @@ final class WalkDriver implements Driver {
                 .filter(WalkStep.AtEvent.class::isInstance)
                 .map(trap -> ((WalkStep.AtEvent) trap).kind().words())
                 .toList());
-    return new Result(course, walker.remarks(), Optional.of(walker.serving()));
+    return new Result(course.with(traps.seen()), walker.remarks(), Optional.of(walker.serving()));
   }
 
   @Override

@@ -161,13 +161,27 @@ final class WorkerMain implements TrialListener {
     }
   }
 
-  private static Recording record(WorkerChannel.Search search) throws Exception {
+  private Recording record(WorkerChannel.Search search) throws Exception {
     return simulate(
         search.keepsClasses(),
         () -> {
           TrialSimulator.Scripted trial = read(search.trial()).with(search.trial().inspection());
-          return Recording.of(trial.plan(), trial.script());
+          return Recording.of(trial.plan(), trial.script(), new SlowTrial());
         });
+  }
+
+  /** Tells the progress of a search's trial only if it takes long. */
+  private final class SlowTrial implements TrialListener {
+    private static final long EVERY_NANOS = 30_000_000_000L;
+    private long toldNanos = System.nanoTime();
+
+    @Override
+    public void progress(Progress progress) {
+      if (System.nanoTime() - toldNanos > EVERY_NANOS) {
+        toldNanos = System.nanoTime();
+        WorkerMain.this.progress(progress);
+      }
+    }
   }
 
   private static SimulatedState look(WorkerChannel.Look look) throws Exception {

@@ -169,6 +169,12 @@ final class FewerSteps {
       return List.of(new WalkStep.Out(WalkStep.Way.KILL, out.nodes()));
     }
     List<WalkStep> simpler = new ArrayList<>();
+    if (step instanceof WalkStep.Load load) {
+      simpler.add(new WalkStep.Write(load.nodes()));
+      if (load.count() >= 20) {
+        simpler.add(new WalkStep.Load(load.nodes(), load.count() / 10));
+      }
+    }
     SimplerData.withNumber(step).ifPresent(simpler::add);
     if (step instanceof WalkStep.Run run && !run.waits()) {
       simpler.add(new WalkStep.Run(run.command(), true));

@@ -203,6 +203,7 @@ final class StepPasses {
         List.of(
             List.of(WalkStep.Slow.class, WalkStep.Fast.class),
             List.of(WalkStep.Inject.class),
+            List.of(WalkStep.Load.class),
             List.of(WalkStep.Operate.class),
             List.of(WalkStep.Maintain.class),
             List.of(WalkStep.Read.class),

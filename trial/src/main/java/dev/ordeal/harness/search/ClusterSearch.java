@@ -1,10 +1,13 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.Corpus;
+import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -27,6 +30,7 @@ import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +40,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A search of a cluster from start to end: the known failures, the probe, the trials and shrinking.
@@ -54,18 +59,21 @@ public final class ClusterSearch {
       SearchPage page,
       ExplorationSpace space,
       ExplorationProgress trials,
-      Map<Finding, FailureStore.Kept> fresh) {}
+      Map<Finding, FailureStore.Kept> fresh,
+      Optional<CoveragePlan.Status> plan) {}
 
   private final SearchPlan plan;
   private final TrialSimulator simulator;
   private final SearchProgress progress;
   private final RunDirectory directory;
   private final Deadline end;
+  private final List<String> triedEarlier;
   private final FailureList list = new FailureList();
   private final Shortcuts shortcuts = new Shortcuts();
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final long startNanos = System.nanoTime();
   private volatile TrialCounts counts = new TrialCounts();
+  private volatile Optional<CoveragePlan.Status> status = Optional.empty();
   private long savedNanos = startNanos;
   private boolean hasWarned;
 
@@ -76,8 +84,22 @@ public final class ClusterSearch {
       BooleanSupplier interrupted)
       throws IOException {
     this.plan = plan;
-    this.simulator = simulator;
+    this.simulator =
+        simulator.telling(
+            new TrialListener() {
+              @Override
+              public void progress(Progress now) {
+                progress.say(
+                    "a slow trial: %s, after %s of simulated time and %s"
+                        .formatted(
+                            now.phase(),
+                            Phrases.seconds(now.elapsedNanos()),
+                            Phrases.count(now.invoked(), "operation")));
+              }
+            });
     this.progress = progress;
+    triedEarlier =
+        plan.corpus().isEmpty() ? List.of() : new SeedFile(plan.corpus().get().path(), "").tried();
     directory = SearchRecord.createDirectory(plan.store(), plan.name());
     end = Deadline.after(hasBudget() ? plan.bounds().time() : Durations.LONGEST, interrupted);
   }
@@ -133,6 +155,7 @@ public final class ClusterSearch {
       throws TrialException, IOException, InterruptedException {
     ExplorationSpace given = shortcuts.applyTo(plan.space());
     Optional<SystemProbe> probe = Optional.empty();
+    long begun = System.nanoTime();
     if (SystemProbe.fits(given)) {
       progress.say("probing " + given.target().name() + ", with each node out in turn");
       probe = Optional.of(SystemProbe.run(given, simulator, shortcuts));
@@ -149,10 +172,19 @@ public final class ClusterSearch {
     if (hasBudget()) {
       corpus.alternate();
     }
+    Optional<CoveragePlan> coverage =
+        space.isPlanned() ? Optional.of(corpus.plan(space)) : Optional.empty();
+    if (coverage.isPresent()) {
+      coverage.get().resume(triedEarlier, plan.shard(), plan.step());
+      probe.ifPresent(
+          done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
+    }
     Triage triage = new Triage(plan, space, list, simulator, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
         now -> {
           counts.update(now, triage.store());
+          status = coverage.map(CoveragePlan::status);
+          status.ifPresent(progress::planned);
           progress.progress(now, triage.store());
           if (System.nanoTime() - savedNanos > SAVE_EVERY_NANOS) {
             savedNanos = System.nanoTime();
@@ -172,13 +204,7 @@ public final class ClusterSearch {
     if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);
     }
-    plan.corpus()
-        .ifPresent(
-            file ->
-                progress.say(
-                    "%d trials in %s, before %d"
-                        .formatted(
-                            keep(file, space, earlier, corpus), file.path(), earlier.size())));
+    plan.corpus().ifPresent(file -> progress.say(keep(file, space, earlier, corpus)));
     changed();
     if (!end.interrupted().getAsBoolean()) {
       triage.settle(trials.findings(), end);
@@ -202,7 +228,8 @@ public final class ClusterSearch {
         save(!end.interrupted().getAsBoolean(), counts.brokenActions()),
         space,
         trials,
-        triage.fresh());
+        triage.fresh(),
+        status);
   }
 
   /** Of a budget, a fifth is left for failures, and half once there is a new one. */
@@ -281,18 +308,22 @@ public final class ClusterSearch {
     progress.say("note: " + words);
   }
 
-  /** Writes the corpus, and returns its size. Other machines decide about their share. */
-  private static int keep(
+  /** Writes the corpus, and returns its size in words. Other machines decide about their share. */
+  private String keep(
       SearchPlan.CorpusFile file, ExplorationSpace space, List<SeedPath> earlier, Corpus corpus) {
     Set<SeedPath> all = new HashSet<>(earlier);
     file.share().apply(earlier).forEach(all::remove);
     all.addAll(corpus.fruitful());
+    Set<String> tried = space.isPlanned() ? corpus.plan(space).tried() : Set.of();
     try {
-      new SeedFile(file.path(), space.replayCommand()).write(all);
+      new SeedFile(file.path(), space.replayCommand()).write(all, tried);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return all.size();
+    return space.isPlanned()
+        ? "%d tried items in %s, before %d"
+            .formatted(tried.size(), file.path(), triedEarlier.size())
+        : "%d trials in %s, before %d".formatted(all.size(), file.path(), earlier.size());
   }
 
   private void changed() {
@@ -315,7 +346,8 @@ public final class ClusterSearch {
                 list.entries(plan, directory),
                 counts.tried(),
                 errors,
-                notes),
+                Stream.concat(notes.stream(), status.map(CoveragePlan.Status::words).stream())
+                    .toList()),
             directory);
     page.write();
     progress.saved(page);

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
  * What a {@link ClusterSearch} is to do.
  *
  * @param bounds the limits of its trials
+ * @param shard its number among the shards, from 1
  * @param step the distance between its fresh seeds; other shards take those in between
  * @param corpus where it keeps the trials that reach new states
  * @param known its folder of known failures
@@ -31,6 +32,7 @@ public record SearchPlan(
     Registry registry,
     Explorer.Bounds bounds,
     Ending ending,
+    int shard,
     int step,
     Optional<CorpusFile> corpus,
     Optional<Path> known,

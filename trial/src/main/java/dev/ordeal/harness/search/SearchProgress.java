@@ -1,6 +1,7 @@
 package dev.ordeal.harness.search;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
@@ -19,6 +20,9 @@ public interface SearchProgress {
 
   /** Called about once a second while trials run. */
   default void progress(ExplorationProgress progress, FailureStore failures) {}
+
+  /** Called before each {@link #progress} of a search that has a plan. */
+  default void planned(CoveragePlan.Status status) {}
 
   /** Called as soon as a failure is on disk. */
   default void seen(Failure failure, List<String> drawn, Path directory, String command) {}

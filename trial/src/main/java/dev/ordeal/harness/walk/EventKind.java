@@ -3,6 +3,7 @@ package dev.ordeal.harness.walk;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A kind of event of a simulated program, such as {@code after fsync "log.*"}.
@@ -13,6 +14,15 @@ import java.util.Optional;
 public record EventKind(boolean after, ProgramEvent.Kind action, String pattern) {
   private static final int PHRASE_MIN = 12;
   private static final int PHRASE_MAX = 48;
+
+  /** As many letters as {@code mkstemp} draws. */
+  private static final int RANDOM_MIN = 6;
+
+  private static final Pattern TEMPORARY = Pattern.compile("tmp.{6,}");
+
+  /** Letters as people case them: {@code currentEpoch}, {@code MANIFEST}, {@code raftDB}. */
+  private static final Pattern WORDS =
+      Pattern.compile("[A-Z]+|[A-Z]?[^A-Z]{3,}([A-Z][^A-Z]{3,}|Log|Id|DB)*");
 
   /** The message of a log line begins within this many characters. */
   private static final int LINE_MAX = 400;
@@ -47,7 +57,7 @@ public record EventKind(boolean after, ProgramEvent.Kind action, String pattern)
     return Character.isLetter(c) || c == '-' || c == '_';
   }
 
-  /** Replaces each part of a name that holds a digit, or is a hexadecimal number. */
+  /** Replaces each part of a name that holds a digit, is a hexadecimal number, or looks random. */
   private static String withoutNumbers(String name) {
     StringBuilder pattern = new StringBuilder();
     int from = 0;
@@ -59,13 +69,19 @@ public record EventKind(boolean after, ProgramEvent.Kind action, String pattern)
         digit |= Character.isDigit(name.charAt(end));
         hex &= Character.digit(name.charAt(end), 16) >= 0;
       }
-      pattern.append(end > from && (digit || hex) ? "*" : name.substring(from, end));
+      String part = name.substring(from, end);
+      pattern.append(end > from && (digit || hex || looksRandom(part)) ? "*" : part);
       if (end < name.length()) {
         pattern.append(name.charAt(end) == '"' ? '*' : name.charAt(end));
       }
       from = end + 1;
     }
     return pattern.toString();
+  }
+
+  private static boolean looksRandom(String letters) {
+    return letters.length() >= RANDOM_MIN
+        && (TEMPORARY.matcher(letters).matches() || !WORDS.matcher(letters).matches());
   }
 
   /** Returns the first run of several words in a line; what comes before it is time and level. */
@@ -102,6 +118,12 @@ public record EventKind(boolean after, ProgramEvent.Kind action, String pattern)
   @Override
   public int hashCode() {
     return 31 * pattern.hashCode() + action.name().hashCode() + Boolean.hashCode(after);
+  }
+
+  public boolean concernsFile() {
+    return action != ProgramEvent.Kind.LOG
+        && action != ProgramEvent.Kind.SEND
+        && action != ProgramEvent.Kind.CONNECT;
   }
 
   /** Returns whether an event is of this kind. */

@@ -1,18 +1,51 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.walk.Walk.Position;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
  * The steps that show which losses a system survives: each node is out in turn while the others
  * write.
  */
-public final class ProbeSteps {
+public record ProbeSteps(List<WalkStep> steps) implements Walk {
   /** How long a node gets to catch up after it has served; a backup cannot show that it has. */
   public static final long CATCH_UP_NANOS = 5_000_000_000L;
 
-  private ProbeSteps() {}
+  /** After so many steps of the simulator, no further node is taken out. */
+  public static final long COST_MAX = 600_000;
+
+  @Override
+  public Steps begin(Position position) {
+    Steps all = new Listed(steps, true).begin(position);
+    int nodes = position.in().size();
+    AtomicInteger losses = new AtomicInteger();
+    return () ->
+        all.next()
+            .filter(
+                step ->
+                    !(step instanceof WalkStep.Out)
+                        || position.in().size() < nodes
+                        || losses.getAndIncrement() == 0
+                        || position.cost() < COST_MAX);
+  }
+
+  @Override
+  public boolean guesses() {
+    return false;
+  }
+
+  @Override
+  public boolean hasFaults() {
+    return true;
+  }
+
+  @Override
+  public boolean drivesClients() {
+    return true;
+  }
 
   /**
    * Returns the steps.
@@ -20,7 +53,7 @@ public final class ProbeSteps {
    * @param isUnknown whether the system may be of any shape; then each group also shrinks to one
    *     node
    */
-  public static List<WalkStep> of(
+  public static ProbeSteps of(
       List<String> nodes, List<List<String>> groups, WalkText text, boolean isUnknown) {
     List<WalkStep.Way> ways =
         Stream.of(WalkStep.Way.values())
@@ -40,7 +73,7 @@ public final class ProbeSteps {
         steps.addAll(loss(ways.get(0), group.subList(1, group.size()), nodes));
       }
     }
-    return steps;
+    return new ProbeSteps(steps);
   }
 
   private static List<WalkStep> loss(WalkStep.Way way, List<String> lost, List<String> nodes) {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.walk;
 
 import dev.ordeal.harness.walk.Walk.Position;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.Fault;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,9 @@ final class Rounds implements Walk.Steps {
    * The number of stalls that ends a walk, which would otherwise spend its remaining time waiting.
    */
   private static final int STALLS_MAX = 3;
+
+  /** By this round, a walk has seen the common events. */
+  private static final int LATE_ROUND = 4;
 
   private final RandomWalk walk;
 
@@ -57,12 +61,16 @@ final class Rounds implements Walk.Steps {
   private int rounds;
   private int stalls;
   private boolean isSlow;
+  private boolean hasLoaded;
+
+  /** Whether the present round has ended all faults, since the cluster refused writes. */
+  private boolean isLastChance;
 
   Rounds(RandomWalk walk, Position position) {
     this.walk = walk;
     this.nodes = walk.nodes();
     this.position = position;
-    this.draw = new StepDraw(walk);
+    this.draw = new StepDraw(walk, position);
     this.actions = new ActionRounds(walk, position, draw);
     this.indispensable =
         nodes.stream().filter(node -> !isQuorum(without(nodes, List.of(node)))).toList();
@@ -83,6 +91,7 @@ final class Rounds implements Walk.Steps {
     if (position.sprung() || position.stalled()) {
       round.clear();
     }
+    draw.takeStrike().ifPresent(this::afterStrike);
     if (round.isEmpty() && deposition.isPresent()) {
       round.addAll(deposition.get().more());
       deposition = deposition.filter(each -> !round.isEmpty());
@@ -90,7 +99,8 @@ final class Rounds implements Walk.Steps {
     boolean goesOn =
         rounds < walk.text().roundsMax()
             && position.nowNanos() < walk.untilNanos()
-            && stalls < STALLS_MAX;
+            && stalls < STALLS_MAX
+            && !(isLastChance && position.refusesWrites());
     if (round.isEmpty() && goesOn) {
       rounds++;
       position.removeTraps();
@@ -107,6 +117,25 @@ final class Rounds implements Walk.Steps {
     return Optional.ofNullable(step);
   }
 
+  /** A sweep restarts the victims at once, and aims at their recovery. */
+  private void afterStrike(WalkStep.Out fault) {
+    deposition = Optional.empty();
+    if (fault.way() == Way.FULL) {
+      filling.addAll(fault.nodes());
+    } else if (draw.sweeps()
+        && (fault.way() == Way.KILL || fault.way() == Way.POWER)
+        && !draw.oneIn(6)) {
+      round.add(sweep());
+      back(fault.nodes());
+      round.add(new WalkStep.Read(fault.nodes()));
+      round.add(new WalkStep.Write(fault.nodes()));
+    }
+  }
+
+  private WalkStep sweep() {
+    return draw.aimed(nodes, any -> true, rounds >= LATE_ROUND);
+  }
+
   private void drawRound() {
     nodes = walk.nodes().stream().filter(position::isMember).toList();
     filling.removeAll(position.in());
@@ -117,11 +146,31 @@ final class Rounds implements Walk.Steps {
     if (isSlow && !position.sprung()) {
       round.add(new WalkStep.Fast());
     }
-    if (!walk.injected().isEmpty() && !position.in().isEmpty() && draw.oneIn(3)) {
-      round.addAll(draw.inject(walk.injected(), position.in()));
-    }
     Optional<CatchUp> interrupted = catchUp.filter(last -> position.sprung());
     catchUp = Optional.empty();
+    isLastChance = position.refusesWrites() && !position.stalled();
+    if (isLastChance) {
+      round.add(new WalkStep.Fast());
+      gather();
+      return;
+    }
+    if (!hasLoaded && walk.text().load() > 0 && !position.stalled()) {
+      hasLoaded = true;
+      load();
+      return;
+    }
+    if (draw.sweeps()) {
+      round.add(sweep());
+    }
+    if (!walk.injected().isEmpty() && !position.in().isEmpty() && draw.oneIn(3)) {
+      Fault fault = draw.any(walk.injected());
+      if (WalkText.isInjected(fault.family())) {
+        round.addAll(draw.inject(fault, position.in()));
+      } else if (!position.stalled()) {
+        weaken(fault);
+        return;
+      }
+    }
     int lot = draw.below(12);
     if (position.stalled()) {
       // Restart all nodes, as an operator would. Damage from a stall shows only after it.
@@ -143,6 +192,31 @@ final class Rounds implements Walk.Steps {
     } else {
       staircase();
     }
+  }
+
+  /** Lets a minority miss many writes, so that it needs a snapshot in the next round. */
+  private void load() {
+    List<String> in = firstQuorum(draw.shuffled(nodes));
+    round.addAll(draw.out(without(nodes, in)));
+    round.add(new WalkStep.Load(in, walk.text().load()));
+  }
+
+  /**
+   * Injects a partial fault into the whole cluster, which a bare majority would only stall at. No
+   * node must answer then, so no step waits for one.
+   */
+  private void weaken(Fault fault) {
+    gather();
+    round.add(draw.injection(fault, nodes));
+    for (String node : draw.shuffled(nodes)) {
+      round.addAll(
+          List.of(
+              draw.aWhile(8),
+              new WalkStep.Send(true, List.of(node)),
+              draw.aWhile(3),
+              new WalkStep.Send(false, nodes)));
+    }
+    round.addAll(List.of(draw.aWhile(3), new WalkStep.Fast(), new WalkStep.Read(nodes)));
   }
 
   /** Goes from one majority to another. */

@@ -6,11 +6,14 @@ import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.FaultContext;
 import dev.ordeal.nemesis.FaultInjection;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Draws the small parts of which {@link Rounds} are made, from the faults that a walk may use. */
@@ -21,15 +24,55 @@ final class StepDraw {
   private final SplittableRandom random;
   private final List<String> faults;
   private final List<Way> ways;
+  private final Walk.Position position;
+  private final Aims aims;
+  private final int strikesMax;
+  private final Set<RoleEvent> struck = new HashSet<>();
 
-  StepDraw(RandomWalk walk) {
+  /** The fault that an aimed trap has chosen, until {@link #takeStrike}. */
+  private Optional<WalkStep.Out> strike = Optional.empty();
+
+  StepDraw(RandomWalk walk, Walk.Position position) {
+    this.position = position;
     this.random = new SplittableRandom(walk.seed());
     this.faults = walk.text().faults();
-    boolean cutsNothing = walk.nodes().size() == 1 && faults.contains(Way.KILL.fault);
-    this.ways =
-        Arrays.stream(Way.values())
-            .filter(way -> faults.contains(way.fault) && !(way == Way.CUT && cutsNothing))
-            .toList();
+    this.ways = walk.text().ways(walk.nodes().size());
+    this.aims = new Aims(walk.seed(), ways);
+    this.strikesMax = Aims.strikesOfSweep(walk.text());
+  }
+
+  boolean sweeps() {
+    return aims.sweeps() && struck.size() < strikesMax && !position.eventKinds().isEmpty();
+  }
+
+  Optional<WalkStep.Out> takeStrike() {
+    Optional<WalkStep.Out> last = strike;
+    strike = Optional.empty();
+    return last;
+  }
+
+  /**
+   * Returns the trap for the first event of these nodes that the walk aims at and has not struck.
+   *
+   * @param isLate whether a kind that comes only now is rare, so that no search could aim at it
+   */
+  WalkStep aimed(List<String> nodes, Predicate<EventKind> among, boolean isLate) {
+    return new WalkStep.Aimed(
+        (node, event, isFirstOfKind) -> {
+          if (struck.contains(event) || !nodes.contains(node) || !among.test(event.kind())) {
+            return Optional.empty();
+          }
+          Optional<Way> way =
+              isLate && isFirstOfKind && oneIn(2) ? Optional.of(restartIfAny()) : aims.at(event);
+          if (way.isEmpty() || !position.in().contains(node)) {
+            return Optional.empty();
+          }
+          struck.add(event);
+          boolean isAlone = way.get().isOfDisk() || !oneIn(aims.sweeps() ? 5 : 2);
+          strike =
+              Optional.of(new WalkStep.Out(way.get(), isAlone ? List.of(node) : position.in()));
+          return strike;
+        });
   }
 
   boolean has(Way way) {
@@ -89,9 +132,8 @@ final class StepDraw {
     return List.of(aWhile(3), new WalkStep.Out(restartIfAny(), nodes));
   }
 
-  /** Injects one of these faults. Unless systems must tolerate it, it ends before the next one. */
-  List<WalkStep> inject(List<Fault> faults, List<String> nodes) {
-    Fault fault = any(faults);
+  /** Injects a fault. Unless systems must tolerate it, it ends before the next one. */
+  List<WalkStep> inject(Fault fault, List<String> nodes) {
     WalkStep step = injection(fault, nodes);
     if (step instanceof WalkStep.Reset) {
       return Stream.concat(underWay(true, nodes).stream(), Stream.of(step)).toList();
@@ -135,6 +177,9 @@ final class StepDraw {
     int count = family == Family.NETWORK ? 1 + below(4) : oneIn(5) ? 2 : 1;
     List<String> watched =
         !recovering.isEmpty() && oneIn(2) ? recovering : oneIn(2) ? List.of(any(nodes)) : nodes;
+    if (family != Family.NETWORK && oneIn(2)) {
+      return List.of(aimed(watched, each -> Family.of(each) == family, /* isLate= */ false));
+    }
     List<WalkStep> traps = new ArrayList<>();
     for (String node : watched) {
       Way way = any(ways);

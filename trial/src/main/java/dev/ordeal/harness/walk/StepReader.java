@@ -143,6 +143,16 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
         yield new WalkStep.Maintain(words.remove(0), nodes(first, words));
       }
       case CommandLines.RUN, CommandLines.START -> CommandLines.read(text.action);
+      case "load" -> {
+        String count = words.isEmpty() ? "" : words.remove(words.size() - 1);
+        if (!count.matches(WalkText.WRITES)) {
+          throw new IllegalArgumentException(
+              "expected nodes and a number of writes below a million, as in 'load n1 n2 100', found '"
+                  + line
+                  + "'");
+        }
+        yield new WalkStep.Load(nodes(first, words), Integer.parseInt(count));
+      }
       case "back" -> new WalkStep.Back(nodes(first, words));
       case "reset" -> new WalkStep.Reset(nodes(first, words));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));

@@ -14,6 +14,7 @@ public final class StepText {
           "delete",
           "read",
           "send",
+          "load",
           CommandLines.RUN,
           CommandLines.START,
           "kill",
@@ -77,6 +78,9 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Maintain task) {
       return "maintain " + task.kind() + " " + nodes;
+    }
+    if (step instanceof WalkStep.Load load) {
+      return "load " + nodes + " " + load.count();
     }
     if (step instanceof WalkStep.Reset) {
       return "reset " + nodes;

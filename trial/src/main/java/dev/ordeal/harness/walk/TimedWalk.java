@@ -35,12 +35,13 @@ public record TimedWalk(RandomWalk choices, long intervalNanos) implements Walk 
 
   private final class Run implements Steps {
     private final Position position;
-    private final StepDraw draw = new StepDraw(choices);
+    private final StepDraw draw;
     private final Deque<WalkStep> steps = new ArrayDeque<>();
     private boolean isDue;
 
     Run(Position position) {
       this.position = position;
+      this.draw = new StepDraw(choices, position);
     }
 
     @Override

@@ -35,6 +35,16 @@ public interface Walk {
      */
     long events(List<String> nodes, ProgramEvent.Kind kind);
 
+    /** Returns whether a quorum has failed all writes for longer than a failover takes. */
+    default boolean refusesWrites() {
+      return false;
+    }
+
+    /** Returns how many steps the simulator has taken; 0 on real nodes. */
+    default long cost() {
+      return 0;
+    }
+
     /** Removes all traps. */
     void removeTraps();
 

@@ -42,6 +42,7 @@ public sealed interface WalkStep {
   default boolean isOfClients() {
     return this instanceof Write
         || this instanceof Change
+        || this instanceof Load
         || this instanceof Read
         || this instanceof Send;
   }
@@ -123,6 +124,17 @@ public sealed interface WalkStep {
     @Override
     public Write with(List<String> others) {
       return new Write(others);
+    }
+  }
+
+  /**
+   * Waits as {@link Write} does. Then all clients of these nodes write at once, {@code count} times
+   * in all.
+   */
+  record Load(List<String> nodes, int count) implements WalkStep {
+    @Override
+    public Load with(List<String> others) {
+      return new Load(others, count);
     }
   }
 
@@ -252,6 +264,17 @@ public sealed interface WalkStep {
     @Override
     public Optional<String> fault() {
       return then.fault();
+    }
+  }
+
+  /**
+   * Sets a trap whose event is chosen when it occurs. A scenario has the {@link AtEvent} that it
+   * became.
+   */
+  record Aimed(Choice choice) implements Pinned {
+    /** Decides at each event whether a fault begins. */
+    public interface Choice {
+      Optional<Out> at(String node, RoleEvent event, boolean isFirstOfKind);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.walk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A walk as the nemesis of the command line: {@code walk}, or {@code walk:12,power,delay} for at
@@ -10,8 +11,9 @@ import java.util.Optional;
  *
  * @param roundsMax it ends after so many rounds, if the time limit does not come first
  * @param faults the faults that it may use
+ * @param load how many writes the nodes that are out miss in one of its rounds
  */
-public record WalkText(int roundsMax, List<String> faults, Kind kind) {
+public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) {
   /** How it chooses its steps. */
   public enum Kind {
     ROUNDS,
@@ -53,16 +55,19 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
   private static final List<String> PARTIAL =
       List.of("partition:bridge", "partition:mute", "partition:ring", "delay:link", "pause:thread");
 
+  static final String WRITES = "[1-9]\\d{0,5}";
+  private static final String LOAD = "load:";
+
   private static final List<String> USUAL = List.of("kill", "partition");
 
   /** Creates a walk that draws its rounds. */
   public WalkText(int roundsMax, List<String> faults) {
-    this(roundsMax, faults, Kind.ROUNDS);
+    this(roundsMax, faults, Kind.ROUNDS, 0);
   }
 
   /** Returns a walk that only its steps or the time limit end. */
   public static WalkText endless(Kind kind, List<String> faults) {
-    return new WalkText(Integer.MAX_VALUE, faults, kind);
+    return new WalkText(Integer.MAX_VALUE, faults, kind, 0);
   }
 
   /** Returns the walk as the value of {@code --nemesis}. */
@@ -73,7 +78,16 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
           case PROBE -> PROBE;
           case TIMED -> TIMED;
         };
-    return faults.isEmpty() ? word : word + "," + String.join(",", faults);
+    String all = faults.isEmpty() ? word : word + "," + String.join(",", faults);
+    return load == 0 ? all : all + "," + LOAD + load;
+  }
+
+  /** Returns its ways to take nodes out of a cluster of this size. */
+  public List<WalkStep.Way> ways(int nodes) {
+    boolean cutsNothing = nodes == 1 && faults.contains(WalkStep.Way.KILL.fault);
+    return Stream.of(WalkStep.Way.values())
+        .filter(way -> faults.contains(way.fault) && !(way == WalkStep.Way.CUT && cutsNothing))
+        .toList();
   }
 
   /**
@@ -84,10 +98,13 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
   public static Optional<WalkText> parse(String text) {
     List<String> faults = new ArrayList<>();
     Optional<String> walk = Optional.empty();
+    int load = 0;
     for (String each : text.split(",", -1)) {
       String word = each.strip();
       if (word.equals(WALK) || word.startsWith(WALK + ":") || word.startsWith(WALK + "@")) {
         walk = Optional.of(word);
+      } else if (word.matches(LOAD + WRITES)) {
+        load = Integer.parseInt(word.substring(LOAD.length()));
       } else {
         faults.add(word);
       }
@@ -111,7 +128,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind) {
           case TIMED -> Kind.TIMED;
           default -> Kind.ROUNDS;
         };
-    return Optional.of(new WalkText(rounds(walk.get()), faults, kind));
+    return Optional.of(new WalkText(rounds(walk.get()), faults, kind, load));
   }
 
   /** Returns whether a fault is a variant that weakens nodes or links, but takes no node out. */

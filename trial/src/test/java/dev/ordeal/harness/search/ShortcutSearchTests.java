@@ -58,7 +58,7 @@ class ShortcutSearchTests {
             space,
             Registry.load(),
             new Explorer.Bounds(1, 2, Duration.ofHours(1), 1, 1),
-            SearchPlan.Ending.TRIALS,
+            SearchPlan.Ending.TRIALS, 1,
             1,
             Optional.empty(),
             Optional.empty(),

@@ -1,14 +1,18 @@
 package dev.ordeal.harness.drive.walk;
 
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.RoleEvent;
 import dev.ordeal.harness.walk.StepText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -17,22 +21,51 @@ import java.util.function.Predicate;
 public final class Traps implements Predicate<ProgramEvent> {
   /** A trap that is set. */
   static final class Trap {
-    private final WalkStep.AtEvent step;
+    /** An aimed trap is given up after so many events, all of which it must keep. */
+    private static final int EVENTS_MAX = 50_000;
+
+    private final List<ProgramEvent> heard = new ArrayList<>();
+    private WalkStep step;
     private int seen;
     private boolean sprung;
 
-    private Trap(WalkStep.AtEvent step) {
+    private Trap(WalkStep step) {
       this.step = step;
     }
 
+    /** Returns its line of a scenario, which an aimed trap has once it has sprung. */
     WalkStep.AtEvent step() {
-      return step;
+      return (WalkStep.AtEvent) step;
+    }
+
+    private boolean springsAt(ProgramEvent event, Optional<RoleEvent> known, boolean isFirst) {
+      if (!(step instanceof WalkStep.Aimed aimed)) {
+        return step().node().equals(event.host())
+            && step().kind().matches(event)
+            && ++seen == step().count();
+      }
+      if (heard.size() == EVENTS_MAX) {
+        return false;
+      }
+      heard.add(event);
+      Optional<WalkStep.Out> fault =
+          known.isPresent() && known.get().kind().matches(event)
+              ? aimed.choice().at(event.host(), known.get(), isFirst)
+              : Optional.empty();
+      if (fault.isPresent()) {
+        // A pattern can also match events of other kinds, and a replay counts them.
+        for (ProgramEvent each : heard) {
+          seen += each.host().equals(event.host()) && known.get().kind().matches(each) ? 1 : 0;
+        }
+        step = new WalkStep.AtEvent(event.host(), known.get().kind(), seen, fault.get());
+      }
+      return fault.isPresent();
     }
 
     /** Returns the sentence that says that the trap's event never came. */
     String neverSprung() {
       return "The fault of '%s' never landed: %s had %s such events."
-          .formatted(StepText.of(step), step.node(), seen);
+          .formatted(StepText.of(step), step().node(), seen);
     }
 
     boolean hasSprung() {
@@ -44,12 +77,34 @@ public final class Traps implements Predicate<ProgramEvent> {
   private final List<Trap> set = new ArrayList<>();
   private final Set<EventKind> kinds = new LinkedHashSet<>();
   private final Map<ProgramEvent.Kind, long[]> counts = new EnumMap<>(ProgramEvent.Kind.class);
+  private final Map<RoleEvent, List<WalkStep.Way>> faultsAt = new LinkedHashMap<>();
+  private final Set<EventKind> ofStart = new HashSet<>();
+  private final LeaderGuess leader;
   private Consumer<Trap> spring = trap -> {};
 
   private Predicate<ProgramEvent> scheduled = event -> false;
 
   public Traps(List<String> nodes) {
     this.nodes = nodes;
+    this.leader = new LeaderGuess(nodes.size());
+  }
+
+  /** Notes that the first step begins. No fault can come before it. */
+  void open() {
+    ofStart.addAll(kinds);
+    faultsAt.clear();
+  }
+
+  /** Returns the events since then. */
+  public List<RoleEvent.Seen> seen() {
+    return faultsAt.entrySet().stream()
+        .map(
+            each ->
+                new RoleEvent.Seen(
+                    each.getKey(),
+                    !ofStart.contains(each.getKey().kind()),
+                    List.copyOf(each.getValue())))
+        .toList();
   }
 
   /** Sets the listener of triggered traps. It must give the loop a task. */
@@ -62,7 +117,7 @@ public final class Traps implements Predicate<ProgramEvent> {
     scheduled = listener;
   }
 
-  Trap set(WalkStep.AtEvent step) {
+  Trap set(WalkStep step) {
     Trap trap = new Trap(step);
     set.add(trap);
     return trap;
@@ -96,17 +151,25 @@ public final class Traps implements Predicate<ProgramEvent> {
     if (!nodes.contains(event.host())) {
       return false;
     }
-    counts(event.kind())[nodes.indexOf(event.host())]++;
-    EventKind.of(event).ifPresent(kinds::add);
+    int node = nodes.indexOf(event.host());
+    counts(event.kind())[node]++;
+    event
+        .peer()
+        .filter(nodes::contains)
+        .ifPresent(peer -> leader.noteMessage(node, nodes.indexOf(peer)));
+    Optional<RoleEvent> known =
+        EventKind.of(event).map(kind -> new RoleEvent(kind, leader.leads(node)));
+    boolean isFirst = known.isPresent() && kinds.add(known.get().kind());
+    known.ifPresent(each -> faultsAt.computeIfAbsent(each, first -> new ArrayList<>()));
     boolean any = scheduled.test(event);
     if (set.isEmpty()) {
       return any;
     }
     for (Trap trap : List.copyOf(set)) {
-      WalkStep.AtEvent step = trap.step;
-      if (step.node().equals(event.host())
-          && step.kind().matches(event)
-          && ++trap.seen == step.count()) {
+      if (trap.springsAt(event, known, isFirst)) {
+        if (known.isPresent() && trap.step().nodes().contains(event.host())) {
+          faultsAt.get(known.get()).add(trap.step().then().way());
+        }
         trap.sprung = true;
         set.remove(trap);
         spring.accept(trap);

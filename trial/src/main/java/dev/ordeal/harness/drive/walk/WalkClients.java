@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -82,10 +83,14 @@ final class WalkClients {
   private boolean hasBegun;
   private boolean isEnding;
   private long otherWrites;
+  private final boolean isOfRegisters;
+
+  /** Since when the walk has asked for a write that no node has taken. */
+  private OptionalLong askedNanos = OptionalLong.empty();
 
   WalkClients(ClientThreads clients, Workload workload) {
-    this.deletes =
-        workload.name().equals(RegisterWorkload.NAME) && workload.functions().contains("delete");
+    this.isOfRegisters = workload.name().equals(RegisterWorkload.NAME);
+    this.deletes = isOfRegisters && workload.functions().contains("delete");
     this.clients = clients;
     this.watches = workload.name().equals(WatchWorkload.NAME);
     this.isQueue = workload.functions().containsAll(List.of("enqueue", DEQUEUE));
@@ -154,18 +159,48 @@ final class WalkClients {
 
         return change(new Operation("write", "other", ++otherWrites)).send(node, outcome);
       }
-      Optional<Step.Emit> drawn = clients.draw(node);
-      for (int i = 0;
-          i < DRAWS_MAX && drawn.isPresent() && isSkipped.test(drawn.get(), node);
-          i++) {
-        drawn = clients.draw(node);
-      }
+      Optional<Step.Emit> drawn = draw(node, isSkipped);
       // If the workload has no operation for this node, no answer is expected.
       Consumer<EventType> then = noting(node, outcome);
       drawn.ifPresentOrElse(
           emit -> invoke(emit.thread(), emit.operation(), then), () -> then.accept(EventType.OK));
       return true;
     };
+  }
+
+  private Optional<Step.Emit> draw(String node, BiPredicate<Step.Emit, String> isSkipped) {
+    Optional<Step.Emit> drawn = clients.draw(node);
+    for (int i = 0; i < DRAWS_MAX && drawn.isPresent() && isSkipped.test(drawn.get(), node); i++) {
+      drawn = clients.draw(node);
+    }
+    return drawn;
+  }
+
+  /**
+   * Returns the request for one of very many changes. Registers get them on a few keys, since every
+   * key is read at every node.
+   */
+  Request bulkChange() {
+    return (node, outcome) -> {
+      OptionalInt thread = clients.freeThread(node);
+      if (thread.isPresent() && isOfRegisters) {
+        return change(new Operation("write", "load" + thread.getAsInt(), ++otherWrites))
+            .send(node, outcome);
+      }
+      Optional<Step.Emit> drawn = thread.isEmpty() ? Optional.empty() : draw(node, this::isSkipped);
+      drawn.ifPresent(emit -> invoke(emit.thread(), emit.operation(), noting(node, outcome)));
+      return drawn.isPresent();
+    };
+  }
+
+  void awaitWrite(long nowNanos) {
+    if (isNeverRefused() && askedNanos.isEmpty()) {
+      askedNanos = OptionalLong.of(nowNanos);
+    }
+  }
+
+  boolean awaitsWriteSince(long nanos) {
+    return askedNanos.isPresent() && askedNanos.getAsLong() <= nanos;
   }
 
   /** Returns the request for a given change. */
@@ -203,6 +238,7 @@ final class WalkClients {
             read.ifPresent(uncertain::remove);
           }
           if (outcome == EventType.OK) {
+            askedNanos = OptionalLong.empty();
             read.ifPresent(certain::add);
             uncertain.removeAll(overtaken);
             overtaken = List.copyOf(uncertain);

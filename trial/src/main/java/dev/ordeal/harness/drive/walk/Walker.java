@@ -5,6 +5,7 @@ import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.Walk;
@@ -159,6 +160,7 @@ public final class Walker implements Walk.Position {
     }
     if (taken.isEmpty()) {
       scheduled.open();
+      traps.open();
     }
     Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
     sprung = false;
@@ -186,7 +188,9 @@ public final class Walker implements Walk.Position {
 
   private void take(WalkStep step, Runnable then) {
     Optional<Traps.Trap> trap =
-        step instanceof WalkStep.AtEvent at ? Optional.of(traps.set(at)) : Optional.empty();
+        step instanceof WalkStep.AtEvent || step instanceof WalkStep.Aimed
+            ? Optional.of(traps.set(step))
+            : Optional.empty();
     taken.add(new Taken(step, nowNanos(), trap));
     noteOut();
     if (step instanceof WalkStep.Operate) {
@@ -220,6 +224,13 @@ public final class Walker implements Walk.Position {
       commands.orElseThrow().take(run, then);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
+    } else if (step instanceof WalkStep.Load load) {
+      PresentTurn own = new PresentTurn();
+      own.write(
+          step.nodes(),
+          served ->
+              new WriteBurst(clients.bulkChange(), own::lasts, served ? load.count() : 0, then)
+                  .begin(routing.asked(step.nodes(), /* writes= */ true)));
     } else if (step instanceof WalkStep.Change given) {
       ask(step.nodes(), clients.change(given.operation()), "write", served -> then.run());
     } else if (step instanceof WalkStep.Send send) {
@@ -333,6 +344,9 @@ public final class Walker implements Walk.Position {
       return;
     }
     List<String> asked = routing.asked(some, what.equals("write"));
+    if (what.equals("write")) {
+      clients.awaitWrite(nowNanos());
+    }
     if (isPromised()) {
       retrier.demand(
           asked,
@@ -516,6 +530,16 @@ public final class Walker implements Walk.Position {
   }
 
   @Override
+  public boolean refusesWrites() {
+    return clients.awaitsWriteSince(nowNanos() - trial.liveness().failoverNanos());
+  }
+
+  @Override
+  public long cost() {
+    return trial.deployment().trace().map(Trace::events).orElse(0L);
+  }
+
+  @Override
   public boolean sprung() {
     return sprung;
   }
@@ -564,7 +588,11 @@ public final class Walker implements Walk.Position {
   public List<TakenStep> steps() {
     return taken.stream()
         .filter(Taken::happened)
-        .map(step -> new TakenStep(step.step(), step.atNanos()))
+        .map(
+            step ->
+                new TakenStep(
+                    step.trap().<WalkStep>map(Traps.Trap::step).orElse(step.step()),
+                    step.atNanos()))
         .toList();
   }
 }

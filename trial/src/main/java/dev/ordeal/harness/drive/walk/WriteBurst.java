@@ -1,0 +1,60 @@
+package dev.ordeal.harness.drive.walk;
+
+import dev.ordeal.history.EventType;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps all free clients of some nodes writing. A client stops at its first write that times out.
+ */
+final class WriteBurst {
+  /** A node that is no leader may refuse every write at once. */
+  private static final int REFUSALS_MAX = 10;
+
+  private final WalkClients.Request write;
+  private final BooleanSupplier lasts;
+  private final Runnable then;
+  private int left;
+  private int pending = 1;
+
+  WriteBurst(WalkClients.Request write, BooleanSupplier lasts, int count, Runnable then) {
+    this.write = write;
+    this.lasts = lasts;
+    this.left = count;
+    this.then = then;
+  }
+
+  void begin(List<String> nodes) {
+    for (String node : nodes) {
+      while (send(node, 0)) {}
+    }
+    endOne();
+  }
+
+  private boolean send(String node, int refusals) {
+    boolean isSent =
+        left > 0
+            && refusals < REFUSALS_MAX
+            && lasts.getAsBoolean()
+            && write.send(node, outcome -> answered(node, refusals, outcome));
+    if (isSent) {
+      left--;
+      pending++;
+    }
+    return isSent;
+  }
+
+  private void answered(String node, int refusals, EventType outcome) {
+    left += outcome == EventType.OK ? 0 : 1;
+    if (outcome != EventType.INFO) {
+      send(node, outcome == EventType.OK ? 0 : refusals + 1);
+    }
+    endOne();
+  }
+
+  private void endOne() {
+    if (--pending == 0) {
+      then.run();
+    }
+  }
+}

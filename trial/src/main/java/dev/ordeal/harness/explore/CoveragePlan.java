@@ -1,0 +1,255 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the trials of a search of programs by what it has not tried. It only picks among seeds,
+ * so each trial replays without it. Thread-safe.
+ */
+public final class CoveragePlan {
+  /** The plan is what so many waiting walks would try, and a quarter as many timed trials. */
+  private static final int WAITING = 128;
+
+  /** Up to this trial, every other one is a walk of the usual kind, which finds the most. */
+  private static final int OPENING = 24;
+
+  private static final int TIMED_EVERY = 30;
+
+  /** The first trial that switches threads loads all classes again, so none is in the opening. */
+  private static final int SWITCHES_EVERY = 8;
+
+  /**
+   * Walks are short if one takes longer than this, and the search would afford fewer than a dozen.
+   */
+  private static final Duration DEAR = Duration.ofSeconds(40);
+
+  /**
+   * How far a search is.
+   *
+   * @param next a few of the items that it has not tried, the most urgent first
+   */
+  public record Status(int tried, int known, List<String> next) {
+    public int percent() {
+      return 100 * tried / Math.max(1, known);
+    }
+
+    public String words() {
+      return "The search has tried %s of the %s items of its plan (%s %%). "
+              .formatted(Phrases.number(tried), Phrases.number(known), percent())
+          + (next.isEmpty()
+              ? "More time would try them in other combinations."
+              : "Next: " + String.join("; ", next) + ".");
+    }
+  }
+
+  private record Candidate(SeedPath path, TrialPlan plan, Set<PlanItem> items) {}
+
+  private final ExplorationSpace space;
+  private final Function<SeedPath.Kind, SeedPath> seeds;
+  private final List<Candidate> waiting = new ArrayList<>();
+
+  /** The items that are no events, and how many trials were given each. */
+  private final Map<PlanItem, Integer> given = new LinkedHashMap<>();
+
+  private final Set<String> tried = new HashSet<>();
+  private final EventPlan events;
+  private final RepeatedFailures failures = new RepeatedFailures();
+  private Predicate<PlanItem> isOwn = item -> true;
+  private Duration walkTime = Duration.ZERO;
+  private boolean hasSingleNode = true;
+  private int turns;
+
+  CoveragePlan(ExplorationSpace space, Function<SeedPath.Kind, SeedPath> seeds) {
+    this.space = space;
+    this.seeds = seeds;
+    this.events =
+        new EventPlan(new WalkText(1, space.walkFaults()).ways(space.size(3)), this::isTried);
+  }
+
+  /** Goes on after earlier searches, as one of several shards; the first has the number 1. */
+  public synchronized void resume(Collection<String> earlier, int shard, int shards) {
+    tried.addAll(earlier);
+    isOwn = item -> Math.floorMod(item.words().hashCode(), shards) == shard - 1;
+  }
+
+  /** Returns what it has tried, for {@link #resume}. */
+  public synchronized Set<String> tried() {
+    return Set.copyOf(tried);
+  }
+
+  private boolean isTried(PlanItem item) {
+    return tried.contains(item.words());
+  }
+
+  public synchronized Status status() {
+    List<PlanItem> all =
+        Stream.concat(
+                given.keySet().stream().sorted(Comparator.comparing(PlanItem::sort)),
+                events.pairs())
+            .toList();
+    List<String> left = all.stream().filter(each -> !isTried(each)).map(PlanItem::words).toList();
+    return new Status(all.size() - left.size(), all.size(), left.stream().limit(3).toList());
+  }
+
+  /** Notes the real time of a trial. The probe and a short walk take about a third of a walk. */
+  public synchronized void took(SeedPath path, Duration time) {
+    if (path.walks()) {
+      boolean isPart = path.kind() == SeedPath.Kind.SHORT || path.kind() == SeedPath.Kind.PROBE;
+      Duration whole = time.multipliedBy(isPart ? 3 : 1);
+      walkTime = walkTime.plus(whole).dividedBy(2);
+    }
+  }
+
+  synchronized void dropSingleNode() {
+    hasSingleNode = false;
+    given.remove(PlanItem.SINGLE_NODE);
+    waiting.removeIf(each -> each.items.contains(PlanItem.SINGLE_NODE));
+  }
+
+  synchronized SeedPath next(Explorer.Bounds bounds) {
+    turns++;
+    refill();
+    // With a number of trials, the choice must not depend on the machine's speed.
+    boolean isCounted = bounds.seeds() < Integer.MAX_VALUE;
+    long affordable =
+        isCounted ? bounds.seeds() : bounds.time().toMillis() / Math.max(1, walkTime.toMillis());
+    boolean isDear = !isCounted && walkTime.compareTo(DEAR) > 0 && affordable < 12;
+    Candidate chosen;
+    if (bounds.seeds() == 1) {
+      chosen = waiting.get(0);
+    } else if (turns > OPENING
+        && turns % SWITCHES_EVERY == 0
+        && given.containsKey(PlanItem.SWITCHES)) {
+      chosen = draw(SeedPath.Kind.RACES);
+    } else {
+      chosen =
+          choose(
+              each ->
+                  (each.path.walks() || !isDear)
+                      && (!each.items.contains(PlanItem.LARGE_LOAD)
+                          || (turns >= 12 && affordable >= 60)));
+    }
+    waiting.removeIf(each -> each.path.equals(chosen.path));
+    chosen.items.forEach(item -> given.merge(item, 1, Integer::sum));
+    if (!chosen.path.walks()) {
+      return chosen.path;
+    }
+    SeedPath path =
+        isDear && chosen.path.kind() == SeedPath.Kind.WALK
+            ? new SeedPath(chosen.path.seed(), List.of(), SeedPath.Kind.SHORT)
+            : chosen.path;
+    return events.aim(
+        path, chosen.plan, turns % 2 == 0 || chosen.plan.nodes() == 1, isOwn, failures::need);
+  }
+
+  private Candidate choose(Predicate<Candidate> isAffordable) {
+    Comparator<Candidate> order =
+        Comparator.comparing(isAffordable::test)
+            .thenComparing(each -> !failures.areLikelyWith(each.items));
+    if (turns % 2 == 0) {
+      order = order.thenComparingDouble(this::gain);
+    }
+    order =
+        order
+            .thenComparing(each -> each.path.walks() != (turns % TIMED_EVERY == 0))
+            .thenComparing(each -> turns <= OPENING && isUsual(each));
+    Candidate best = Collections.max(waiting, order);
+    // Seeds that are passed over for good must not fill the list.
+    if (turns > OPENING) {
+      waiting.stream()
+          .filter(
+              each ->
+                  each.path.walks()
+                      && (!isAffordable.test(each) || failures.areLikelyWith(each.items)))
+          .findFirst()
+          .ifPresent(waiting::remove);
+    }
+    return best;
+  }
+
+  private boolean isUsual(Candidate trial) {
+    return trial.plan.nodes() == space.size(3)
+        && NemesisText.walk(trial.plan)
+            .filter(
+                walk -> walk.load() == 0 && walk.faults().stream().noneMatch(WalkText::isPartial))
+            .isPresent();
+  }
+
+  /**
+   * Returns the weight of a trial's untried items for its cost. An item that trials fail to get to
+   * counts ever less.
+   */
+  private double gain(Candidate trial) {
+    double weight =
+        trial.items.stream()
+            .filter(item -> !isTried(item) && given.get(item) < 4)
+            .mapToDouble(
+                item ->
+                    item.sort().weight
+                        * (isOwn.test(item) ? 1 : 0.3)
+                        / Math.pow(4, given.get(item)))
+            .sum();
+    double length = trial.path.walks() ? 1 : trial.plan.timeLimit().toSeconds() / 30.0;
+    return weight / (length * (trial.plan.nodes() + 3));
+  }
+
+  private void refill() {
+    while (waiting.stream().filter(each -> each.path.walks()).count() < WAITING) {
+      waiting.add(draw(SeedPath.Kind.WALK));
+    }
+    while (!space.onlyWalks() && waiting.size() < WAITING + WAITING / 4) {
+      waiting.add(draw(SeedPath.Kind.TIMED));
+    }
+    if (!space.world().containsKey(Races.LOOKING)) {
+      given.putIfAbsent(PlanItem.SWITCHES, 0);
+    }
+  }
+
+  private Candidate draw(SeedPath.Kind kind) {
+    SeedPath path = seeds.apply(kind);
+    TrialPlan plan = path.plan(space);
+    Set<PlanItem> items = PlanItem.of(path, plan, space);
+    if (!hasSingleNode && items.contains(PlanItem.SINGLE_NODE)) {
+      return draw(kind);
+    }
+    items.forEach(item -> given.putIfAbsent(item, 0));
+    return new Candidate(path, plan, items);
+  }
+
+  /** A trial without a verdict has tried nothing. */
+  synchronized void learn(SeedPath path, SimulatedTrial run) {
+    TrialPlan plan = path.plan(space);
+    List<WalkStep> steps =
+        path.walks() ? Scenario.ofWalk(plan, run.course(), Optional.empty()).steps() : List.of();
+    Set<PlanItem> done = PlanItem.of(path, plan, space);
+    done.removeIf(item -> !item.isIn(steps));
+    List<PlanItem> pairs = events.learn(run.course().events());
+    if (run.verdict().status() != Verdict.Status.UNKNOWN) {
+      Stream.concat(done.stream(), pairs.stream()).map(PlanItem::words).forEach(tried::add);
+    }
+    failures.add(Failure.of(run), done, run.course().struckKinds());
+  }
+}

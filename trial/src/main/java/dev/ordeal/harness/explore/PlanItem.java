@@ -1,0 +1,79 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.report.secret.Secrets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Something that a search is to try at least once. */
+record PlanItem(Sort sort, String words) {
+  /** The sorts, from the most urgent. */
+  enum Sort {
+    TRIAL(12),
+    FAULT(3),
+    SETTING(1),
+    EVENT(0);
+    final int weight;
+
+    Sort(int weight) {
+      this.weight = weight;
+    }
+  }
+
+  static final PlanItem SINGLE_NODE = nodes(1);
+  static final PlanItem TIMED = new PlanItem(Sort.TRIAL, "timed faults under steady load");
+  static final PlanItem SWITCHES = new PlanItem(Sort.SETTING, "preempted threads");
+  static final PlanItem LARGE_LOAD = load(WalkParameters.LARGE_LOAD);
+
+  private static PlanItem nodes(int count) {
+    return new PlanItem(Sort.TRIAL, "a walk of " + Phrases.count(count, "node"));
+  }
+
+  private static PlanItem load(int writes) {
+    return new PlanItem(Sort.TRIAL, "a burst of " + Phrases.count(writes, "write"));
+  }
+
+  /** Returns all that a trial has drawn. */
+  static Set<PlanItem> of(SeedPath path, TrialPlan plan, ExplorationSpace space) {
+    Set<PlanItem> items = new LinkedHashSet<>();
+    if (path.walks()) {
+      WalkText walk = NemesisText.walk(plan).orElseThrow();
+      items.add(nodes(plan.nodes()));
+      walk.faults().forEach(fault -> items.add(new PlanItem(Sort.FAULT, fault)));
+      if (walk.load() > 0) {
+        items.add(load(walk.load()));
+      }
+    } else if (!plan.nemesis().faults().isEmpty()) {
+      items.add(TIMED);
+    }
+    if (path.kind() == SeedPath.Kind.RACES) {
+      items.add(SWITCHES);
+    }
+    space.drawnSettings(plan).stream()
+        .filter(each -> !each.startsWith(Races.LOOKING + "="))
+        .forEach(each -> items.add(new PlanItem(Sort.SETTING, Secrets.masked(each))));
+    return items;
+  }
+
+  /** Returns whether a walk that drew this has got as far as doing it. */
+  boolean isIn(List<WalkStep> steps) {
+    if (sort != Sort.FAULT) {
+      return true;
+    }
+    return WalkText.isPartial(words)
+        ? steps.stream()
+            .anyMatch(
+                step ->
+                    step instanceof WalkStep.Inject any
+                        && words.startsWith(any.injection().family() + ":"))
+        : steps.stream()
+            .flatMap(step -> step.fault().stream())
+            .anyMatch(fault -> (fault + ":").startsWith(words + ":"));
+  }
+}
