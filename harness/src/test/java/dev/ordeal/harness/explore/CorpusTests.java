@@ -2,14 +2,11 @@ package dev.ordeal.harness.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.registry.Registry;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -96,11 +93,15 @@ class CorpusTests {
     assertThat(tried).containsExactlyInAnyOrder("5.3", "5.2", "6", "7");
   }
 
-  @Test void a_walk_joins_the_corpus_but_is_not_mutated() { Corpus corpus = new Corpus(1);
+  @Test
+  void a_walk_joins_the_corpus_but_is_not_mutated() {
+    Corpus corpus = new Corpus(1);
 
-corpus.add(corpus.fresh(SeedPath.Kind.WALK), BitSet.valueOf(new long[] {1}));
+    corpus.add(corpus.fresh(SeedPath.Kind.WALK), BitSet.valueOf(new long[] {1}));
 
-assertThat(corpus.fruitful()).map(SeedPath::toString).containsExactly("w1"); assertThat(corpus.waiting()).isZero(); }
+    assertThat(corpus.fruitful()).map(SeedPath::toString).containsExactly("w1");
+    assertThat(corpus.waiting()).isZero();
+  }
 
   @Test
   void earlier_trials_can_take_turns_with_new_ones() {

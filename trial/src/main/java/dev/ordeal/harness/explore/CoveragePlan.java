@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.LaunchCheck;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -33,7 +34,7 @@ public final class CoveragePlan {
   /** The plan is what so many waiting walks would try, and a quarter as many timed trials. */
   private static final int WAITING = 128;
 
-  /** Up to this trial, every other one is a walk of the usual kind, which finds the most. */
+  /** Up to this trial, those that go deep are small walks with the usual operations. */
   private static final int OPENING = 24;
 
   private static final int TIMED_EVERY = 30;
@@ -87,6 +88,10 @@ public final class CoveragePlan {
     this.seeds = seeds;
     this.events =
         new EventPlan(new WalkText(1, space.walkFaults()).ways(space.size(3)), this::isTried);
+    if (!space.world().containsKey(Races.LOOKING)
+        && !LaunchCheck.isOfLinuxPrograms(space.target())) {
+      given.put(PlanItem.SWITCHES, 0);
+    }
   }
 
   /** Goes on after earlier searches, as one of several shards; the first has the number 1. */
@@ -154,7 +159,7 @@ public final class CoveragePlan {
     }
     waiting.removeIf(each -> each.path.equals(chosen.path));
     chosen.items.forEach(item -> given.merge(item, 1, Integer::sum));
-    if (!chosen.path.walks()) {
+    if (!chosen.path.walks() || bounds.seeds() == 1) {
       return chosen.path;
     }
     SeedPath path =
@@ -162,14 +167,19 @@ public final class CoveragePlan {
             ? new SeedPath(chosen.path.seed(), List.of(), SeedPath.Kind.SHORT)
             : chosen.path;
     return events.aim(
-        path, chosen.plan, turns % 2 == 0 || chosen.plan.nodes() == 1, isOwn, failures::need);
+        path, chosen.plan, isTurnOfPlan() || chosen.plan.nodes() == 1, isOwn, failures::need);
+  }
+
+  /** The first three trials, and then every other one, go deep into a few faults instead. */
+  private boolean isTurnOfPlan() {
+    return turns > 3 && turns % 2 == 0;
   }
 
   private Candidate choose(Predicate<Candidate> isAffordable) {
     Comparator<Candidate> order =
         Comparator.comparing(isAffordable::test)
             .thenComparing(each -> !failures.areLikelyWith(each.items));
-    if (turns % 2 == 0) {
+    if (isTurnOfPlan()) {
       order = order.thenComparingDouble(this::gain);
     }
     order =
@@ -192,6 +202,7 @@ public final class CoveragePlan {
 
   private boolean isUsual(Candidate trial) {
     return trial.plan.nodes() == space.size(3)
+        && trial.plan.workload().name().equals(space.workload().name())
         && NemesisText.walk(trial.plan)
             .filter(
                 walk -> walk.load() == 0 && walk.faults().stream().noneMatch(WalkText::isPartial))
@@ -222,9 +233,6 @@ public final class CoveragePlan {
     }
     while (!space.onlyWalks() && waiting.size() < WAITING + WAITING / 4) {
       waiting.add(draw(SeedPath.Kind.TIMED));
-    }
-    if (!space.world().containsKey(Races.LOOKING)) {
-      given.putIfAbsent(PlanItem.SWITCHES, 0);
     }
   }
 

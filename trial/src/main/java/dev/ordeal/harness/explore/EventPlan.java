@@ -107,16 +107,14 @@ final class EventPlan {
       Predicate<EventKind> isAvoided) {
     List<Known> possible =
         known.values().stream().filter(each -> walk.nodes() > 1 || each.event.atLeader()).toList();
-    if (possible.isEmpty()) {
-      return path;
-    }
+
     rate(isOwn, isAvoided);
     List<Way> own = NemesisText.walk(walk).orElseThrow().ways(walk.nodes());
     IntFunction<Aims> aimsOf =
         change -> new Aims(TrialScript.nemesisSeed(walk.seed() + change), own);
     int best = 0;
     double most = Double.NEGATIVE_INFINITY;
-    for (int change = 1; change <= CHOICES; change++) {
+    for (int change = 0; change < CHOICES; change++) {
       Aims aims = aimsOf.apply(change);
       if (aims.sweeps() == sweeps) {
         double gain = gain(aims, possible);
@@ -130,7 +128,7 @@ final class EventPlan {
     // Other threads then prefer other pairs, and a pair that no walk reaches fades.
     possible.forEach(
         each -> chosen.at(each.event).ifPresent(way -> each.aimed.merge(way, 1, Integer::sum)));
-    return path.changed(best);
+    return best == 0 ? path : path.changed(best);
   }
 
   /** A kind of event that has had no fault at all is worth the most. */

@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.jvm.LaunchCheck;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
@@ -394,11 +395,19 @@ public record ExplorationSpace(
 
   /** Returns the faults that only some walks of a cluster of this size get. */
   List<String> otherWalkFaults(int size) {
-    Stream<String> ofLinks =
-        size > 2 ? Stream.of("partition:bridge", "partition:mute", "loss") : Stream.empty();
-    return Stream.concat(Stream.of("clock"), ofLinks)
-        .filter(each -> faults.contains(each.split(":", -1)[0]) && promises(target, known, each))
-        .toList();
+    List<String> others = new ArrayList<>(List.of("clock"));
+    if (LaunchCheck.isOfLinuxPrograms(target)) {
+      others.add("pause:thread");
+    }
+    if (size > 2) {
+      others.addAll(List.of("partition:bridge", "partition:mute", "delay:link", "loss"));
+    }
+    others.removeIf(
+        each -> !faults.contains(each.split(":", -1)[0]) || !promises(target, known, each));
+    if (size > 2) {
+      others.addAll(TargetAbilities.of(target).promisedDamage());
+    }
+    return others;
   }
 
   /** Returns how fast things happen in its trials. */

@@ -66,7 +66,8 @@ record PlanItem(Sort sort, String words) {
     if (sort != Sort.FAULT) {
       return true;
     }
-    return WalkText.isPartial(words)
+    // A scenario does not keep the shape of a partition.
+    return words.startsWith("partition:")
         ? steps.stream()
             .anyMatch(
                 step ->

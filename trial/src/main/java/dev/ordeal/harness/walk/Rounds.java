@@ -2,6 +2,7 @@ package dev.ordeal.harness.walk;
 
 import dev.ordeal.harness.walk.Walk.Position;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ final class Rounds implements Walk.Steps {
 
   /** By this round, a walk has seen the common events. */
   private static final int LATE_ROUND = 4;
+
+  /** A sweep cuts its rounds short, so it gets one more for this many faults. */
+  private static final int STRIKES_PER_ROUND = 4;
 
   private final RandomWalk walk;
 
@@ -59,15 +63,20 @@ final class Rounds implements Walk.Steps {
   private Optional<String> straggler = Optional.empty();
 
   private int rounds;
+  private int strikes;
   private int stalls;
   private boolean isSlow;
   private boolean hasLoaded;
+
+  /** Each injected fault gets one round for sure, since a search counts on it. */
+  private final Deque<Fault> unused;
 
   /** Whether the present round has ended all faults, since the cluster refused writes. */
   private boolean isLastChance;
 
   Rounds(RandomWalk walk, Position position) {
     this.walk = walk;
+    this.unused = new ArrayDeque<>(walk.injected());
     this.nodes = walk.nodes();
     this.position = position;
     this.draw = new StepDraw(walk, position);
@@ -97,7 +106,7 @@ final class Rounds implements Walk.Steps {
       deposition = deposition.filter(each -> !round.isEmpty());
     }
     boolean goesOn =
-        rounds < walk.text().roundsMax()
+        rounds - strikes / STRIKES_PER_ROUND < walk.text().roundsMax()
             && position.nowNanos() < walk.untilNanos()
             && stalls < STALLS_MAX
             && !(isLastChance && position.refusesWrites());
@@ -120,6 +129,7 @@ final class Rounds implements Walk.Steps {
   /** A sweep restarts the victims at once, and aims at their recovery. */
   private void afterStrike(WalkStep.Out fault) {
     deposition = Optional.empty();
+    strikes += draw.sweeps() ? 1 : 0;
     if (fault.way() == Way.FULL) {
       filling.addAll(fault.nodes());
     } else if (draw.sweeps()
@@ -157,6 +167,10 @@ final class Rounds implements Walk.Steps {
     if (!hasLoaded && walk.text().load() > 0 && !position.stalled()) {
       hasLoaded = true;
       load();
+      return;
+    }
+    if (!unused.isEmpty() && !position.eventKinds().isEmpty() && !position.stalled()) {
+      weaken(unused.remove());
       return;
     }
     if (draw.sweeps()) {
@@ -202,12 +216,13 @@ final class Rounds implements Walk.Steps {
   }
 
   /**
-   * Injects a partial fault into the whole cluster, which a bare majority would only stall at. No
-   * node must answer then, so no step waits for one.
+   * Injects a fault while all nodes are in, since a bare majority would only stall. No node must
+   * answer then, so no step waits for one.
    */
   private void weaken(Fault fault) {
     gather();
-    round.add(draw.injection(fault, nodes));
+    // Files may be damaged on only one minority in the whole walk.
+    round.add(draw.injection(fault, fault instanceof DiskFault ? nodes.subList(0, 1) : nodes));
     for (String node : draw.shuffled(nodes)) {
       round.addAll(
           List.of(

@@ -75,7 +75,7 @@ class DrawnSettingsTests {
     }
   }
 
-  private static ExplorationSpace space(String nemesis) {
+  static ExplorationSpace space(String nemesis) {
     Target store = new Store(Settings.of(SNAPSHOTS, LEASE, FSYNC));
     return ExplorationSpace.of(store, new RegisterWorkload(), Faults.BUILT_IN, nemesis);
   }

@@ -37,7 +37,8 @@ class DepositionTests {
 
   private static StepDraw draw(List<String> nodes, long seed) {
     WalkText text = WalkText.parse(seed % 2 == 0 ? "walk" : "walk,delay").orElseThrow();
-    return new StepDraw(new RandomWalk(nodes, List.of(nodes), text, 0, seed), new FakeCluster(nodes, List.of()));
+    return new StepDraw(
+        new RandomWalk(nodes, List.of(nodes), text, 0, seed), new FakeCluster(nodes, List.of()));
   }
 
   /** Takes the round's steps, and returns them without the waits. */

@@ -11,6 +11,8 @@ final class FakeCluster implements Walk.Position {
   private final List<EventKind> kinds;
   private Optional<WalkStep.AtEvent> trap = Optional.empty();
   private boolean sprung;
+  private Optional<WalkStep.Aimed> aimed = Optional.empty();
+  private boolean refusesWrites;
   private long writes;
 
   FakeCluster(List<String> nodes, List<EventKind> kinds) {
@@ -19,12 +21,17 @@ final class FakeCluster implements Walk.Position {
   }
 
   void take(WalkStep step) {
+    if (step instanceof WalkStep.Read && trap.isEmpty()) {
+      aimed.ifPresent(this::offerEvents);
+    }
     sprung = step instanceof WalkStep.Read && trap.isPresent();
     if (sprung) {
       in.removeAll(trap.orElseThrow().then().nodes());
       removeTraps();
     } else if (step instanceof WalkStep.AtEvent at) {
       trap = Optional.of(at);
+    } else if (step instanceof WalkStep.Aimed any) {
+      aimed = Optional.of(any);
     } else if (step instanceof WalkStep.Out) {
       in.removeAll(step.nodes());
     } else if (step instanceof WalkStep.Back) {
@@ -33,6 +40,28 @@ final class FakeCluster implements Walk.Position {
     } else if (step instanceof WalkStep.Write) {
       writes++;
     }
+  }
+
+  private void offerEvents(WalkStep.Aimed to) {
+    for (String node : in) {
+      for (EventKind kind : kinds) {
+        trap =
+            trap.or(
+                () ->
+                    to.choice()
+                        .at(node, new RoleEvent(kind, node.equals("n2")), false)
+                        .map(fault -> new WalkStep.AtEvent(node, kind, 1, fault)));
+      }
+    }
+  }
+
+  void refuseWrites() {
+    refusesWrites = true;
+  }
+
+  @Override
+  public boolean refusesWrites() {
+    return refusesWrites;
   }
 
   @Override
@@ -67,6 +96,7 @@ final class FakeCluster implements Walk.Position {
 
   @Override
   public void removeTraps() {
+    aimed = Optional.empty();
     trap = Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.container.ContainerTarget;
 import dev.ordeal.harness.target.DescribedTarget;
+import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -14,7 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tries to build each node's command, so that a target is refused before a simulation begins. */
-final class LaunchCheck {
+public final class LaunchCheck {
+  private static final Path NOWHERE = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
+
   private LaunchCheck() {}
 
   static void run(Target target) throws EnvironmentException {
@@ -44,11 +47,30 @@ final class LaunchCheck {
     }
   }
 
+  /** Returns whether no node runs within the simulator's JVM. */
+  public static boolean isOfLinuxPrograms(Target target) {
+    TargetAbilities abilities = TargetAbilities.of(target);
+    if (abilities.has(ContainerTarget.class) || abilities.has(InstalledTarget.class)) {
+      return true;
+    }
+    Map<String, String> address = new LinkedHashMap<>();
+    target.nodeNames(1).forEach(node -> address.put(node, "10.0.0.1"));
+    try {
+      return address.keySet().stream()
+          .noneMatch(
+              node ->
+                  JavaCommand.isJava(
+                      target.launch(new SimulatedView(node, address, target.ports(), NOWHERE))));
+    } catch (RuntimeException refusedByRun) {
+      return false;
+    }
+  }
+
   private static void checkNode(Target target, String node, Map<String, String> address)
       throws EnvironmentException {
-    Path nowhere = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
+
     String cannot = "target " + target.name() + " cannot be simulated: ";
-    SimulatedView view = new SimulatedView(node, address, target.ports(), nowhere);
+    SimulatedView view = new SimulatedView(node, address, target.ports(), NOWHERE);
     Launch launch;
     try {
       launch = target.launch(view);

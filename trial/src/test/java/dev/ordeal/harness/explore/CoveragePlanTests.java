@@ -1,0 +1,167 @@
+package dev.ordeal.harness.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.runner.TrialScript;
+import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.walk.Aims;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.RoleEvent;
+import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.simulator.event.ProgramEvent;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CoveragePlanTests {
+  private static final Explorer.Bounds BOUNDS =
+      new Explorer.Bounds(1, Long.MAX_VALUE, Duration.ofMinutes(5), 1, 1);
+  private static final List<RoleEvent> EVENTS =
+      IntStream.range(0, 120)
+          .mapToObj(
+              i -> new RoleEvent(new EventKind(true, ProgramEvent.Kind.FSYNC, "file" + i), true))
+          .toList();
+
+  private final ExplorationSpace space = DrawnSettingsTests.space("all");
+
+  private CoveragePlan plan(long seed) {
+    return new Corpus(seed).plan(space);
+  }
+
+  private List<String> items(CoveragePlan plan, int trials) {
+    return Stream.generate(() -> plan.next(BOUNDS))
+        .limit(trials)
+        .flatMap(path -> PlanItem.of(path, path.plan(space), space).stream())
+        .map(PlanItem::words)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 1_001, 2_001, 3_001, 4_001, 5_001, 6_001, 7_001})
+  void the_first_dozen_trials_are_broad(long seed) {
+    assertThat(items(plan(seed), 12))
+        .contains(
+            "a walk of 1 node",
+            "a walk of 3 nodes",
+            "a walk of 5 nodes",
+            "timed faults under steady load",
+            "a burst of 100 writes",
+            "clock")
+        .containsAnyOf("partition:bridge", "partition:mute");
+  }
+
+  @Test
+  void a_later_search_begins_with_what_the_file_lacks(@TempDir Path folder) throws IOException {
+    SeedFile file = SeedFile.in(folder, space);
+    file.write(
+        List.of(),
+        items(plan(1), 100).stream().filter(each -> !each.equals("partition:bridge")).toList());
+    CoveragePlan later = plan(9_001);
+
+    later.resume(file.tried(), 1, 1);
+
+    assertThat(items(later, 4)).contains("partition:bridge");
+    assertThat(later.status().next()).containsExactly("partition:bridge");
+    assertThat(file.read()).isEmpty();
+  }
+
+  @Test
+  void a_system_that_needs_a_cluster_gets_no_single_node() {
+    CoveragePlan plan = plan(1);
+    plan.next(BOUNDS);
+
+    plan.dropSingleNode();
+
+    assertThat(items(plan, 200)).doesNotContain("a walk of 1 node");
+  }
+
+  @Test
+  void walks_are_short_where_they_take_minutes() {
+    CoveragePlan plan = plan(1);
+
+    plan.took(SeedPath.parse("p1"), Duration.ofMinutes(1));
+
+    assertThat(SeedPath.parse(plan.next(BOUNDS).toString()).plan(space).nemesis().text())
+        .startsWith("walk:3,");
+  }
+
+  /** Returns the events that so many sweeps are aimed at, as far as each gets. */
+  private Set<RoleEvent> swept(
+      int walks, Predicate<PlanItem> isOwn, Predicate<EventKind> isAvoided) {
+    ExplorationSpace kills = DrawnSettingsTests.space("kill");
+    Set<PlanItem> tried = new HashSet<>();
+    Set<RoleEvent> struck = new HashSet<>();
+    EventPlan plan = new EventPlan(List.of(Way.KILL), tried::contains);
+    for (int seed = 1; seed <= walks; seed++) {
+      tried.addAll(
+          plan.learn(
+              EVENTS.stream()
+                  .map(
+                      each ->
+                          new RoleEvent.Seen(
+                              each, true, struck.contains(each) ? List.of(Way.KILL) : List.of()))
+                  .toList()));
+      SeedPath walk = SeedPath.ofWalk(seed);
+      String name = plan.aim(walk, walk.plan(kills), true, isOwn, isAvoided).toString();
+      Aims aims =
+          new Aims(
+              TrialScript.nemesisSeed(SeedPath.parse(name).plan(kills).seed()), List.of(Way.KILL));
+      EVENTS.stream()
+          .filter(each -> aims.at(each).isPresent())
+          .limit(Aims.STRIKES_OF_SWEEP)
+          .forEach(struck::add);
+    }
+    return struck;
+  }
+
+  /** Blind draws of as many events would leave out about eight. */
+  @Test
+  void the_name_of_a_walk_aims_it_at_untried_events() {
+    assertThat(swept(12, any -> true, any -> false)).hasSameSizeAs(EVENTS);
+  }
+
+  @Test
+  void a_shard_prefers_its_share() {
+    Set<RoleEvent> struck = swept(2, item -> item.words().matches(".*[02468]\".*"), any -> false);
+
+    assertThat(struck)
+        .filteredOn(each -> EVENTS.indexOf(each) % 2 == 0)
+        .hasSizeGreaterThan(struck.size() * 2 / 3);
+  }
+
+  @Test
+  void what_frequent_failures_share_is_avoided_until_they_are_rare() {
+    RepeatedFailures failures = new RepeatedFailures();
+    EventKind cause = EVENTS.get(0).kind();
+    for (int i = 1; i <= 3; i++) {
+      failures.add(
+          Optional.of(new Failure("cannot-start", "")),
+          Set.of(),
+          List.of(cause.words(), EVENTS.get(i).kind().words()));
+      failures.add(
+          Optional.of(new Failure("no-answer", "")),
+          i == 1 ? Set.of(PlanItem.SINGLE_NODE, PlanItem.TIMED) : Set.of(PlanItem.TIMED),
+          List.of());
+    }
+
+    assertThat(swept(12, any -> true, failures::need))
+        .contains(EVENTS.get(1))
+        .doesNotContain(EVENTS.get(0));
+    assertThat(failures.areLikelyWith(Set.of(PlanItem.TIMED))).isTrue();
+    assertThat(failures.areLikelyWith(Set.of(PlanItem.SINGLE_NODE))).isFalse();
+
+    IntStream.range(0, 12).forEach(i -> failures.add(Optional.empty(), Set.of(), List.of()));
+    assertThat(failures.need(cause)).isFalse();
+  }
+}
