@@ -17,6 +17,7 @@ import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
@@ -315,5 +316,31 @@ class SystemShapesTests {
     } finally {
       System.clearProperty("ordeal.longest-step");
     }
+  }
+
+  @Test
+  void the_scenario_of_an_aimed_walk_with_a_burst_repeats_its_trace() throws Exception {
+    ExplorationSpace space =
+        learned(space(new StandbyTarget(), "register", "hot=true").withNodes(3));
+    int struck = 0;
+    for (int seed = 1; seed <= 4; seed++) {
+      TrialPlan plan =
+          SeedPath.ofWalk(seed).plan(space).change().nemesis("walk:6,kill,load:30").plan();
+      SimulatedTrial run = SIMULATOR.keepingClasses().run(plan);
+
+      assertThat(
+              ScenarioTrial.run(RunOutcome.of(plan, run).scenario(), SIMULATOR.keepingClasses())
+                  .trace())
+          .isEqualTo(run.trace());
+      assertThat(run.history().events())
+          .filteredOn(
+              each ->
+                  each.type() == EventType.OK
+                      && each.operation().f().equals("write")
+                      && each.operation().key().startsWith("load"))
+          .hasSize(30);
+      struck += run.course().struckKinds().size();
+    }
+    assertThat(struck).isGreaterThan(4);
   }
 }
