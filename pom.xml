@@ -58,6 +58,8 @@
 
     <!-- Quick tests end before the optimizing compiler has paid, and the serial collector costs least. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- Most quick tests keep one core busy. -->
+    <forkCount>2</forkCount>
 
     <!-- Libraries -->
     <archunit.version>1.5.0</archunit.version>
@@ -614,6 +616,7 @@
       <properties>
         <ordeal.slow>true</ordeal.slow>
         <argLine>-XX:+UseSerialGC</argLine>
+        <forkCount>1</forkCount>
       </properties>
     </profile>
     <profile>
