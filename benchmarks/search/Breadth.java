@@ -29,7 +29,7 @@ public final class Breadth implements SearchListener {
   public static void main(String[] args) throws Exception {
     Registry registry = Registry.load();
     Target target = registry.target(args[0]);
-    String workload = System.getProperty("workload", ExplorationSpace.usualWorkload(target, null));
+    String workload = ExplorationSpace.usualWorkload(target, null);
     ExplorationSpace space =
         ExplorationSpace.of(target, registry.workload(workload), registry.faults(), "all");
     for (String setting : List.of(args).subList(3, args.length)) {

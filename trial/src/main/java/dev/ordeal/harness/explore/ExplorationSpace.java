@@ -19,6 +19,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.target.Variation;
+import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.nemesis.ActionFault;
@@ -487,7 +488,7 @@ public record ExplorationSpace(
                 value -> command.append(" --" + option + " " + Shell.quoted(value.toString())));
       }
     }
-    settings.putAll(workload.settings().changes());
+    settings.putAll(FileLevel.changes(target, workload.settings()));
     settings.putAll(WorkloadDraw.given(workload));
 
     world.forEach((name, value) -> settings.put(WorldSettings.PREFIX + name, value));

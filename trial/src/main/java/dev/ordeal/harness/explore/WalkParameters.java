@@ -11,11 +11,14 @@ import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.workload.SetWorkload;
+import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.WatchWorkload;
+import dev.ordeal.workload.WorkloadPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -91,17 +94,20 @@ record WalkParameters(
 
   TrialPlan plan(ExplorationSpace space, boolean isShort) {
     WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
+    Optional<WorkloadPlan> drawn =
+        WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed));
+    // Only in a burst do the transactions of a walk overlap.
+    boolean needsBurst =
+        space.isOfJavaPrograms()
+            && TransactionWorkloads.contains(drawn.orElse(space.workload()).name());
     WalkText walk =
         new WalkText(
             isShort ? ROUNDS_OF_SHORT : ROUNDS,
             Stream.concat(actions.faults().stream(), faults.stream()).toList(),
             WalkText.Kind.ROUNDS,
-            load);
+            needsBurst ? SMALL_LOAD : load);
     TrialPlan usual = plan(space, walk).with(actions.target());
-    TrialPlan plan =
-        WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed))
-            .map(other -> usual.change().workload(other).plan())
-            .orElse(usual);
+    TrialPlan plan = drawn.map(other -> usual.change().workload(other).plan()).orElse(usual);
     return space.hasActions() && plan.workload() instanceof WatchWorkload
         ? plan.with(WalkActionDraw.varied(plan.target(), ActionVariation.Use.WATCH, seed))
         : plan;

@@ -2,9 +2,13 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.target.LargeValueTarget;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TransactionalTarget;
+import dev.ordeal.workload.AppendTxnWorkload;
 import dev.ordeal.workload.KafkaWorkload;
+import dev.ordeal.workload.RegisterTxnWorkload;
 import dev.ordeal.workload.RegisterWorkload;
 import dev.ordeal.workload.SetWorkload;
+import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.WatchWorkload;
 import dev.ordeal.workload.WorkloadPlan;
 import dev.ordeal.workload.settings.Setting;
@@ -15,6 +19,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Gives some walks of programs other operations than the usual ones, where the target offers them.
@@ -51,6 +56,16 @@ final class WorkloadDraw {
     if (lot >= LOTS - 2) {
       return offered(new WatchWorkload(), target);
     }
+    if (lot >= LOTS - 4) {
+      return Stream.<WorkloadPlan>of(new AppendTxnWorkload(), new RegisterTxnWorkload())
+          .map(each -> each.with(each.settings().with(Map.of("keys", 1))))
+          .flatMap(
+              each ->
+                  TransactionalTarget.atPromisedLevel(target, each)
+                      .flatMap(promised -> offered(promised, target))
+                      .stream())
+          .findFirst();
+    }
     // A single node has no replication to get wrong, only its storage.
     return lot < (nodes == 1 ? 8 : 2) ? data(space, target, random) : Optional.empty();
   }
@@ -83,7 +98,9 @@ final class WorkloadDraw {
 
   /** Returns whether a workload is among those that can take the place of the usual one. */
   static boolean isDrawn(WorkloadPlan workload) {
-    return workload instanceof WatchWorkload || workload instanceof KafkaWorkload;
+    return workload instanceof WatchWorkload
+        || workload instanceof KafkaWorkload
+        || TransactionWorkloads.contains(workload.name());
   }
 
   /** Returns false if drawn settings would limit a store for which the user has chosen sizes. */
