@@ -479,7 +479,7 @@ public final class Host {
           name()
               + ": its power cannot fail, since it is unknown what "
               + disk.nativeStorage()
-              + " has forced to the disk");
+              + " has synced to the disk");
     }
     if (files.spareSharedVolumes()) {
       loop.note("a power failure lost nothing in a volume that several containers share");

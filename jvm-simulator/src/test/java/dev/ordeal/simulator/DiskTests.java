@@ -64,7 +64,7 @@ class DiskTests {
     assertThat(Script.run("start n1 Disk native", "wait 100", "power-off n1"))
         .contains(
             "problem: n1: its power cannot fail, since it is unknown what"
-                + " /nowhere/librocksdbjni.so has forced to the disk");
+                + " /nowhere/librocksdbjni.so has synced to the disk");
   }
 
   @Test

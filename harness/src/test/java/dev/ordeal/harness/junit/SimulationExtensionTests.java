@@ -106,7 +106,7 @@ class SimulationExtensionTests {
             Map.of("ordeal.faults", fault));
 
     assertThat(repeated.get("retries_with_care"))
-        .startsWith("FAILED The fault '" + fault + "' never landed.");
+        .startsWith("FAILED The fault '" + fault + "' was never injected.");
   }
 
   @Test
@@ -164,7 +164,7 @@ class SimulationExtensionTests {
 
   @Test
   void what_tested_nothing_fails() {
-    assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault landed in 3 seeds");
+    assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault was injected in 3 seeds");
 
     assertThat(said.get("starts_what_crashes"))
         .startsWith("FAILED broken has crashed without any fault")

@@ -101,7 +101,7 @@ class StandstillTests {
 
     assertThat(verdict.status()).isEqualTo(Verdict.Status.UNKNOWN);
     assertThat(verdict.reason())
-        .startsWith("The fault of 'after n1 truncate \"*\" #2: kill n1' never landed: n1 had 1");
+        .startsWith("The fault of 'after n1 truncate \"*\" #2: kill n1' was never injected: n1 had 1");
   }
 
   @Test
@@ -270,7 +270,7 @@ class StandstillTests {
         .map(event -> event.operation().f())
         .contains("start-" + family, "stop-" + family);
     assertThat(run("kill n3", "before n1 rename: " + fault).verdict().reason())
-        .contains("never landed");
+        .contains("was never injected");
   }
 
   @Test

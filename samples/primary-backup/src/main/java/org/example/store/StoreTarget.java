@@ -40,7 +40,7 @@ public record StoreTarget(Settings settings) implements Target {
           "fsync",
           ValueType.oneOf("always", "never"),
           "always",
-          "Whether a change is forced to disk before it is confirmed");
+          "Whether a change is synced to disk before it is confirmed");
 
   /** The store as it should be run. */
   public StoreTarget() {

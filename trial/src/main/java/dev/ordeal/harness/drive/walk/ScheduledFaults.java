@@ -220,7 +220,7 @@ public final class ScheduledFaults {
     List<WalkStep> missed = new ArrayList<>(lines);
     landed.forEach(taken -> missed.remove(taken.step()));
     return missed.stream()
-        .map(line -> "The fault '" + StepText.of(line) + "' never landed.")
+        .map(line -> "The fault '" + StepText.of(line) + "' was never injected.")
         .toList();
   }
 }

@@ -64,7 +64,7 @@ public final class Traps implements Predicate<ProgramEvent> {
 
     /** Returns the sentence that says that the trap's event never came. */
     String neverSprung() {
-      return "The fault of '%s' never landed: %s had %s such events."
+      return "The fault of '%s' was never injected: %s had %s such events."
           .formatted(StepText.of(step), step().node(), seen);
     }
 

@@ -358,8 +358,8 @@ final class JvmMachine implements Machine {
     keepLogFiles();
     List<String> lost = host.powerOff();
     return lost.isEmpty()
-        ? "all files were forced to disk"
-        : "these files lose what was not forced to disk: " + String.join(", ", lost);
+        ? "all files were synced to disk"
+        : "these files lose what was not synced to disk: " + String.join(", ", lost);
   }
 
   /** Spares the logs that the program writes itself: the harness reads them after the trial. */

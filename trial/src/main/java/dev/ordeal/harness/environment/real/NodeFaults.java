@@ -78,8 +78,8 @@ final class NodeFaults {
     }
     return ended.and(
         disk().recover()
-            ? new Effect(Status.INSTALLED, "what was not forced to disk is lost")
-            : new Effect(Status.PARTLY, "but the disk kept what was not forced to it"));
+            ? new Effect(Status.INSTALLED, "what was not synced to disk is lost")
+            : new Effect(Status.PARTLY, "but the disk kept what was not synced to it"));
   }
 
   Effect start() throws IOException, InterruptedException {

@@ -311,7 +311,7 @@ final class TestStrategy implements Strategy {
     if (tally.lacksFaults()) {
       return new TestSearch.Outcome(
           false,
-          "No fault landed in "
+          "No fault was injected in "
               + tally.seeds()
               + (skipped.isEmpty() ? " seeds" : " seeds whose assumptions held")
               + ", so none was tested: allow more seeds, or let the test do more between faults() and heal().");

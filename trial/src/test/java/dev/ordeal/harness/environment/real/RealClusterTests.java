@@ -112,7 +112,7 @@ class RealClusterTests {
 
     assertThat(evidence.effects().keySet()).containsExactlyElementsOf(NODES);
     assertThat(evidence.effects().values())
-        .containsOnly(new Effect(INSTALLED, "power off; what was not forced to disk is lost"));
+        .containsOnly(new Effect(INSTALLED, "power off; what was not synced to disk is lost"));
   }
 
   @Test
