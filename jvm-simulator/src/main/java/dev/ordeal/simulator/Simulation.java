@@ -225,6 +225,11 @@ public final class Simulation implements AutoCloseable {
     return loop.budget().isSpent();
   }
 
+  /** Returns how many system calls the Linux programs have made. */
+  public long linuxCalls() {
+    return loop.budget().linuxCalls();
+  }
+
   /**
    * Returns what has gone wrong within programs, the earliest first. Threads count as stuck if they
    * are so now, or were when their process was killed. Call it between steps.

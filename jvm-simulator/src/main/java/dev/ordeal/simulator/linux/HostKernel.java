@@ -190,6 +190,7 @@ public final class HostKernel extends Kernel {
   @Override
   void worked() {
     loop.pass(CALL_NANOS);
+    loop.budget().countLinuxCall();
     Preemption.call();
     goMonitors().called();
     if (random().nextInt(YIELD_ONE_IN) == 0) {

@@ -16,6 +16,7 @@ public final class Budget {
   private final Consumer<String> problems;
   private long steps = USUAL_STEPS;
   private long spent;
+  private long linuxCalls;
   private boolean exhausted;
 
   Budget(Consumer<String> problems) {
@@ -30,6 +31,14 @@ public final class Budget {
   /** Returns whether there were more. */
   public boolean isSpent() {
     return exhausted || spent / Load.STEP_TICKS > steps;
+  }
+
+  public void countLinuxCall() {
+    linuxCalls++;
+  }
+
+  public long linuxCalls() {
+    return linuxCalls;
   }
 
   /** Uses up the rest, since a thread would work without end. */

@@ -29,6 +29,11 @@ public interface SimulatedPrograms {
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 
+  /** Returns how many system calls the Linux programs have made. */
+  default long linuxCalls() {
+    return 0;
+  }
+
   /** Returns whether a node has a connection to another host. */
   default boolean hasConnections(String node) {
     return false;

@@ -86,7 +86,7 @@ public record SystemProfile(
         losses,
         start,
         Math.round(probe.trace().events() * 1e9 / probe.endedAtNanos()),
-        probe.trace().events() >= ProbeSteps.COST_MAX
+        probe.violations().isEmpty()
             && TrialScript.of(plan).walk().orElseThrow() instanceof ProbeSteps all
             && steps.size() < all.steps().size());
   }

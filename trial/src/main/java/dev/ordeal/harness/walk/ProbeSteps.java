@@ -14,8 +14,8 @@ public record ProbeSteps(List<WalkStep> steps) implements Walk {
   /** How long a node gets to catch up after it has served; a backup cannot show that it has. */
   public static final long CATCH_UP_NANOS = 5_000_000_000L;
 
-  /** After so many steps of the simulator, no further node is taken out. */
-  public static final long COST_MAX = 600_000;
+  /** Beyond this {@link Position#cost}, no further node is taken out. */
+  private static final long COST_MAX = 400_000;
 
   @Override
   public Steps begin(Position position) {

@@ -40,7 +40,10 @@ public interface Walk {
       return false;
     }
 
-    /** Returns how many steps the simulator has taken; 0 on real nodes. */
+    /**
+     * Returns the steps of the simulator and the system calls of Linux programs so far; 0 on real
+     * nodes.
+     */
     default long cost() {
       return 0;
     }

@@ -536,7 +536,8 @@ public final class Walker implements Walk.Position {
 
   @Override
   public long cost() {
-    return trial.deployment().trace().map(Trace::events).orElse(0L);
+    return trial.deployment().trace().map(Trace::events).orElse(0L)
+        + (trial.deployment() instanceof SimulatedPrograms programs ? programs.linuxCalls() : 0);
   }
 
   @Override

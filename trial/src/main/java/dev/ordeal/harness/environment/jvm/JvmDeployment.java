@@ -390,6 +390,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public long linuxCalls() {
+    return simulation.linuxCalls();
+  }
+
+  @Override
   public boolean isOverBudget() {
     return simulation.isOverBudget() && simulation.problems().size() == 1;
   }
