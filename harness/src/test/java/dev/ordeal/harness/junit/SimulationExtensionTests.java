@@ -164,7 +164,8 @@ class SimulationExtensionTests {
 
   @Test
   void what_tested_nothing_fails() {
-    assertThat(said.get("gives_faults_no_chance")).startsWith("FAILED No fault was injected in 3 seeds");
+    assertThat(said.get("gives_faults_no_chance"))
+        .startsWith("FAILED No fault was injected in 3 seeds");
 
     assertThat(said.get("starts_what_crashes"))
         .startsWith("FAILED broken has crashed without any fault")

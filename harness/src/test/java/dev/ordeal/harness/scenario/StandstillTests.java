@@ -101,7 +101,8 @@ class StandstillTests {
 
     assertThat(verdict.status()).isEqualTo(Verdict.Status.UNKNOWN);
     assertThat(verdict.reason())
-        .startsWith("The fault of 'after n1 truncate \"*\" #2: kill n1' was never injected: n1 had 1");
+        .startsWith(
+            "The fault of 'after n1 truncate \"*\" #2: kill n1' was never injected: n1 had 1");
   }
 
   @Test
