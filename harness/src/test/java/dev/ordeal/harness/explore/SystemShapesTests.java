@@ -100,6 +100,16 @@ class SystemShapesTests {
   }
 
   @Test
+  void a_probe_that_ends_early_holds_the_system_to_no_loss() {
+    List<SystemProfile.Loss> first =
+        List.of(new SystemProfile.Loss("kill n1", 1, Duration.ZERO, true));
+    SystemProfile partial = new SystemProfile(Liveness.Serving.ALL, first, Duration.ZERO, 1, true);
+
+    assertThat(partial.applyTo(space(new StandbyTarget(), "register", "hot=true")).world())
+        .containsEntry("survives", "nothing");
+  }
+
+  @Test
   void the_probe_waits_out_a_failover_of_minutes() throws Exception {
     ExplorationSpace space =
         learned(space(new StandbyTarget(), "register", "lease=100").withNodes(2));
@@ -337,8 +347,8 @@ class SystemShapesTests {
               each ->
                   each.type() == EventType.OK
                       && each.operation().f().equals("write")
-                      && each.operation().key().startsWith("load"))
-          .hasSize(30);
+                      && each.operation().key().startsWith("k100000"))
+          .hasSize(60);
       struck += run.course().struckKinds().size();
     }
     assertThat(struck).isGreaterThan(4);

@@ -33,7 +33,10 @@ final class ClusterStrategy implements Strategy {
 
   @Override
   public boolean isTentative(Choice trial) {
-    return plan.isPresent() && trial.plan().nodes() == 1 && space.size(3) > 1;
+    return plan.isPresent()
+        && trial.plan().nodes() == 1
+        && space.size(3) > 1
+        && !plan.get().hasRunSingleNode();
   }
 
   @Override

@@ -81,6 +81,7 @@ public final class CoveragePlan {
   private Predicate<PlanItem> isOwn = item -> true;
   private Duration walkTime = Duration.ZERO;
   private boolean hasSingleNode = true;
+  private boolean hasRunSingleNode;
   private int turns;
 
   CoveragePlan(ExplorationSpace space, Function<SeedPath.Kind, SeedPath> seeds) {
@@ -126,6 +127,10 @@ public final class CoveragePlan {
       Duration whole = time.multipliedBy(isPart ? 3 : 1);
       walkTime = walkTime.plus(whole).dividedBy(2);
     }
+  }
+
+  synchronized boolean hasRunSingleNode() {
+    return hasRunSingleNode;
   }
 
   synchronized void dropSingleNode() {
@@ -253,7 +258,8 @@ public final class CoveragePlan {
     List<WalkStep> steps =
         path.walks() ? Scenario.ofWalk(plan, run.course(), Optional.empty()).steps() : List.of();
     Set<PlanItem> done = PlanItem.of(path, plan, space);
-    done.removeIf(item -> !item.isIn(steps));
+    done.removeIf(item -> !item.isIn(steps, run.history()));
+    hasRunSingleNode |= plan.nodes() == 1;
     List<PlanItem> pairs = events.learn(run.course().events());
     if (run.verdict().status() != Verdict.Status.UNKNOWN) {
       Stream.concat(done.stream(), pairs.stream()).map(PlanItem::words).forEach(tried::add);

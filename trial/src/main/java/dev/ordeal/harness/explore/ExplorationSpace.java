@@ -375,9 +375,13 @@ public record ExplorationSpace(
         && (fault.equals("disk:slow") || promises(target, known, "kill"));
   }
 
+  Optional<WalkText> namedWalk() {
+    return WalkText.parse(nemesis);
+  }
+
   /** Returns whether all trials are walks, as when the nemesis names the walk. */
   boolean onlyWalks() {
-    return WalkText.parse(nemesis).isPresent() || (isPlanned() && hasTestCommands());
+    return namedWalk().isPresent() || (isPlanned() && hasTestCommands());
   }
 
   /** Returns whether its trials are so dear that a {@link CoveragePlan} chooses them. */

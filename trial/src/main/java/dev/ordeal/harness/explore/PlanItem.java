@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.history.History;
 import dev.ordeal.report.secret.Secrets;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +63,10 @@ record PlanItem(Sort sort, String words) {
   }
 
   /** Returns whether a walk that drew this has got as far as doing it. */
-  boolean isIn(List<WalkStep> steps) {
+  boolean isIn(List<WalkStep> steps, History history) {
+    if (equals(LARGE_LOAD)) {
+      return history.events().size() > 2 * WalkParameters.LARGE_LOAD;
+    }
     if (sort != Sort.FAULT) {
       return true;
     }

@@ -116,11 +116,8 @@ public record SystemProfile(
     if (isPromised(space) || losses.isEmpty()) {
       return Survives.AS_PROMISED;
     }
-    if (!fatal().isEmpty()) {
+    if (!fatal().isEmpty() || isPartial) {
       return Survives.NOTHING;
-    }
-    if (isPartial) {
-      return Survives.AS_PROMISED;
     }
     Target target = space.target();
     int largest =

@@ -40,8 +40,6 @@ record WalkParameters(
   private static final int ROUNDS = 12;
   private static final int ROUNDS_OF_SHORT = 3;
 
-  private static final int SMALL_LOAD = 100;
-
   /** Raft libraries keep up to some thousand entries for followers that are behind. */
   static final int LARGE_LOAD = 6_000;
 
@@ -65,7 +63,7 @@ record WalkParameters(
             space.drawn(space.target(1, nodes), random.split()),
             world(space, random.split()).with(space.world()),
             random.nextLong(1, Integer.MAX_VALUE),
-            0);
+            space.namedWalk().map(WalkText::load).orElse(0));
     return space.isOfJavaPrograms() && space.isGeneral() ? usual.widened(space, random) : usual;
   }
 
@@ -75,7 +73,7 @@ record WalkParameters(
     int writes =
         random.nextInt(8) > 0 || isAlone || space.hasTestCommands()
             ? 0
-            : random.nextInt(8) > 0 ? SMALL_LOAD : LARGE_LOAD;
+            : random.nextInt(8) > 0 ? WalkText.SMALL_LOAD : LARGE_LOAD;
     List<String> all =
         isAlone ? faults(space.withNodes(1).walkFaults(), random) : new ArrayList<>(faults);
     if (random.nextInt(5) == 0) {
@@ -105,7 +103,7 @@ record WalkParameters(
             isShort ? ROUNDS_OF_SHORT : ROUNDS,
             Stream.concat(actions.faults().stream(), faults.stream()).toList(),
             WalkText.Kind.ROUNDS,
-            needsBurst ? SMALL_LOAD : load);
+            needsBurst ? WalkText.SMALL_LOAD : load);
     TrialPlan usual = plan(space, walk).with(actions.target());
     TrialPlan plan = drawn.map(other -> usual.change().workload(other).plan()).orElse(usual);
     return space.hasActions() && plan.workload() instanceof WatchWorkload

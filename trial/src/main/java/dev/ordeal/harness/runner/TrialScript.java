@@ -111,6 +111,7 @@ public record TrialScript(
                               WalkText.isInjected(each.family()) && !(each instanceof ActionFault)),
                   text.get().faults().stream()
                       .filter(WalkText::isPartial)
+                      .filter(each -> nodes.size() > 1 || !each.matches("(partition|delay):.*"))
                       .flatMap(each -> Faults.BUILT_IN.parse(each).stream()))
               .toList();
       RandomWalk random =

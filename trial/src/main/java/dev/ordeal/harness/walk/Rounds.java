@@ -68,7 +68,7 @@ final class Rounds implements Walk.Steps {
   private boolean isSlow;
   private boolean hasLoaded;
 
-  /** Each injected fault gets one round for sure, since a search counts on it. */
+  /** Each injected fault gets one extra round, since a search counts on it. */
   private final Deque<Fault> unused;
 
   /** Whether the present round has ended all faults, since the cluster refused writes. */
@@ -166,10 +166,12 @@ final class Rounds implements Walk.Steps {
     }
     if (!hasLoaded && walk.text().load() > 0 && !position.stalled()) {
       hasLoaded = true;
+      rounds--;
       load();
       return;
     }
     if (!unused.isEmpty() && !position.eventKinds().isEmpty() && !position.stalled()) {
+      rounds--;
       weaken(unused.remove());
       return;
     }
@@ -211,6 +213,8 @@ final class Rounds implements Walk.Steps {
   /** Lets a minority miss many writes, so that it needs a snapshot in the next round. */
   private void load() {
     List<String> in = firstQuorum(draw.shuffled(nodes));
+    // Not every system writes without that minority, so a small burst comes before.
+    round.add(new WalkStep.Load(nodes, Math.min(walk.text().load(), WalkText.SMALL_LOAD)));
     round.addAll(draw.out(without(nodes, in)));
     round.add(new WalkStep.Load(in, walk.text().load()));
   }

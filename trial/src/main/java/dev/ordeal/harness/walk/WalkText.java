@@ -55,6 +55,9 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) 
   private static final List<String> PARTIAL =
       List.of("partition:bridge", "partition:mute", "partition:ring", "delay:link", "pause:thread");
 
+  /** Enough writes for several snapshots, where settings make them frequent. */
+  public static final int SMALL_LOAD = 100;
+
   static final String WRITES = "[1-9]\\d{0,5}";
   private static final String LOAD = "load:";
 

@@ -85,7 +85,8 @@ class ShortcutSearchTests {
     assertThat(commands).isEmpty();
     assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.PASSED);
     assertThat(search.tried().trials()).isEqualTo(2);
-    assertThat(search.notes()).singleElement().asString().contains(note);
+    assertThat(search.notes()).hasSize(2).last().asString().contains("items of its plan");
+    assertThat(search.notes().get(0)).contains(note);
   }
 
   @ParameterizedTest
@@ -94,7 +95,7 @@ class ShortcutSearchTests {
     SearchRecord search = search(with);
 
     assertThat(search.failures()).hasSize(1);
-    assertThat(search.notes()).hasSize(notes);
+    assertThat(search.notes()).filteredOn(each -> each.startsWith("Seed")).hasSize(notes);
     assertThat(commands).hasSize(1);
     assertThat(commands.get(0).contains("--set shortcuts=false")).isEqualTo(isSetOff);
   }

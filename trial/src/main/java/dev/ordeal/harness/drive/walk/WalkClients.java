@@ -37,6 +37,9 @@ final class WalkClients {
   /** Operations that always store a value. Any other operation might delete the key. */
   private static final Set<String> FILLING = Set.of("write", "cas", "put", "append");
 
+  /** Beyond the keys of any walk. Some clients parse the number of a key. */
+  private static final int FIRST_BULK_KEY = 1_000_000;
+
   private static final String DEQUEUE = "dequeue";
 
   /** Deleted data goes wrong when files fill up and are rewritten, which takes more writes. */
@@ -184,7 +187,8 @@ final class WalkClients {
     return (node, outcome) -> {
       OptionalInt thread = clients.freeThread(node);
       if (thread.isPresent() && isOfRegisters) {
-        return change(new Operation("write", "load" + thread.getAsInt(), ++otherWrites))
+        return change(
+                new Operation("write", "k" + (FIRST_BULK_KEY + thread.getAsInt()), ++otherWrites))
             .send(node, outcome);
       }
       Optional<Step.Emit> drawn = thread.isEmpty() ? Optional.empty() : draw(node, this::isSkipped);
