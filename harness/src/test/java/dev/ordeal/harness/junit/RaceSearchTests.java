@@ -127,7 +127,7 @@ class RaceSearchTests {
                     SEATS + "#a_late_customer_gets_none",
                     "-Dordeal.hold=" + hold,
                     "-Dordeal.seeds=20"))
-        .contains("Passed 20 seeds", "since a switch did not land");
+        .contains("Passed 20 seeds", "since a switch was not injected");
   }
 
   @Test

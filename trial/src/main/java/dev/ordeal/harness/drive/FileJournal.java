@@ -16,7 +16,7 @@ public final class FileJournal {
           ProgramEvent.Kind.RENAME, "renames a file to",
           ProgramEvent.Kind.TRUNCATE, "truncates",
           ProgramEvent.Kind.DELETE, "deletes",
-          ProgramEvent.Kind.FSYNC, "has forced");
+          ProgramEvent.Kind.FSYNC, "has synced");
 
   private final Map<String, StringBuilder> logs = new TreeMap<>();
 

@@ -217,7 +217,7 @@ final class TestStrategy implements Strategy {
         tally.warn(
             "The saved failure was not checked, since a "
                 + (done.switches().containsAll(saved.get().switches()) ? "fault" : "switch")
-                + " did not land or an assumption ended it: "
+                + " was not injected or an assumption ended it: "
                 + folder.failure());
       }
       saved = Optional.empty();
