@@ -1,5 +1,5 @@
 name: Ordeal
-description: Runs a trial or a night, or checks a history that tests have recorded, and keeps the report.
+description: Runs a trial or a nightly run, or checks a history that tests have recorded, and keeps the report.
 
 inputs:
   test:
