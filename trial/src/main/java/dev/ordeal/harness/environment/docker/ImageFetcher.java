@@ -124,6 +124,9 @@ public final class ImageFetcher {
     } catch (EnvironmentException e) {
       Files.writeString(answer, e.getMessage());
       System.exit(1);
+    } catch (RuntimeException | LinkageError e) {
+      Files.writeString(answer, "Ordeal has failed to get an image: " + e);
+      throw e;
     }
   }
 

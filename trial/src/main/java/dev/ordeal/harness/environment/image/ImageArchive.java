@@ -105,7 +105,7 @@ record ImageArchive(ArchiveFiles files) {
     for (int n = 0; n < digests.size(); n++) {
       MessageDigest digest = Sha256.begin();
       try (InputStream file = open(image.layers().get(n));
-          InputStream layer = new DigestInputStream(ArchiveFiles.uncompressed(file), digest)) {
+          InputStream layer = digesting(ArchiveFiles.uncompressed(file), digest)) {
         try {
           unpacker.apply(layer);
         } catch (IOException | IllegalArgumentException e) {
@@ -117,6 +117,18 @@ record ImageArchive(ArchiveFiles files) {
       }
     }
     return config;
+  }
+
+  /**
+   * Also digests what is skipped, as padding is by the tar library that Testcontainers 1 brings.
+   */
+  private static InputStream digesting(InputStream bytes, MessageDigest digest) {
+    return new DigestInputStream(bytes, digest) {
+      @Override
+      public long skip(long count) throws IOException {
+        return count <= 0 ? 0 : readNBytes((int) Math.min(count, 8192)).length;
+      }
+    };
   }
 
   private static void verify(InputStream rest, MessageDigest digest, String expected)

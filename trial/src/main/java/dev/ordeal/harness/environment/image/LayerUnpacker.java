@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
@@ -50,7 +51,8 @@ final class LayerUnpacker {
   /** Applies an uncompressed layer, and leaves the stream open. */
   void apply(InputStream layer) throws IOException {
     ofThisLayer.clear();
-    TarArchiveInputStream tar = new TarArchiveInputStream(layer, UTF_8.name());
+    // Testcontainers 1 brings a version of the library that has only the superclass's signature.
+    ArchiveInputStream<TarArchiveEntry> tar = new TarArchiveInputStream(layer, UTF_8.name());
     for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
       String path = locate(entry.getName());
       String name = path.substring(path.lastIndexOf('/') + 1);
