@@ -136,7 +136,10 @@ final class TrialRunner {
     if (script.inspection().stops()) {
       scheduler.schedule(scheduler.now() + script.inspection().untilNanos(), this::stopAsAsked);
     }
-    LOG.info("clients and nemesis begin at {} ns of the environment's time", scheduler.now());
+    // Each run of a simulation test begins at 0, and would print this in the user's build.
+    if (scheduler.now() != 0) {
+      LOG.info("clients and nemesis begin at {} ns of the environment's time", scheduler.now());
+    }
     driver.start(trial, () -> heal(trial), () -> finish(null));
   }
 

@@ -223,8 +223,10 @@ public final class TestSearch {
               if (seconds >= toldSeconds + PROGRESS_SECONDS) {
                 toldSeconds = seconds;
                 progress.accept(
-                    "in run %s of %s after %s s"
-                        .formatted(strategy.runs(), request.seeds(), seconds));
+                    strategy.runs() == 0
+                        ? "repeating the saved failure after %s s".formatted(seconds)
+                        : "in run %s of %s after %s s"
+                            .formatted(strategy.runs(), request.seeds(), seconds));
               }
             });
   }
