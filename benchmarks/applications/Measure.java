@@ -8,6 +8,7 @@ import dev.ordeal.harness.world.World;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public class Measure {
     }
   }
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) {
     int seeds = Integer.parseInt(arguments[0]);
     try (var simulator = new TrialSimulator()) {
       search(simulator, 2);
@@ -70,11 +71,16 @@ public class Measure {
   }
 
   /** Returns the processor time of this process and all below it, living or ended. */
-  private static long ticks() throws IOException {
+  static long ticks() {
     var self = ProcessHandle.current();
     long sum = 0;
     for (var each : Stream.concat(Stream.of(self), self.descendants()).toList()) {
-      String stat = Files.readString(Path.of("/proc/" + each.pid() + "/stat"));
+      String stat;
+      try {
+        stat = Files.readString(Path.of("/proc/" + each.pid() + "/stat"));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
       sum += Stream.of(fields).skip(11).limit(4).mapToLong(Long::parseLong).sum();
     }
