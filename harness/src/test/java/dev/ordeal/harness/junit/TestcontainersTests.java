@@ -2,10 +2,15 @@ package dev.ordeal.harness.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.environment.docker.ImageFetcher;
 import dev.ordeal.harness.environment.docker.TestEngine;
 import dev.ordeal.harness.target.ClassPath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.example.containers.ArgumentExamples;
 import org.example.containers.ContainerExamples;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,5 +51,31 @@ class TestcontainersTests {
             directory.resolve("target/ordeal/ContainerExamples.retries_blindly/latest/report.md"))
         .content(StandardCharsets.UTF_8)
         .containsOnlyOnce("s: Reset the connections");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_parameterized_test_runs_without_its_class_outside_or_is_refused() throws Exception {
+    assertThat(project().test(ArgumentExamples.class.getName()))
+        .doesNotContain("The class is set up")
+        .contains("code 0 SUCCESSFUL", "ArgumentExamples.exits.2")
+        .containsPattern("code 3 FAILED .*expected: <0> but was: <3>")
+        .containsPattern("asks_its_class.* FAILED .*@MethodSource cannot be simulated")
+        .containsPattern("is_in_a_template.* FAILED .*@ParameterizedClass cannot be simulated");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_new_image_is_unpacked_with_the_tar_library_of_testcontainers_1() throws Exception {
+    List<Path> jars =
+        new ArrayList<>(ClassPath.maven("org.apache.commons:commons-compress:1.24.0").entries());
+    jars.addAll(project().classPath());
+    new UserProject(directory, jars)
+        .java(
+            Map.of("XDG_CACHE_HOME", directory.toString()),
+            List.of(ImageFetcher.class.getName(), ".", "debian:bookworm-slim"));
+    // JUnit would warn of each link in the image.
+    new ProcessBuilder("rm", "-rf", directory.resolve("ordeal").toString()).start().waitFor();
+    assertThat(directory.resolve("answer")).content(StandardCharsets.UTF_8).startsWith("sha256:");
   }
 }

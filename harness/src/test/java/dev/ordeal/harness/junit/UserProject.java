@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestExecutionResult;
@@ -30,6 +31,10 @@ record UserProject(Path directory, List<Path> classPath) {
   }
 
   private String java(List<String> words) throws Exception {
+    return java(Map.of(), words);
+  }
+
+  String java(Map<String, String> variables, List<String> words) throws Exception {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -41,8 +46,9 @@ record UserProject(Path directory, List<Path> classPath) {
                     .map(each -> each.toAbsolutePath().toString())
                     .collect(Collectors.joining(File.pathSeparator))));
     command.addAll(words);
-    Process process =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(variables);
+    Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return output + "exit " + process.waitFor();
   }

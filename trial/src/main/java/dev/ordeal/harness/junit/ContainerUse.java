@@ -39,6 +39,16 @@ final class ContainerUse {
     return false;
   }
 
+  /**
+   * Errs towards yes: it sees a static initialiser and a call of {@code start}, but not where that
+   * is.
+   */
+  static boolean mayStartWhenLoaded(Class<?> type) {
+    String code = classFile(type, type.getName().replace('.', '/'));
+    // In a class file, a name follows its length.
+    return code.contains("<clinit>") && (code.contains("\0\5start") || code.contains("deepStart"));
+  }
+
   private static String classFile(Class<?> beside, String name) {
     try (InputStream in = beside.getResourceAsStream("/" + name + ".class")) {
       return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

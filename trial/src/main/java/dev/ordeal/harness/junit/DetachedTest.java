@@ -7,15 +7,18 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.EngineExecutionListener;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.UniqueId;
@@ -54,14 +57,18 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
     }
   }
 
+  private final TestDescriptor original;
+  private final Optional<String> refusal;
   private final MethodSource method;
   private final Set<TestTag> tags;
   private final Set<ExclusiveResource> locks;
   private final List<Class<?>> classes;
   private final String reportingName;
 
-  private DetachedTest(TestDescriptor original) {
+  private DetachedTest(TestDescriptor original, Optional<String> refusal) {
     super(original.getUniqueId(), original.getDisplayName(), original.getSource().orElseThrow());
+    this.original = original;
+    this.refusal = refusal;
     this.method = (MethodSource) original.getSource().orElseThrow();
     this.classes = classesAround(original);
     this.locks =
@@ -87,19 +94,24 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
   }
 
   /** Replaces a test of Jupiter. JUnit drops a class that has no tests left. */
-  static void move(TestDescriptor test, TestDescriptor engine) {
+  static void move(TestDescriptor test, TestDescriptor engine, Optional<String> refusal) {
     TestDescriptor type = test.getParent().orElseThrow();
     UniqueId id = type.getUniqueId().append("ordeal", "simulated");
     if (engine.findByUniqueId(id).isEmpty()) {
       engine.addChild(new OfClass(id, type));
     }
-    engine.findByUniqueId(id).orElseThrow().addChild(new DetachedTest(test));
+    engine.findByUniqueId(id).orElseThrow().addChild(new DetachedTest(test, refusal));
     test.removeFromHierarchy();
   }
 
   @Override
   public Type getType() {
-    return Type.TEST;
+    return mayRegisterTests() ? Type.CONTAINER : Type.TEST;
+  }
+
+  @Override
+  public boolean mayRegisterTests() {
+    return original.isContainer() && refusal.isEmpty();
   }
 
   @Override
@@ -119,7 +131,8 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
 
   @Override
   public Set<ExclusiveResource> getExclusiveResources() {
-    return locks;
+    // JUnit allows none for the tests of a template, which holds them itself.
+    return getParent().orElse(null) instanceof DetachedTest ? Set.of() : locks;
   }
 
   @Override
@@ -153,10 +166,53 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
   }
 
   @Override
-  public EngineExecutionContext execute(EngineExecutionContext engine, DynamicTestExecutor unused)
-      throws ReflectiveOperationException {
-    SimulationExtension.search(context(method.getJavaMethod(), engine));
+  public EngineExecutionContext execute(EngineExecutionContext engine, DynamicTestExecutor executor)
+      throws Exception {
+    if (refusal.isPresent()) {
+      throw new ExtensionConfigurationException(refusal.get());
+    }
+    if (mayRegisterTests()) {
+      executeInvocations(engine, executor);
+    } else {
+      SimulationExtension.search(context(method.getJavaMethod(), engine));
+    }
     return engine;
+  }
+
+  /** Lets Jupiter work out the arguments of a template, and detaches each test that it makes. */
+  @SuppressWarnings("unchecked") // The context is Jupiter's own.
+  private void executeInvocations(EngineExecutionContext engine, DynamicTestExecutor executor)
+      throws Exception {
+    Node<EngineExecutionContext> template = (Node<EngineExecutionContext>) original;
+    EngineExecutionContext prepared = template.prepare(engine);
+    try {
+      template.execute(
+          prepared,
+          new DynamicTestExecutor() {
+            @Override
+            public void execute(TestDescriptor invocation) {
+              executor.execute(adopt(invocation));
+            }
+
+            @Override
+            public Future<?> execute(TestDescriptor invocation, EngineExecutionListener listener) {
+              return executor.execute(adopt(invocation), listener);
+            }
+
+            @Override
+            public void awaitFinished() throws InterruptedException {
+              executor.awaitFinished();
+            }
+          });
+    } finally {
+      template.cleanUp(prepared);
+    }
+  }
+
+  private DetachedTest adopt(TestDescriptor invocation) {
+    DetachedTest test = new DetachedTest(invocation, Optional.empty());
+    test.setParent(this);
+    return test;
   }
 
   /**

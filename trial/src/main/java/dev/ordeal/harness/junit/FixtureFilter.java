@@ -1,6 +1,8 @@
 package dev.ordeal.harness.junit;
 
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Optional;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -24,20 +26,45 @@ public final class FixtureFilter implements PostDiscoveryFilter {
     if (visited.getUniqueId().getLastSegment().getValue().equals("junit-jupiter")) {
       for (TestDescriptor each : List.copyOf(visited.getDescendants())) {
         if (hasFixture(each)) {
-          DetachedTest.move(each, visited);
+          detach(each, visited);
         }
       }
     }
     return FilterResult.included(null);
   }
 
-  /** A parameterized test stays, since only Jupiter can work out its arguments. */
+  private static void detach(TestDescriptor test, TestDescriptor engine) {
+    Method body = ((MethodSource) test.getSource().orElseThrow()).getJavaMethod();
+    List<Class<?>> classes = DetachedTest.classesAround(test);
+    Optional<String> refusal = refusal(test, body, classes);
+    if (refusal.isPresent() && classes.stream().noneMatch(JunitFeatures::usesContainers)) {
+      return; // Its set-up outside starts no container.
+    }
+    if (test.isTest() && JunitFeatures.isTemplate(body)) {
+      test.removeFromHierarchy(); // JUnit has also found it as a template.
+    } else {
+      DetachedTest.move(test, engine, refusal);
+    }
+  }
+
+  /** Returns why JUnit cannot work out a test's arguments without setting its class up. */
+  private static Optional<String> refusal(
+      TestDescriptor test, Method body, List<Class<?>> classes) {
+    String words =
+        "@%s cannot be simulated in %s, since setting the class up for its arguments would start containers on Docker: %s.";
+    String name = classes.get(0).getSimpleName() + "." + body.getName();
+    if (test.getUniqueId().toString().contains("class-template:")) {
+      return Optional.of(words.formatted("ParameterizedClass", name, "use @ParameterizedTest"));
+    }
+    return JunitFeatures.sourceInOwnClass(body)
+        .filter(source -> classes.stream().anyMatch(JunitFeatures::isSetUpBeforeArguments))
+        .map(source -> words.formatted(source, name, "take them from another class"));
+  }
+
   private static boolean hasFixture(TestDescriptor test) {
     return !(test instanceof DetachedTest)
-        && !test.getUniqueId().toString().contains("template:")
         && test.getSource().orElse(null) instanceof MethodSource source
         && AnnotationSupport.isAnnotated(source.getJavaMethod(), SimulationTest.class)
-        && !JunitFeatures.isTemplate(source.getJavaMethod())
         && DetachedTest.classesAround(test).stream().anyMatch(JunitFeatures::hasFixture);
   }
 }

@@ -7,12 +7,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -50,9 +52,39 @@ final class JunitFeatures {
             .anyMatch(each -> each.getName().matches("org\\.(springframework|testcontainers)\\..*"))
         || Stream.concat(Stream.of(type.getDeclaredConstructors()), methods(type, BeforeAll.class))
             .anyMatch(each -> List.of(each.getParameterTypes()).contains(World.class))
-        || Stream.<Class<?>>iterate(
-                type, each -> each != null && each != Object.class, Class::getSuperclass)
-            .anyMatch(ContainerUse::isIn);
+        || usesContainers(type);
+  }
+
+  static boolean usesContainers(Class<?> type) {
+    return withSuperclasses(type).anyMatch(ContainerUse::isIn);
+  }
+
+  private static Stream<Class<?>> withSuperclasses(Class<?> type) {
+    return Stream.iterate(type, each -> each != null && each != Object.class, Class::getSuperclass);
+  }
+
+  /**
+   * Returns the annotation that takes arguments from the test's class. It goes by name, since a
+   * project may lack that jar.
+   */
+  static Optional<String> sourceInOwnClass(Method body) {
+    return Stream.of(body.getAnnotations())
+        .filter(
+            each ->
+                !each.toString().contains("#")
+                    || each.toString().contains(body.getDeclaringClass().getName() + "#"))
+        .map(each -> each.annotationType().getSimpleName())
+        .filter(name -> name.matches("(Method|Field)Sources?"))
+        .findFirst();
+  }
+
+  /** Returns whether a source of arguments in this class may rely on its set-up, or cause it. */
+  static boolean isSetUpBeforeArguments(Class<?> type) {
+    return methods(type, BeforeAll.class).findAny().isPresent()
+        || AnnotationSupport.findAnnotation(type, TestInstance.class)
+            .filter(each -> each.value() == TestInstance.Lifecycle.PER_CLASS)
+            .isPresent()
+        || withSuperclasses(type).anyMatch(ContainerUse::mayStartWhenLoaded);
   }
 
   static Stream<Class<?>> extensions(AnnotatedElement element) {
