@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Environments;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -182,6 +183,16 @@ class StdioTrialTests {
     } catch (Throwable e) {
       return e;
     }
+  }
+
+  @Test
+  void a_simulated_walk_pauses_and_resumes_nodes() throws Exception {
+    TrialResult result = trial("echo.py", "echo", Environments.sim()).nemesis("walk:3,pause").run();
+
+    assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
+    assertThat(result.history().events())
+        .map(event -> event.operation().f())
+        .contains("start-pause", "stop-pause");
   }
 
   @Test

@@ -291,14 +291,15 @@ final class StdioMachine implements Machine {
     throw unsupported("power supply");
   }
 
+  /** Only a simulation calls this and {@link #resume}, and there both end at once. */
   @Override
   public void pause() {
-    throw unsupported("synchronous pause");
+    stopProgram();
   }
 
   @Override
   public void resume() {
-    throw unsupported("synchronous pause");
+    continueProgram();
   }
 
   @Override
