@@ -2,6 +2,7 @@
 #include "check.h"
 #include <arpa/inet.h>
 #include <assert.h>
+#include <dlfcn.h>
 #include <netdb.h>
 #include <resolv.h>
 #include <sys/auxv.h>
@@ -110,6 +111,14 @@ static void features(void) {
   unsigned a, b, c, d;
   __asm__("cpuid" : "=a"(a), "=b"(b), "=c"(c), "=d"(d) : "a"(1));
   dprintf(1, "sse2 %d, rdrand %d\n", d >> 26 & 1, c >> 30 & 1);
+
+  // As std::random_device{}() does. A std::string begins with its text and its length.
+  void *cpp = dlopen("libstdc++.so.6", RTLD_NOW);
+  static long device[1024], token[4] = {(long)"default", 7};
+  void (*init)(void *, void *) = dlsym(cpp, "_ZNSt13random_device7_M_initERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE");
+  unsigned (*next)(void *) = dlsym(cpp, "_ZNSt13random_device9_M_getvalEv");
+  init(device, token);
+  dprintf(1, "random_device %u %u\n", next(device), next(device));
 }
 
 int main(int count, char **words) {

@@ -238,7 +238,9 @@ class LinuxProgramTests {
     boolean shows = flags.contains(" rdrand") && !flags.contains(" cpuid_fault");
 
     assertThat(Script.run(exec("n1", "features"), "wait 1000"))
-        .contains("n1: sse2 1, rdrand " + (shows ? 1 : 0));
+        .contains("n1: sse2 1, rdrand " + (shows ? 1 : 0))
+        .anyMatch(line -> line.matches("n1: random_device (\\d+) (?!\\1$)\\d+"))
+        .isEqualTo(Script.run(exec("n1", "features"), "wait 1000"));
   }
 
   @Test

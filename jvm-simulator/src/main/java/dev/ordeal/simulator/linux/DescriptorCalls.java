@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.linux;
 
+import dev.ordeal.simulator.linux.ptrace.RandomDevice;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
 
@@ -33,7 +34,17 @@ final class DescriptorCalls {
     table.simulate(Sys.EVENTFD2, call -> eventCounter(call, call.intArg(1)));
   }
 
-  private long close(Call call) {
+  private long close(Call call) throws IOException {
+    // A loader closes a library as soon as it has mapped it.
+    if (call.descriptors()
+        .find(call.intArg(0))
+        .filter(
+            open ->
+                open instanceof RegularFile file
+                    && file.inode.name.text().contains(RandomDevice.LIBRARY))
+        .isPresent()) {
+      Unsimulated.run(() -> RandomDevice.redirect(call.task().tracee(), call.intArg(0)));
+    }
     call.descriptors().remove(call.intArg(0));
     return call.pass();
   }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Names places in a program or library by its symbol tables; see elf(5). */
 final class ElfSymbols {
@@ -35,6 +36,42 @@ final class ElfSymbols {
     }
   }
 
+  /**
+   * Returns the address that the linker has given to an exported function of at least this size.
+   */
+  static OptionalLong exported(Path path, String name, int bytes) {
+    try (FileChannel file = FileChannel.open(path)) {
+      return new ElfSymbols(file).exported(name, bytes);
+    } catch (IOException | IndexOutOfBoundsException unreadable) {
+      return OptionalLong.empty();
+    }
+  }
+
+  private OptionalLong exported(String name, int bytes) throws IOException {
+    ByteBuffer header = read(0, HEADER_BYTES);
+    ByteBuffer sections = read(header.getLong(40), (long) header.getChar(60) * SECTION_BYTES);
+    for (int section = 0; section < sections.limit(); section += SECTION_BYTES) {
+      if (sections.getInt(section + 4) == SHT_DYNSYM) {
+        ByteBuffer symbols = content(sections, section);
+        String names =
+            new String(
+                Struct.bytes(content(sections, sections.getInt(section + 40) * SECTION_BYTES)),
+                StandardCharsets.ISO_8859_1);
+        int wanted = names.indexOf(name + "\0");
+        for (int symbol = 0; symbol < symbols.limit(); symbol += SYMBOL_BYTES) {
+          if (symbols.getInt(symbol) == wanted && symbols.getLong(symbol + 16) >= bytes) {
+            return OptionalLong.of(symbols.getLong(symbol + 8));
+          }
+        }
+      }
+    }
+    return OptionalLong.empty();
+  }
+
+  private ByteBuffer content(ByteBuffer sections, int section) throws IOException {
+    return read(sections.getLong(section + 24), sections.getLong(section + 32));
+  }
+
   private Optional<String> functionAt(long offset) throws IOException {
     ByteBuffer header = read(0, HEADER_BYTES);
     if (header.getInt(0) != MAGIC) {
@@ -46,7 +83,7 @@ final class ElfSymbols {
     for (int section = 0; section < sections.limit(); section += SECTION_BYTES) {
       int type = sections.getInt(section + 4);
       if (type == SHT_SYMTAB || type == SHT_DYNSYM) {
-        ByteBuffer symbols = read(sections.getLong(section + 24), sections.getLong(section + 32));
+        ByteBuffer symbols = content(sections, section);
         long names = sections.getLong(sections.getInt(section + 40) * SECTION_BYTES + 24);
         for (int symbol = 0; symbol < symbols.limit(); symbol += SYMBOL_BYTES) {
           long within = address - symbols.getLong(symbol + 8);
