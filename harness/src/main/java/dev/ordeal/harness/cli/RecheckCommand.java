@@ -137,7 +137,9 @@ final class RecheckCommand implements Callable<Integer> {
         settings.isEmpty() ? saved : saved.with(settings.apply(Trial.of(saved.plan())).plan());
     Optional<Recheck.Count> before = file.saved();
     int count = runs == null ? Recheck.runsAfter(before) : runs;
-    if (before.isEmpty() && !settings.isEmpty()) {
+    // A search may have had time for too few runs to show a fix.
+    if (before.filter(old -> old.runs() >= count || old.failed() > Recheck.FAILURES).isEmpty()
+        && !settings.isEmpty()) {
       before = Optional.of(runner.all(saved, count, before).count());
     }
     return runner.all(now, count, before);

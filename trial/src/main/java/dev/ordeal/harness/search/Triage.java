@@ -231,6 +231,10 @@ final class Triage implements SearchListener {
         plan.rechecks(deadline.atMost(most), simulator).toSave(shrunk.scenario().failingAtStall());
     if (!around.same().isEmpty()) {
       ScenarioFile.save(directory.resolve(FailureStore.SCENARIO), around);
+      if (around.same().size() <= Recheck.FAILURES && around.runs() < Recheck.RUNS) {
+        progress.say(
+            "there was time for too few runs to show a fix later: first give the scenario to recheck --save");
+      }
     }
   }
 
