@@ -386,7 +386,9 @@ public record ExplorationSpace(
 
   /** Returns whether its trials are so dear that a {@link CoveragePlan} chooses them. */
   public boolean isPlanned() {
-    return isOfJavaPrograms() && !walkFaults().isEmpty();
+    return faults.stream().anyMatch(WalkText.WAYS::contains)
+        && isOfJavaPrograms()
+        && !walkFaults().isEmpty();
   }
 
   /** Returns whether some walks may have a single node in place of a cluster. */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A target that may say how its transactions are isolated.
  *
- * <p>This type is internal.
+ * <p>This type is API.
  */
 public interface TransactionalTarget extends Target {
   /** The setting of transactional workloads that names the level to check. */
