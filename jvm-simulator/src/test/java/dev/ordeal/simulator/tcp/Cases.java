@@ -277,7 +277,10 @@ public final class Cases {
     ServerSocket first = network.atServer(share);
     open.add(network.atServer(share));
     see(() -> network.atServer(() -> kind.listen(address, 0, OptionalInt.empty())));
-    first.close();
+    // A process that another case is starting has a copy of every socket, which would still listen.
+    synchronized (Network.class) {
+      first.close();
+    }
     see(() -> connect(client));
   }
 

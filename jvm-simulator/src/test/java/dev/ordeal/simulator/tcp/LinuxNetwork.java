@@ -75,7 +75,11 @@ public final class LinuxNetwork implements Network {
   }
 
   private static void run(String command) throws IOException, InterruptedException {
-    if (new ProcessBuilder(command.split(" ")).inheritIO().start().waitFor() != 0) {
+    Process process;
+    synchronized (Network.class) {
+      process = new ProcessBuilder(command.split(" ")).inheritIO().start();
+    }
+    if (process.waitFor() != 0) {
       throw new IOException(command + " has failed");
     }
   }
