@@ -27,6 +27,9 @@ public final class Cases {
 
   record Case(String name, Body body, String expected) {}
 
+  /** Held while a process is started. */
+  static final Object SPAWNING = new Object();
+
   private static final String TIMED_OUT = "Connection timed out";
   private static final String IN_USE = "Address already in use";
 
@@ -278,7 +281,7 @@ public final class Cases {
     open.add(network.atServer(share));
     see(() -> network.atServer(() -> kind.listen(address, 0, OptionalInt.empty())));
     // A process that another case is starting has a copy of every socket, which would still listen.
-    synchronized (Network.class) {
+    synchronized (SPAWNING) {
       first.close();
     }
     see(() -> connect(client));

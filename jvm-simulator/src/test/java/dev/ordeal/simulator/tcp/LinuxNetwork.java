@@ -76,7 +76,7 @@ public final class LinuxNetwork implements Network {
 
   private static void run(String command) throws IOException, InterruptedException {
     Process process;
-    synchronized (Network.class) {
+    synchronized (Cases.SPAWNING) {
       process = new ProcessBuilder(command.split(" ")).inheritIO().start();
     }
     if (process.waitFor() != 0) {
