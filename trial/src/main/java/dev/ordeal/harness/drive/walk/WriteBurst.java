@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.walk;
 
 import dev.ordeal.history.EventType;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -14,6 +15,7 @@ final class WriteBurst {
   private final WalkClients.Request write;
   private final BooleanSupplier lasts;
   private final Runnable then;
+  private Optional<String> server = Optional.empty();
   private int left;
   private int pending = 1;
 
@@ -46,7 +48,12 @@ final class WriteBurst {
 
   private void answered(String node, int refusals, EventType outcome) {
     left += outcome == EventType.OK ? 0 : 1;
-    if (outcome != EventType.INFO) {
+    if (outcome == EventType.OK) {
+      server = Optional.of(node);
+    }
+    // The clients of a node that serves may have stopped while this write was still counted.
+    boolean isPassedOn = server.filter(other -> !other.equals(node) && send(other, 0)).isPresent();
+    if (!isPassedOn && outcome != EventType.INFO) {
       send(node, outcome == EventType.OK ? 0 : refusals + 1);
     }
     endOne();
