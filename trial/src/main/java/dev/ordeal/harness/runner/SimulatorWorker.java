@@ -9,6 +9,7 @@ import dev.ordeal.harness.target.maven.FetchedLibraries;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -198,6 +199,22 @@ final class SimulatorWorker implements AutoCloseable {
       process.toHandle().destroy(); // Unlike Process.destroy, this leaves its output open.
       process.onExit().join();
       printed.completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+      deleteItsNodes();
+    }
+  }
+
+  /** A JVM that ends in the middle of a search's trial leaves the files of its nodes. */
+  private void deleteItsNodes() {
+    try {
+      for (WorkDirectory each : WorkDirectory.all()) {
+        if (each.owner()
+            .filter(owner -> owner.pid() == process.pid() && owner.isDead())
+            .isPresent()) {
+          each.delete();
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // The command clean removes what is left.
     }
   }
 
