@@ -7,7 +7,6 @@ import dev.ordeal.history.text.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /** The folder with the settings of the command {@code docker}. */
@@ -65,7 +64,7 @@ record DockerConfig(Path folder) {
     if (name.isEmpty() || name.equals(DEFAULT_CONTEXT)) {
       return Optional.empty();
     }
-    String id = HexFormat.of().formatHex(Sha256.of(name));
+    String id = Sha256.hex(name);
     String address =
         read(folder.resolve("contexts/meta/" + id + "/meta.json"), "Docker's context")
             .at("/Endpoints/docker/Host")
