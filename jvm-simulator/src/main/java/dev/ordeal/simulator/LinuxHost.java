@@ -51,7 +51,7 @@ public record LinuxHost(Host host) {
         .startBeside(command, whenEnded);
   }
 
-  /** Holds the thread that makes this one of the next I/O calls; empty if no Linux program runs. */
+  /** Holds the thread that makes the nth I/O call from now; empty if no Linux program runs. */
   public Optional<ThreadStall> stallThread(int call) {
     return host.kernel().map(kernel -> kernel.stallThread(call));
   }

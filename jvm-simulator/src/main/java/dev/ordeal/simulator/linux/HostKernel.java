@@ -203,7 +203,7 @@ public final class HostKernel extends Kernel {
     Preemption.progress();
   }
 
-  /** Holds the thread that makes this one of the next reads, writes and syncs, counted from 1. */
+  /** Holds the thread that makes the nth read, write or sync from now, counted from 1. */
   public ThreadStall stallThread(int call) {
     stall.ifPresent(ThreadStall::end);
     stall = Optional.of(new ThreadStall(this, call));

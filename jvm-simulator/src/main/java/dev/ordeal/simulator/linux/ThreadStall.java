@@ -39,7 +39,7 @@ public final class ThreadStall {
   }
 
   void beforeCall(Task task, Sys call) {
-    // Health checks and test commands are no part of the program.
+    // Only the server is stalled, never a health check or a test command.
     if (!ended
         && victim.isEmpty()
         && WORK.contains(call)

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * so each trial replays without it. Thread-safe.
  */
 public final class CoveragePlan {
-  /** The plan is what so many waiting walks would try, and a quarter as many timed trials. */
+  /** The number of candidate walks. The plan also draws a quarter as many timed trials. */
   private static final int WAITING = 128;
 
   /** Up to this trial, those that go deep are small walks with the usual operations. */
@@ -101,7 +101,7 @@ public final class CoveragePlan {
     isOwn = item -> Math.floorMod(item.words().hashCode(), shards) == shard - 1;
   }
 
-  /** Returns what it has tried, for {@link #resume}. */
+  /** Returns the tried items, which a later search passes to {@link #resume}. */
   public synchronized Set<String> tried() {
     return Set.copyOf(tried);
   }

@@ -26,13 +26,13 @@ import java.util.stream.Stream;
  * them.
  */
 final class EventPlan {
-  /** So many seeds are compared for each walk. */
+  /** The number of candidate seeds for each walk. */
   private static final int CHOICES = 4_000;
 
   /** The faults that a walk without a sweep injects at aimed events. */
   private static final int STRIKES = 4;
 
-  /** An event, with what is known of each fault at it. */
+  /** An event that walks have seen, with statistics for each fault that can be injected there. */
   private static final class Known {
     private final RoleEvent event;
     private final Map<Way, PlanItem> pairs = new EnumMap<>(Way.class);

@@ -19,8 +19,8 @@ final class RepeatedFailures {
   private static final int TRIALS_MIN = 3;
 
   /**
-   * A failure is avoided only while more than one trial in so many ends with it: another bug may
-   * have the same needs.
+   * The search avoids a failure only while it ends more than 1 in N trials, because another bug may
+   * need the same faults.
    */
   private static final int ONE_IN = 6;
 

@@ -214,7 +214,7 @@ final class SimulatorWorker implements AutoCloseable {
         }
       }
     } catch (IOException | UncheckedIOException e) {
-      // The command clean removes what is left.
+      // Any remaining files are removed by "ordeal clean".
     }
   }
 

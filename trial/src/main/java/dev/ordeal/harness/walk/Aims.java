@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  * @param ways the walk's faults
  */
 public record Aims(long seed, List<Way> ways) {
-  /** A walk sweeps until it has injected at most so many faults. */
+  /** The maximum number of faults in a sweep. */
   public static final int STRIKES_OF_SWEEP = 24;
 
   /** A seed aims at all events, or at as few as one in 2 to the power of this. */

@@ -1,9 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
-/**
- * Takes the node that had a part in most of the last messages for the leader. To ask the nodes
- * would change the trial.
- */
+/** Guesses the leader from recent traffic, because asking the nodes would change the trial. */
 final class LeaderGuess {
   private static final double FADING = 0.95;
 

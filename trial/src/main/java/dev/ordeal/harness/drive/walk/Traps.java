@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 public final class Traps implements Predicate<ProgramEvent> {
   /** A trap that is set. */
   static final class Trap {
-    /** An aimed trap is given up after so many events, all of which it must keep. */
+    /** Limits memory: an aimed trap stores every event, and is disabled after this many. */
     private static final int EVENTS_MAX = 50_000;
 
     private final List<ProgramEvent> heard = new ArrayList<>();
@@ -33,7 +33,7 @@ public final class Traps implements Predicate<ProgramEvent> {
       this.step = step;
     }
 
-    /** Returns its line of a scenario, which an aimed trap has once it has sprung. */
+    /** Returns the trap's scenario step. An aimed trap has none until it is triggered. */
     WalkStep.AtEvent step() {
       return (WalkStep.AtEvent) step;
     }

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * Keeps all free clients of some nodes writing. A client stops at its first write that times out.
  */
 final class WriteBurst {
-  /** A node that is no leader may refuse every write at once. */
+  /** Limits retries, because a follower may refuse every write immediately. */
   private static final int REFUSALS_MAX = 10;
 
   private final WalkClients.Request write;
