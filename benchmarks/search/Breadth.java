@@ -9,8 +9,10 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Prints for {@code compare} at how many kinds of events a search injects a fault. Each trial gets
- * a line on standard error. Failures are neither repeated nor shrunk.
+ * a line on standard error. Failures are neither repeated nor shrunk; with {@code
+ * -Dfailures=FOLDER} each becomes a scenario there, named by its processor seconds.
  */
 public final class Breadth implements SearchListener {
   private final BitSet logged = new BitSet();
@@ -29,7 +32,7 @@ public final class Breadth implements SearchListener {
   public static void main(String[] args) throws Exception {
     Registry registry = Registry.load();
     Target target = registry.target(args[0]);
-    String workload = ExplorationSpace.usualWorkload(target, null);
+    String workload = System.getProperty("workload", ExplorationSpace.usualWorkload(target, null));
     ExplorationSpace space =
         ExplorationSpace.of(target, registry.workload(workload), registry.faults(), "all");
     for (String setting : List.of(args).subList(3, args.length)) {
@@ -41,7 +44,7 @@ public final class Breadth implements SearchListener {
       SystemProbe probe = SystemProbe.run(space, simulator);
       Coverage coverage =
           new Explorer(
-                  probe.profile().orElseThrow().applyTo(space),
+                  probe.profile().isPresent() ? probe.profile().get().applyTo(space) : space,
                   // As a number of trials, so that a busy machine does not change their choice.
                   new Explorer.Bounds(seed, 1_000_000, Duration.ofDays(1), 1, 1),
                   new Corpus(seed, 1, probe.failed()),
@@ -75,6 +78,15 @@ public final class Breadth implements SearchListener {
             .failure()
             .map(Failure::expectation)
             .orElseGet(() -> outcome.run().orElseThrow().verdict().reason()));
+    if (outcome.failure().isPresent() && System.getProperty("failures") != null) {
+      try {
+        Files.writeString(
+            Path.of(System.getProperty("failures"), seconds() + ".scenario"),
+            ScenarioText.of(outcome.scenario(), List.of()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   /** Returns the processor time of this process and all below it, living or ended. */
