@@ -39,8 +39,19 @@ public final class CoveragePlan {
 
   private static final int TIMED_EVERY = 30;
 
+  /**
+   * After the first dozen, a walk of a single node follows so many other trials. It costs little,
+   * and no replica makes up for its mistakes.
+   */
+  private static final int SINGLE_NODE_AFTER = 3;
+
   /** The first trial that switches threads loads all classes again, so none is in the opening. */
   private static final int SWITCHES_EVERY = 8;
+
+  /**
+   * Switches make a trial several times dearer, so up to this one they come only in small walks.
+   */
+  private static final int SMALL_SWITCHES = 100;
 
   /**
    * Walks are short if one takes longer than this, and the search would afford fewer than a dozen.
@@ -83,6 +94,7 @@ public final class CoveragePlan {
   private boolean hasSingleNode = true;
   private boolean hasRunSingleNode;
   private int turns;
+  private int lastTurnAlone = OPENING / 2 - SINGLE_NODE_AFTER;
 
   CoveragePlan(ExplorationSpace space, Function<SeedPath.Kind, SeedPath> seeds) {
     this.space = space;
@@ -140,6 +152,17 @@ public final class CoveragePlan {
   }
 
   synchronized SeedPath next(Explorer.Bounds bounds) {
+    if (hasRunSingleNode && space.size(3) > 1 && turns >= lastTurnAlone + SINGLE_NODE_AFTER) {
+      lastTurnAlone = turns;
+      Optional<Candidate> alone =
+          drawOne(
+              SeedPath.Kind.WALK,
+              each -> each.plan.nodes() == 1 && !failures.areLikelyWith(each.items));
+      if (alone.isPresent()) {
+        return events.aim(
+            alone.get().path, alone.get().plan, isTurnOfPlan(), isOwn, failures::need);
+      }
+    }
     turns++;
     refill();
     // With a number of trials, the choice must not depend on the machine's speed.
@@ -153,7 +176,9 @@ public final class CoveragePlan {
     } else if (turns > OPENING
         && turns % SWITCHES_EVERY == 0
         && given.containsKey(PlanItem.SWITCHES)) {
-      chosen = draw(SeedPath.Kind.RACES);
+      chosen =
+          drawOne(SeedPath.Kind.RACES, each -> turns > SMALL_SWITCHES || isUsual(each))
+              .orElseGet(() -> draw(SeedPath.Kind.RACES));
     } else {
       chosen =
           choose(
@@ -239,6 +264,10 @@ public final class CoveragePlan {
     while (!space.onlyWalks() && waiting.size() < WAITING + WAITING / 4) {
       waiting.add(draw(SeedPath.Kind.TIMED));
     }
+  }
+
+  private Optional<Candidate> drawOne(SeedPath.Kind kind, Predicate<Candidate> isWanted) {
+    return Stream.generate(() -> draw(kind)).limit(WAITING).filter(isWanted).findFirst();
   }
 
   private Candidate draw(SeedPath.Kind kind) {

@@ -25,7 +25,7 @@ public final class Shortcuts {
   private final Comparator<Sample> mostTelling =
       Comparator.comparing(Sample::isValid)
           .thenComparing(Sample::classes)
-          .thenComparingInt(this::uncomparedMessages);
+          .thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
 
   private final BitSet comparedMessages = new BitSet();
   private final List<String> notes = new ArrayList<>();
@@ -155,6 +155,11 @@ public final class Shortcuts {
     BitSet kinds = (BitSet) messages(sample).clone();
     kinds.andNot(comparedMessages);
     return kinds.cardinality();
+  }
+
+  /** A run that is twice as long must log a fifth more, since it costs many times that again. */
+  private static double price(Sample sample) {
+    return Math.pow(1.0 + sample.outcome().run().map(run -> run.trace().events()).orElse(0L), 0.25);
   }
 
   private static BitSet messages(Sample sample) {
