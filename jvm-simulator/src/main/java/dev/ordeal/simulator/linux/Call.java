@@ -5,11 +5,14 @@ import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A system call at which a task has stopped. */
 final class Call {
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+
   private final Task task;
   private final Sys sys;
   private final long[] arguments;
@@ -153,7 +156,10 @@ final class Call {
   /** Adds a path or an address that an argument points to, for logs and messages. */
   void mention(String subject) {
     if (!subject.isEmpty() && !subjects.contains(subject)) {
-      subjects = Stream.concat(subjects.stream(), Stream.of(subject)).toList();
+      subjects =
+          subjects.isEmpty()
+              ? List.of(subject)
+              : Stream.concat(subjects.stream(), Stream.of(subject)).toList();
     }
   }
 
@@ -177,7 +183,7 @@ final class Call {
 
   private String quotedSubjects() {
     return subjects.stream()
-        .map(each -> " \"" + Struct.printable(each).replaceAll("\\p{Cntrl}", "?") + "\"")
+        .map(each -> " \"" + CONTROL.matcher(Struct.printable(each)).replaceAll("?") + "\"")
         .collect(Collectors.joining());
   }
 

@@ -232,6 +232,11 @@ public final class HostFiles {
 
   /** Returns the text of a symbolic link. */
   String target(Inode link) throws IOException {
-    return Unsimulated.get(() -> RealPath.textOf(Files.readSymbolicLink(path(link.content()))));
+    if (link.target.isEmpty()) {
+      link.target =
+          Optional.of(
+              Unsimulated.get(() -> RealPath.textOf(Files.readSymbolicLink(path(link.content())))));
+    }
+    return link.target.get();
   }
 }

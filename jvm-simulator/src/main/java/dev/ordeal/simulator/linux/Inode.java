@@ -36,6 +36,9 @@ final class Inode {
   /** Takes what is written to it, if it is a {@link Mount.Lines}. */
   Optional<Consumer<String>> lineReader = Optional.empty();
 
+  /** The text of a symbolic link, once it has been read. */
+  Optional<String> target = Optional.empty();
+
   int links = 1;
   int mode;
   Owner owner = Owner.ORDINARY;

@@ -172,7 +172,7 @@ final class InodeTable {
     Optional<PreparedFiles.Waiting> copied = prepared.copy(name);
     copied.ifPresent(file -> expect(name, new Permissions(file.mode(), owner)));
     Path path = path(name);
-    if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+    if (Tracing.isKnownToLack(path) || !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       return Optional.empty();
     }
     Map<String, Object> real =

@@ -1,12 +1,15 @@
 package dev.ordeal.simulator.linux;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Maps the paths that a program sees, which are the same in every run, to real ones. */
 final class Mounts {
   static final String HOME = Command.HOME;
+  private static final int MOST_RECENT = 4096;
 
   /** A real file or folder that is seen at a path, which is empty for the root. */
   record Entry(String seen, RealPath real, int device, boolean readOnly) {}
@@ -15,6 +18,9 @@ final class Mounts {
 
   /** Each hides what earlier ones have at its path. */
   private final List<Entry> entries = new ArrayList<>();
+
+  /** Each call with a path asks for all folders on its way. */
+  private final Map<String, RealPath> recent = new HashMap<>();
 
   /** Begins with a root, and the views and devices of the kernel. */
   Mounts(RealPath machine, RealPath root, boolean readOnly) {
@@ -26,6 +32,7 @@ final class Mounts {
 
   void add(String seen, RealPath real, int device, boolean readOnly) {
     entries.add(new Entry(seen, real, device, readOnly));
+    recent.clear();
   }
 
   void addGenerated(String seen) {
@@ -62,6 +69,13 @@ final class Mounts {
 
   /** Returns the real path for an absolute one without links and dots. */
   RealPath real(String seen) {
+    if (recent.size() == MOST_RECENT) {
+      recent.clear();
+    }
+    return recent.computeIfAbsent(seen, this::translate);
+  }
+
+  private RealPath translate(String seen) {
     Entry entry = entryAt(seen);
     return seen.equals("/") && entry.real.isInLayer()
         ? entry.real

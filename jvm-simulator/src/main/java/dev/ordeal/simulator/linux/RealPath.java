@@ -58,7 +58,7 @@ record RealPath(Area area, String text) {
 
   /** Returns it for the JDK, whose own conversion from text depends on the caller's locale. */
   Path toPath(Path hostFolder) {
-    if (text.chars().allMatch(each -> each <= Byte.MAX_VALUE)) {
+    if (isAscii(text)) {
       return hostFolder.resolve(text).normalize();
     }
     String escaped =
@@ -69,12 +69,21 @@ record RealPath(Area area, String text) {
 
   /** Converts in the other direction. */
   static String textOf(Path path) {
-    if (path.toString().chars().allMatch(each -> each <= Byte.MAX_VALUE && each != '?')) {
+    if (isAscii(path.toString()) && path.toString().indexOf('?') < 0) {
       return path.toString();
     }
     String escaped = Path.of("/").resolve(path).toUri().getRawPath().replaceFirst("/$", "");
     String bytes = URLDecoder.decode(escaped.replace("+", "%2b"), StandardCharsets.ISO_8859_1);
     String absolute = Struct.decode(bytes.getBytes(StandardCharsets.ISO_8859_1));
     return path.isAbsolute() ? absolute : absolute.substring(1);
+  }
+
+  private static boolean isAscii(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > Byte.MAX_VALUE) {
+        return false;
+      }
+    }
+    return true;
   }
 }

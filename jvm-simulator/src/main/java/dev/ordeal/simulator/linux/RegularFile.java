@@ -170,6 +170,12 @@ final class RegularFile extends OpenFile {
 
   @Override
   long seek(Call call, long offset, int whence) {
+    // Only programs write in a container, so the size is known, and the call needs no second stop.
+    if (call.sys() == Sys.LSEEK && whence == SEEK_END && offset == 0 && inode.name.isInLayer()) {
+      align(call, call.intArg(0));
+      position = inode.size;
+      return call.pass();
+    }
     return seek(call, call.intArg(0), offset, whence);
   }
 

@@ -37,6 +37,11 @@ public final class Tracing {
     return Unsimulated.get(() -> spawner().spawn(directory, filter));
   }
 
+  /** A cheap test for the many paths that programs try in vain. */
+  static boolean isKnownToLack(Path file) {
+    return spawner != null && spawner.ptrace().isMissing(RealPath.textOf(file));
+  }
+
   static Spawner spawner() {
     if (spawner == null) {
       spawner = Unsimulated.get(() -> new Spawner(new ForeignAccess(), LOOK_NANOS));

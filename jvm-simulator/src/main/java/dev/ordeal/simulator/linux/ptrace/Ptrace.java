@@ -43,6 +43,7 @@ public final class Ptrace {
   private static final int WNOTHREAD = 0x2000_0000;
   private static final int WALL = 0x4000_0000;
   private static final int EPERM = 1;
+  private static final int ENOENT = 2;
   private static final int EINTR = 4;
   private static final int ENOSYS = 38;
   private static final int O_RDWR_CLOEXEC = 0x8_0002;
@@ -248,6 +249,12 @@ public final class Ptrace {
       word.put(code, done, Math.min(Long.BYTES, code.length - done));
       request(POKETEXT, thread, to + done, word.getLong(0));
     }
+  }
+
+  /** Returns whether nothing has this path. The JDK would create two exceptions to tell. */
+  public boolean isMissing(String path) {
+    buffer.put(0, Struct.text(path));
+    return linux.call(Sys.READLINK, address, address + DATA_BYTES, 1, 0) == -ENOENT;
   }
 
   // ---- processors

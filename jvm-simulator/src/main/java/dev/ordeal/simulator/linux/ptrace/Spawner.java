@@ -73,6 +73,11 @@ public final class Spawner {
     return linux;
   }
 
+  /** Returns the tracer of its processes. */
+  public Ptrace ptrace() {
+    return ptrace;
+  }
+
   /** Creates memory that programs can map. */
   public MemoryFile createMemory(long bytes) {
     return new MemoryFile(linux, memoryName, bytes);
