@@ -23,6 +23,7 @@ import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,8 +54,9 @@ public final class Agent {
       // Preloads the classes that rewriting needs, since they cannot be loaded during a rewrite.
       ForJvm.initialiser(jdk.copyOfInitialiser(URL.class));
       Class.forName(CurrentLoop.class.getName());
-      instrumentation.addTransformer(new Transformer(jdk), true);
-      rewriteLoaded(instrumentation, jdk);
+      Transformer transformer = new Transformer(jdk);
+      instrumentation.addTransformer(transformer, true);
+      rewriteLoaded(instrumentation, transformer);
       if (!jdk.missing().isEmpty()) {
         throw new IllegalStateException(
             "its classes differ from those of JDK 25, so these cannot be simulated: "
@@ -108,7 +110,7 @@ public final class Agent {
         Object.class.getModule(), Set.of(), opened, opened, Set.of(), Map.of());
   }
 
-  private static void rewriteLoaded(Instrumentation instrumentation, JdkRewriter jdk)
+  private static void rewriteLoaded(Instrumentation instrumentation, Transformer transformer)
       throws ClassNotFoundException, UnmodifiableClassException {
     for (String name : JdkRewriter.needed()) {
       Class.forName(name, false, ClassLoader.getPlatformClassLoader());
@@ -118,7 +120,7 @@ public final class Agent {
       if (instrumentation.isModifiableClass(type)
           && !type.isArray()
           && type.getModule().isNamed()
-          && jdk.concerns(type.getName().replace('.', '/'))) {
+          && transformer.hasMissed(type.getName().replace('.', '/'))) {
         loaded.add(type);
       }
     }
@@ -129,6 +131,7 @@ public final class Agent {
     private static final ClassLoader OF_ORDEAL = ClassLoader.getSystemClassLoader();
 
     private final JdkRewriter jdk;
+    private final Set<String> seenOfJdk = Collections.synchronizedSet(new HashSet<>());
     private final ProgramRewriter programs = new ProgramRewriter();
     private final RewrittenClasses known = new RewrittenClasses();
     private final Map<WatchedClasses, RewrittenClasses> knownWatched = new ConcurrentHashMap<>();
@@ -195,7 +198,12 @@ public final class Agent {
       }
     }
 
+    boolean hasMissed(String name) {
+      return jdk.concerns(name) && !seenOfJdk.contains(name);
+    }
+
     private byte[] ofJdk(String name, byte[] original) {
+      seenOfJdk.add(name);
       byte[] edited = jdk.concerns(name) ? jdk.rewrite(name, original) : null;
       byte[] forJvm =
           name.startsWith("java/lang/invoke/")

@@ -8,6 +8,7 @@ import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.RETURN;
 
+import java.nio.charset.StandardCharsets;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -36,6 +37,9 @@ final class ForJvm extends MethodVisitor {
    * initialiser.
    */
   static byte[] initialiser(byte[] file) {
+    if (!new String(file, StandardCharsets.ISO_8859_1).contains("<clinit>")) {
+      return null;
+    }
     ClassReader reader = new ClassReader(file);
     ClassWriter writer = new ClassWriter(reader, 0);
     boolean[] found = {false};

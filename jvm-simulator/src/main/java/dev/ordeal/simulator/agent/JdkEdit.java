@@ -593,6 +593,7 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "defineClass0",
               PASS_RESULT,
               "ClassHooks.defined"),
+          first("java/lang/invoke/MethodType", "hashCode", PASS_RETURN, "ClassHooks.hashOfType"),
 
           // So do objects that no constructor of their own class has made.
           first("sun/misc/Unsafe", "allocateInstance", PASS_RETURN, "ClassHooks.made"),

@@ -3,8 +3,6 @@ package dev.ordeal.simulator.agent;
 import static org.objectweb.asm.Opcodes.ASM9;
 
 import dev.ordeal.simulator.hook.Replaces;
-import java.util.HashSet;
-import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -59,7 +57,6 @@ final class ProgramRewriter {
   }
 
   private final class Body extends MethodVisitor {
-    private final Set<Label> passed = new HashSet<>();
 
     Body(MethodVisitor next) {
       super(ASM9, new WatchedCode(next));
@@ -67,13 +64,14 @@ final class ProgramRewriter {
 
     @Override
     public void visitLabel(Label label) {
-      passed.add(label);
+      label.info = this; // A set would be slow, since all labels have one hash code here.
+
       super.visitLabel(label);
     }
 
     @Override
     public void visitJumpInsn(int opcode, Label label) {
-      if (passed.contains(label)) {
+      if (label.info == this) {
         super.visitMethodInsn(Opcodes.INVOKESTATIC, PREEMPTION, "tick", "()V", false);
       }
       super.visitJumpInsn(opcode, label);

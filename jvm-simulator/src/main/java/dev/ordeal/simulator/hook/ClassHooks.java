@@ -8,6 +8,7 @@ import dev.ordeal.simulator.kept.KeptClasses;
 import dev.ordeal.simulator.kept.LateHashes;
 import dev.ordeal.simulator.thread.Identities;
 import dev.ordeal.simulator.thread.Preemption;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
@@ -41,6 +42,14 @@ public final class ClassHooks {
       }
     }
     return type;
+  }
+
+  /** The classes of lambdas keep the common hash code, and the JDK's table has a type for each. */
+  public static int hashOfType(int hash, MethodType type) {
+    Class<?> result = type.returnType();
+    return result.isHidden() && result.getClassLoader() != null
+        ? hash + result.getName().hashCode()
+        : hash;
   }
 
   /** Gives an object that a program has just created a hash code from the seed, and counts it. */
