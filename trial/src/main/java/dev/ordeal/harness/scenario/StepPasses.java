@@ -59,30 +59,22 @@ final class StepPasses {
   void run() {
     SwitchPasses switches = new SwitchPasses(shrinker);
     dropAfterFailure();
-    while (!runner.isExhausted()) {
+    for (boolean isFirst = true; !runner.isExhausted(); isFirst = false) {
       Scenario before = best();
       dropOperations();
       simplifyData();
-      // If the failing write is known, drop the beginning first: that makes the other runs short.
-      boolean startsLater = wasSeenMidway && startLater();
-      // Only damaged data can go unnoticed for long.
-      if (!wasSeenMidway || shrinker.best().failure().isLoss()) {
-        endSooner();
+      if (isFirst || length() > GLANCE_LENGTH) {
+        dropMany();
       }
-      if (!startsLater) {
-        startLater();
-      }
-      if (!drops(FewerSteps.withFewerOperations(best().steps()))) {
-        drops(best().steps());
-      }
-      dropKinds();
-      // With fewer nodes, all further candidates cost less.
       dropNodes();
-      skipRanges();
-      dropNodes();
+      // Any change makes the candidates that have passed new ones, so the likely changes come
+      // first.
+      if (length() <= GLANCE_LENGTH) {
+        shrinker.simplifySettings(this::fails);
+      }
       switches.dropMost();
-      dropSingles();
       dropPairs();
+      dropSingles();
       switches.drop();
       switches.widen();
       shrinker.simplifySettings(this::fails);
@@ -96,13 +88,34 @@ final class StepPasses {
     simplifySteps();
   }
 
+  private void dropMany() {
+    // If the failing write is known, drop the beginning first: that makes the other runs short.
+    boolean startsLater = wasSeenMidway && startLater();
+    // Only damaged data can go unnoticed for long.
+    if (!wasSeenMidway || shrinker.best().failure().isLoss()) {
+      endSooner();
+    }
+    if (!startsLater) {
+      startLater();
+    }
+    if (!drops(FewerSteps.withFewerOperations(best().steps()))) {
+      drops(best().steps());
+    }
+    dropKinds();
+    // With fewer nodes, all further candidates cost less.
+    dropNodes();
+    skipRanges();
+  }
+
   /**
    * Finds a short failing prefix by binary search. A prefix runs exactly as before, and the final
    * reads after it find damage that the full walk noticed much later. The last few steps are left
    * for later, when a candidate costs less.
    */
   private void endSooner() {
-    for (int passes = 0; passes + 1 + length() / GLANCE_LENGTH < length(); ) {
+    // Without the write that goes wrong, a prefix would need another failure.
+    for (int passes = Math.max(0, beforeWrite.orElse(0));
+        passes + 1 + length() / GLANCE_LENGTH < length(); ) {
       int middle = (passes + length()) / 2;
       passes = fails(best().steps().subList(0, middle)) ? passes : middle;
     }
