@@ -217,6 +217,7 @@ public final class TrialSimulator implements AutoCloseable {
                   trial, history.toString(), keepsClasses && !Debugging.isOn()),
               WorkerChannel.Searched.class,
               ofSlowTrials);
+      worker.ran(answer.trace(), keepsClasses && !Debugging.isOn());
       if (answer.reusedClasses()) {
         whenReused.run();
       }
