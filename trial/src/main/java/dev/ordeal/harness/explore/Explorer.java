@@ -234,6 +234,9 @@ public final class Explorer {
       }
       if (isLastWithoutFinding() && concludes.getAsBoolean()) {
         attempt(() -> compare(shortcuts::last));
+        if (progress().findings().isEmpty()) {
+          attempt(() -> compare(shortcuts::last));
+        }
       }
     } catch (RuntimeException | Error e) {
       // If the thread just ended, the exploration would report "nothing found".

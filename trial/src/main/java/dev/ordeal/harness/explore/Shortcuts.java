@@ -32,6 +32,7 @@ public final class Shortcuts {
   private Optional<SeedPath> newClassesSince = Optional.empty();
   private boolean hasWorldShortcuts = true;
   private Optional<Sample> next = Optional.empty();
+  private Optional<Sample> required = Optional.empty();
   private boolean hasCompared;
   private int uncompared;
   private boolean hasSamples;
@@ -52,6 +53,7 @@ public final class Shortcuts {
     isOutdated = false;
     hasSamples = false;
     next = Optional.empty();
+    required = Optional.empty();
     hasCompared = false;
     uncompared = 0;
     return true;
@@ -125,6 +127,12 @@ public final class Shortcuts {
     }
   }
 
+  /** Lets the next comparison be of a run so far, however telling later ones are. */
+  public synchronized void requireOneSoFar() {
+    required = next;
+    next = Optional.empty();
+  }
+
   synchronized boolean hasCompared() {
     return hasCompared;
   }
@@ -134,16 +142,17 @@ public final class Shortcuts {
     return take(uncompared >= (hasCompared ? COMPARE_EVERY : CHOICE));
   }
 
-  /** Takes the run to compare before the search passes. */
+  /** Takes a run to compare before the search passes; there may be two. */
   synchronized Optional<Sample> last() {
     return take(true);
   }
 
   private Optional<Sample> take(boolean isWanted) {
-    Optional<Sample> taken = next.filter(any -> isWanted && !isOutdated);
+    Optional<Sample> taken = required.or(() -> next).filter(any -> isWanted && !isOutdated);
     taken.ifPresent(
         sample -> {
-          next = Optional.empty();
+          next = next.filter(any -> required.isPresent());
+          required = Optional.empty();
           uncompared = 0;
           hasCompared = true;
           comparedMessages.or(messages(sample));

@@ -87,6 +87,18 @@ class CoveragePlanTests {
   }
 
   @Test
+  void once_a_single_node_has_run_every_fourth_trial_has_one() {
+    CoveragePlan plan = plan(1);
+    for (int trial = 0; trial < 12; trial++) {
+      plan.learn(plan.next(BOUNDS), ComparisonChoiceTests.run(1, 1));
+    }
+
+    assertThat(items(plan, 16))
+        .filteredOn("a walk of 1 node"::equals)
+        .hasSizeGreaterThanOrEqualTo(4);
+  }
+
+  @Test
   void walks_are_short_where_they_take_minutes() {
     CoveragePlan plan = plan(1);
 

@@ -147,16 +147,19 @@ public final class TestSearch {
       throws TrialException, InterruptedException, IOException {
     strategy = new TestStrategy(request, test, folder, earlier);
     Optional<Finding> saved =
-        earlier.isPresent() ? worst(explore(1, 1, progress)) : Optional.empty();
+        earlier.isPresent()
+            ? worst(explore(1, 1, /* concludes= */ true, progress))
+            : Optional.empty();
     String whereSaved = "saved in " + folder.failure();
     if (saved.isPresent() && !isSpin(saved.get())) {
       return shrunk(saved.get(), whereSaved);
     }
-    // Each part ends with a comparison. Only the run without faults surely does all of the test.
-    Optional<Finding> found = worst(explore(1, 1, progress));
+    Optional<Finding> found = worst(explore(1, 1, request.seeds() == 1, progress));
+    // Only the run without faults surely does all of the test.
+    shortcuts.requireOneSoFar();
     strategy.beginBudget();
     if (found.isEmpty() && request.seeds() > 1) {
-      found = worst(explore(request.seeds() - 1, threads, progress));
+      found = worst(explore(request.seeds() - 1, threads, /* concludes= */ true, progress));
     }
     if (found.isPresent()) {
       return shrunk(
@@ -186,7 +189,8 @@ public final class TestSearch {
         .isPresent();
   }
 
-  private ExplorationProgress explore(int runs, int threads, Consumer<String> progress)
+  private ExplorationProgress explore(
+      int runs, int threads, boolean concludes, Consumer<String> progress)
       throws TrialException, InterruptedException {
     SearchListener storing =
         new SearchListener() {
@@ -213,7 +217,7 @@ public final class TestSearch {
             strategy,
             new Explorer.Bounds(request.firstSeed(), runs, Durations.LONGEST, runs, threads),
             simulator)
-        .taking(shortcuts, () -> true)
+        .taking(shortcuts, () -> concludes)
         .telling(storing)
         .until(any -> strategy.isEnough())
         .until(this::hasFailed)

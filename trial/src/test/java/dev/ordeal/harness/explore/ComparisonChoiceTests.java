@@ -1,0 +1,65 @@
+package dev.ordeal.harness.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.history.History;
+import java.util.BitSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ComparisonChoiceTests {
+  private final ExplorationSpace space = DrawnSettingsTests.space("all");
+  private final Shortcuts shortcuts = new Shortcuts();
+
+  /** Returns a run without steps that has logged so many kinds of messages. */
+  static SimulatedTrial run(int messages, long events) {
+    BitSet logged = new BitSet();
+    logged.set(0, messages);
+    return new SimulatedTrial(
+        new History(List.of()),
+        List.of(),
+        new Trace("0".repeat(16), events),
+        logged,
+        0,
+        0,
+        new Verdict.Unknown("It has no history."));
+  }
+
+  private Sample add(int messages, long events) {
+    SeedPath path = SeedPath.ofWalk(1);
+    TrialPlan plan = path.plan(space);
+    Sample sample =
+        new Sample(
+            new Strategy.Choice(path, plan),
+            RunOutcome.of(plan, run(messages, events)),
+            Sample.Classes.REUSED);
+    shortcuts.add(sample);
+    return sample;
+  }
+
+  @Test
+  void a_much_longer_run_must_have_logged_much_more() {
+    add(40, 5_000);
+    Sample worthIt = add(100, 10_000);
+    add(110, 80_000);
+
+    assertThat(shortcuts.last()).containsSame(worthIt);
+    assertThat(shortcuts.last()).isEmpty();
+  }
+
+  @Test
+  void a_required_run_is_compared_besides_the_best_later_one() {
+    Sample first = add(1, 10_000);
+    shortcuts.requireOneSoFar();
+    Sample later = add(100, 10_000);
+
+    assertThat(shortcuts.due()).isEmpty();
+    assertThat(shortcuts.last()).containsSame(first);
+    assertThat(shortcuts.last()).containsSame(later);
+  }
+}
