@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -172,6 +173,7 @@ class ProgramTests {
   }
 
   @Test
+  @Tag("slow")
   void a_thread_that_works_without_end_in_the_jdk_ends_the_jvm_and_is_named() throws Exception {
     List<String> options = List.of("-Dordeal.longest-step=1");
     String[] script = {"start n1 Endless", "wait 1000"};
@@ -202,6 +204,7 @@ class ProgramTests {
 
   @ParameterizedTest
   @ValueSource(strings = {"locking", "waiting"})
+  @Tag("slow")
   void a_monitor_in_a_class_initialiser_that_blocks_the_jvm_ends_it_and_is_named(String how)
       throws Exception {
     List<String> options = List.of("-Dordeal.longest-step=2");

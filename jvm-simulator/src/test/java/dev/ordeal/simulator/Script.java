@@ -46,7 +46,12 @@ final class Script {
 
   /** Returns what the programs wrote, each line behind the name of its host. */
   static List<String> run(String... lines) throws Exception {
-    return SimulatorTester.run(Script.class, List.of(), lines);
+    // Comparisons of runs are about the first simulation of a JVM too.
+    if (List.of(lines).contains("again") || List.of(lines).contains("trace")) {
+      return SimulatorTester.run(Script.class, List.of(), lines);
+    }
+    return ScriptWorker.play(
+        StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass(), lines);
   }
 
   private Host host(String name) throws IOException {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class RegisterClientTests {
           '' | "last_seq":8                              | FAIL
           '' | "last_seq":9,"subjects":{"data.aw":1}     | FAIL
           """)
+  @Tag("slow")
   void an_old_server_answers_only_what_an_up_to_date_one_still_stores(
       String held, String state, EventType type) throws Exception {
     this.state = state;

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +46,7 @@ class LocalClocksTests {
 
   @ParameterizedTest
   @ValueSource(longs = {-60_000, 0, 60_000})
+  @Tag("slow")
   void the_time_of_day_is_wrong_but_waits_are_as_long_as_before(long ahead) throws Exception {
     clocks.get("n1").set(ahead * MILLION, false);
     long before = System.currentTimeMillis();
