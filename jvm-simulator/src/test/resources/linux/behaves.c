@@ -102,6 +102,31 @@ static void compute_and_poll(void) {
   while (!done) long_round();
 }
 
+static long position;
+
+static int skip_space(void) {
+  return "                    x"[position++] == ' ';
+}
+
+// As in a parser, the registers and the stack are the same at one place of each round.
+static void scan_and_poll(void) {
+  start(finish);
+  long before = millis(CLOCK_MONOTONIC);
+  for (int line = 0; line < 4000000; line++) {
+    for (position = 0; skip_space();) {}
+  }
+  dprintf(1, "scanned in %ld ms\n", millis(CLOCK_MONOTONIC) - before);
+  // No register ever holds this count.
+  before = millis(CLOCK_MONOTONIC);
+  rounds = 200000000;
+  __asm__ volatile("1: decq %0; jnz 1b" : "+m"(rounds));
+  dprintf(1, "counted in %ld ms\n", millis(CLOCK_MONOTONIC) - before);
+  // A register holds this one where a round begins.
+  for (;; rounds++) {
+    if (done) return;
+  }
+}
+
 static void search_modules(void) {
   char path[20];
   for (int i = 0; i < 60000; i++) i % 100 ? getppid() : (sprintf(path, "%d", i), open(path, O_RDONLY));
@@ -137,6 +162,7 @@ int main(int count, char **words) {
   if (!strcmp(what, "count")) count_forever();
   if (!strcmp(what, "polls")) poll_and_count();
   if (!strcmp(what, "long-rounds")) compute_and_poll();
+  if (!strcmp(what, "short-rounds")) scan_and_poll();
   if (!strcmp(what, "features")) features();
   if (!strcmp(what, "modules")) search_modules();
   if (!strcmp(what, "dns")) ask_dns(words[2]);

@@ -226,9 +226,11 @@ class LinuxProgramTests {
   }
 
   @Test
-  void a_long_polling_loop_rests_and_a_computation_does_not() throws Exception {
-    assertThat(Script.run(exec("n1", "long-rounds"), "wait 1000", "notes"))
+  void a_polling_loop_rests_and_a_computation_does_not() throws Exception {
+    assertThat(
+            Script.run(exec("n1", "long-rounds"), exec("n2", "short-rounds"), "wait 1000", "notes"))
         .contains("n1: computed in 0 ms", "n1 ended with 0")
+        .contains("n2: scanned in 0 ms", "n2: counted in 0 ms", "n2 ended with 0")
         .noneMatch(line -> line.contains("busy loop"));
   }
 

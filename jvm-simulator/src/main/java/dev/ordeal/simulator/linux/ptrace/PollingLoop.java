@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds a wait whose rounds are too long for a {@link SpinProbe}, as when a thread asks an empty
- * queue again and again. Such a loop may keep statistics, but each round takes the same path, and
- * each comparison before a jump sets the same flags. A loop that counts towards its end fails that
- * test, since the parity flag shows how the difference changes.
+ * Finds a wait whose rounds are too long or too unequal for a {@link SpinProbe}, as when a thread
+ * asks an empty queue again and again. Such a loop may keep statistics, but each round takes the
+ * same path, and each comparison before a jump sets the same flags. A loop that counts towards its
+ * end fails that test, since the parity flag shows how the difference changes.
  */
 public final class PollingLoop {
   private static final int ROUNDS = 4;
@@ -42,10 +42,12 @@ public final class PollingLoop {
         return false;
       }
     }
-    return round(path)
-        .flatMap(PollingLoop::outermost)
-        .filter(place -> returnsUnchanged(tracee, place))
-        .isPresent();
+    return round(path).filter(round -> reachRestingPlace(tracee, round)).isPresent();
+  }
+
+  private static boolean reachRestingPlace(Tracee tracee, List<Step> round) {
+    return SpinProbe.reachRecurringState(tracee, round.size())
+        || outermost(round).filter(place -> returnsUnchanged(tracee, place)).isPresent();
   }
 
   private static Step stepAt(Tracee tracee) {

@@ -2,17 +2,20 @@ package dev.ordeal.simulator.linux.ptrace;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * Steps through a thread to see whether it waits for another one in a loop. If its registers and
- * the top of its stack go round in a cycle, it does not matter how often they did. A loop that
- * counts only in other memory is mistaken for such a wait.
+ * the top of its stack go round in a cycle, it does not matter how often they did. They must do so
+ * at every instruction: a parser whose position is on the heap repeats them at some.
  */
 public final class SpinProbe {
   private static final int MOST_STEPS = 1_500;
@@ -30,7 +33,12 @@ public final class SpinProbe {
    * each run.
    */
   public static boolean spins(Tracee tracee) {
-    return keepingMask(tracee, () -> findCycle(tracee));
+    return keepingMask(tracee, () -> findCycle(tracee, SpinProbe::endsWithEqualRounds));
+  }
+
+  /** Steps a thread to a place at which its state recurs, even if it differs at other places. */
+  static boolean reachRecurringState(Tracee tracee, int stepsOfRound) {
+    return stepsOfRound * (ROUNDS + 1) <= MOST_STEPS && findCycle(tracee, path -> true);
   }
 
   static boolean keepingMask(Tracee tracee, BooleanSupplier stepping) {
@@ -43,24 +51,34 @@ public final class SpinProbe {
     }
   }
 
-  private static boolean findCycle(Tracee tracee) {
+  private static boolean findCycle(Tracee tracee, Predicate<List<ByteBuffer>> accepts) {
+    List<ByteBuffer> path = new ArrayList<>();
     Map<ByteBuffer, Integer> visits = new HashMap<>();
     NavigableSet<ByteBuffer> cycle = new TreeSet<>();
     for (int i = 0; i < MOST_STEPS; i++) {
       ByteBuffer state = state(tracee);
+      path.add(state);
       int count = visits.merge(state, 1, Integer::sum);
       if (count > 1) {
         cycle.add(state);
       }
-      if (count > ROUNDS && cycle.first().equals(state)) {
+      if (count > ROUNDS && cycle.first().equals(state) && accepts.test(path)) {
         return true;
       }
       // After a fault, the instruction runs and faults again.
-      if (step(tracee).filter(stop -> stop.signal() == SIGTRAP).isEmpty()) {
+      if (!BusyLoop.step(tracee)) {
         return false;
       }
     }
     return false;
+  }
+
+  private static boolean endsWithEqualRounds(List<ByteBuffer> path) {
+    int end = path.size() - 1;
+    int length = end - path.subList(0, end).lastIndexOf(path.get(end));
+    int start = end - ROUNDS * length;
+    return start >= 0
+        && path.subList(start, end - length).equals(path.subList(start + length, end));
   }
 
   /** Runs one instruction; empty if that is a system call, which does not run. */
