@@ -24,10 +24,11 @@ final class Clients {
    */
   record Lane(Object client, int place) {}
 
-  private record Search(int from, int step) {}
-
-  /** Where each search for a free number ended, so that the next one goes on from there. */
-  private final Map<Search, Integer> found = new HashMap<>();
+  /**
+   * Where each search for a free number ended, so that the next one goes on from there. The key is
+   * its start and step, as a list: the first hash of a record would slow down a short check.
+   */
+  private final Map<List<Integer>, Integer> found = new HashMap<>();
 
   private final ReadingNotes notes;
   private final Map<Object, Integer> processes = new HashMap<>();
@@ -104,7 +105,7 @@ final class Clients {
   }
 
   private int free(int from, int step) {
-    Search search = new Search(from, step);
+    List<Integer> search = List.of(from, step);
     int free = found.getOrDefault(search, from);
     while (!taken.add(free)) {
       free = Math.floorMod((long) free + step, Integer.MAX_VALUE);

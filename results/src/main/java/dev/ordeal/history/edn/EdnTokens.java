@@ -20,7 +20,7 @@ final class EdnTokens {
   private static final boolean[] IN_WORD = inWord();
 
   /** So many digits fit into a long whatever they are. */
-  private static final int MOST_DIGITS = 18;
+  static final int MOST_DIGITS = 18;
 
   private final EdnInput in;
 
@@ -47,6 +47,11 @@ final class EdnTokens {
 
   /** Reads a number, keyword, symbol, boolean or nil. */
   Object atom() throws IOException {
+    Object common = in.peek() == ':' ? in.takeBufferedKeyword() : in.takeBufferedNumber();
+    return common != null ? common : anyAtom();
+  }
+
+  private Object anyAtom() throws IOException {
     if (in.peek() == ':') {
       in.take();
       String name = token();

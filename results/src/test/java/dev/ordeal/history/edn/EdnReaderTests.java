@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.ordeal.history.text.Limits;
 import java.io.IOException;
 import java.io.StringReader;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -50,6 +51,23 @@ class EdnReaderTests {
         .containsExactly(
             new EdnTagged("inst", "2020"),
             new EdnTagged("a.B", map(new EdnKeyword("x"), new EdnTagged("c", List.of(1L)))));
+  }
+
+  @Test
+  void reads_words_alike_wherever_the_buffer_ends() throws IOException {
+    for (int blanks = 0; blanks < 256; blanks++) {
+      // Aa and BB have the same hash.
+      assertThat(read(" ".repeat(blanks) + ":Aa :BB :BBB :BB 120 12.5 9223372036854775808 7"))
+          .containsExactly(
+              new EdnKeyword("Aa"),
+              new EdnKeyword("BB"),
+              new EdnKeyword("BBB"),
+              new EdnKeyword("BB"),
+              120L,
+              12.5,
+              BigInteger.TWO.pow(63),
+              7L);
+    }
   }
 
   @Test
