@@ -115,7 +115,15 @@ class CheckCommand implements Callable<Integer> {
       description = "Histories, or directories of runs.")
   private List<Path> files;
 
+  /** Null in {@link #withDefaults}. */
   @CommandLine.Spec private CommandLine.Model.CommandSpec spec;
+
+  /** Checks files with the options that the fields begin with. */
+  static int withDefaults(List<String> files, PrintWriter out, PrintWriter err) {
+    CheckCommand command = new CheckCommand();
+    command.files = files.stream().map(Path::of).toList();
+    return command.judge(out, err);
+  }
 
   @Override
   public Integer call() {
@@ -212,16 +220,17 @@ class CheckCommand implements Callable<Integer> {
 
   /** Returns whether an option gives the history another meaning than it had in its trial. */
   private boolean asksAnotherQuestion() {
-    return Stream.of(
-            "--checker",
-            "--level",
-            "--model",
-            "--initial",
-            "--failed-cas",
-            "--map",
-            "--unknown",
-            "--keyed")
-        .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
+    return spec != null
+        && Stream.of(
+                "--checker",
+                "--level",
+                "--model",
+                "--initial",
+                "--failed-cas",
+                "--map",
+                "--unknown",
+                "--keyed")
+            .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
   }
 
   private Verdict verdict(History history, CheckerOption asked, Model<?> of, Budget budget) {

@@ -8,6 +8,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,9 @@ public final class Ordeal implements Runnable {
       return failed(err, ExitCode.BAD_ARGUMENTS, garbled.get());
     }
     try {
+      if (isCheckWithoutOptions(arguments)) {
+        return CheckCommand.withDefaults(List.of(arguments).subList(1, arguments.length), out, err);
+      }
       return commandLine(arguments).setOut(out).setErr(err).execute(arguments);
     } catch (OutOfMemoryError e) {
       return failed(
@@ -109,6 +113,13 @@ public final class Ordeal implements Runnable {
       // Left alone, it would end the JVM with exit code 1, which says invalid.
       return failed(err, ExitCode.HARNESS_FAILED, "the harness failed, no verdict: " + e);
     }
+  }
+
+  /** There is nothing to parse then, and starting picocli would be much of a short check. */
+  private static boolean isCheckWithoutOptions(String[] arguments) {
+    return arguments.length > 1
+        && arguments[0].equals("check")
+        && Arrays.stream(arguments).noneMatch(each -> each.startsWith("-") || each.startsWith("@"));
   }
 
   /** Prints in the terminal's encoding, as picocli would. */

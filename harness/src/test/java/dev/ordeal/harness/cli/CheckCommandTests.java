@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Holds {@code ordeal check} to what recorded histories of every format are known to be. */
 class CheckCommandTests {
@@ -43,6 +44,23 @@ class CheckCommandTests {
     }
     arguments.add(file.toString());
     return run(arguments);
+  }
+
+  @Test
+  void a_check_without_options_has_the_defaults_that_parsing_gives() throws IOException {
+    CheckCommand parsed = new CheckCommand();
+    new CommandLine(parsed).parseArgs("h");
+    assertThat(new CheckCommand())
+        .usingRecursiveComparison()
+        .ignoringFields("files", "spec")
+        .isEqualTo(parsed);
+
+    String file = Files.writeString(folder.resolve("h"), REFUSED).toString();
+    Path options = Files.writeString(folder.resolve("options"), "--failed-cas=observe");
+    assertThat(Ordeal.execute("check", file)).isEqualTo(ExitCode.VALID);
+    assertThat(Ordeal.execute("check", file, "--failed-cas=observe")).isEqualTo(ExitCode.INVALID);
+    assertThat(Ordeal.execute("check", file, "@" + options)).isEqualTo(ExitCode.INVALID);
+    assertThat(Ordeal.execute("check", file + ".missing")).isEqualTo(ExitCode.BAD_ARGUMENTS);
   }
 
   @Test
