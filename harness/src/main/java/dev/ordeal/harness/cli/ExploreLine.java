@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -56,8 +57,9 @@ final class ExploreLine {
       return Optional.empty();
     }
     String trials =
-        "covered: %s trials, %s of them walks, %s without a verdict"
-            .formatted(progress.seeds(), coverage.walks(), coverage.undecided());
+        "covered: %s, %s of them walks, %s without a verdict"
+            .formatted(
+                Phrases.count(progress.seeds(), "trial"), coverage.walks(), coverage.undecided());
     return Optional.of(
         coverage.struck().isEmpty() && coverage.spared().isEmpty()
             ? trials
@@ -78,8 +80,9 @@ final class ExploreLine {
   static String words(ExplorationProgress progress) {
     return String.format(
         Locale.ROOT,
-        "%d seeds, %.2f simulated hours (%.0f x real time), %.0f events/s, %d states, %d failed",
+        "%d seed%s, %.2f simulated hours (%.0f x real time), %.0f events/s, %d states, %d failed",
         progress.seeds(),
+        progress.seeds() == 1 ? "" : "s",
         progress.simulatedNanos() / HOUR_NANOS,
         progress.timesRealTime(),
         progress.eventsPerSecond(),

@@ -50,10 +50,11 @@ final class ProgressLine implements TrialListener {
     hasLeaders = plan.target().messageProgram().isEmpty();
     out.printf(
         Locale.ROOT,
-        "trial %s: %d %s nodes on %s, %s, %d clients%s, nemesis %s%s, seed %d%n",
+        "trial %s: %d %s node%s on %s, %s, %d clients%s, nemesis %s%s, seed %d%n",
         plan.name(),
         plan.nodes(),
         plan.target().name(),
+        plan.nodes() == 1 ? "" : "s",
         plan.environment().name(),
         plan.workload().name(),
         plan.clients(),
