@@ -3,7 +3,6 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.environment.HarnessId;
-import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.runner.WorkerChannel.Message;
 import dev.ordeal.harness.target.maven.FetchedLibraries;
@@ -19,7 +18,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -43,8 +41,6 @@ final class SimulatorWorker implements AutoCloseable {
   private SocketChannel socket;
   private WorkerChannel channel;
   private boolean usedUp;
-  private Optional<Trace> lastKept = Optional.empty();
-  private Optional<Trace> repeated = Optional.empty();
 
   SimulatorWorker(List<String> options) {
     this.options = options;
@@ -178,20 +174,6 @@ final class SimulatorWorker implements AutoCloseable {
 
   private static TrialException interrupted(Exception cause) {
     return new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", cause);
-  }
-
-  /** Notes the trace of a search's trial. */
-  void ran(Trace trace, boolean keptClasses) {
-    if (keptClasses) {
-      lastKept = Optional.of(trace);
-    } else {
-      repeated = lastKept.filter(trace::equals);
-    }
-  }
-
-  /** Returns whether a trial has had this trace here, both with kept classes and with new ones. */
-  boolean hasRepeated(Trace trace) {
-    return repeated.equals(Optional.of(trace));
   }
 
   boolean hasHung() {

@@ -259,12 +259,7 @@ public final class TrialLifecycle {
           "Java programs can be simulated with given operations and faults only by "
               + Shell.ordeal("replay"));
     }
-    WorkerChannel.TrialText trial = text.get().get();
-    // A scenario may need other classes than the trial that it was written from.
-    boolean keepsClasses =
-        earlier.filter(worker::hasRepeated).isPresent()
-            && trial.reader().equals(TrialSimulator.PlanReader.class.getName());
-    WorkerChannel.Run request = new WorkerChannel.Run(trial, run.path().toString(), keepsClasses);
+    WorkerChannel.Run request = new WorkerChannel.Run(text.get().get(), run.path().toString());
     WorkerChannel.Ran ran = worker.call(request, WorkerChannel.Ran.class, listener);
     ran.secrets().forEach(Secrets::add);
     Repetition again =

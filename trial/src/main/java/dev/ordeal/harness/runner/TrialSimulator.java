@@ -217,7 +217,6 @@ public final class TrialSimulator implements AutoCloseable {
                   trial, history.toString(), keepsClasses && !Debugging.isOn()),
               WorkerChannel.Searched.class,
               ofSlowTrials);
-      worker.ran(answer.trace(), keepsClasses && !Debugging.isOn());
       if (answer.reusedClasses()) {
         whenReused.run();
       }

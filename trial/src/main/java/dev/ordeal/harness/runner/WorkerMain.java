@@ -84,11 +84,8 @@ final class WorkerMain implements TrialListener {
       if (request instanceof WorkerChannel.Run run) {
         TrialSimulator.Scripted trial = read(run.trial()).with(run.trial().inspection());
         last =
-            simulate(
-                run.keepsClasses(),
-                () ->
-                    TrialLifecycle.scripted(trial.plan(), trial.script(), this)
-                        .runUnjudged(RunDirectory.open(Path.of(run.directory()))));
+            TrialLifecycle.scripted(trial.plan(), trial.script(), this)
+                .runUnjudged(RunDirectory.open(Path.of(run.directory())));
         return new WorkerChannel.Ran(
             last.course(), last.trace().orElseThrow(), last.remarks(), Secrets.known());
       }
