@@ -134,7 +134,9 @@ public final class CoveragePlan {
 
   /** Notes the real time of a trial. The probe and a short walk take about a third of a walk. */
   public synchronized void took(SeedPath path, Duration time) {
-    if (path.walks()) {
+    boolean isCheap =
+        path.kind() != SeedPath.Kind.PROBE && path.plan(space).nodes() < space.size(3);
+    if (path.walks() && !isCheap) {
       boolean isPart = path.kind() == SeedPath.Kind.SHORT || path.kind() == SeedPath.Kind.PROBE;
       Duration whole = time.multipliedBy(isPart ? 3 : 1);
       walkTime = walkTime.plus(whole).dividedBy(2);

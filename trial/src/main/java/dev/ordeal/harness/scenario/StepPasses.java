@@ -65,6 +65,8 @@ final class StepPasses {
       simplifyData();
       if (isFirst || length() > GLANCE_LENGTH) {
         dropMany();
+      } else {
+        drops(best().steps());
       }
       dropNodes();
       // Any change makes the candidates that have passed new ones, so the likely changes come
