@@ -220,6 +220,7 @@ class ActionsTests {
     nats     | maintain step-down n1
     zookeeper admin=true | maintain monitor n1, maintain snapshot n2, maintain snapshot n2, kill n2
     zookeeper admin=true version="3.4.11" | maintain monitor n1
+    zookeeper admin=true version="3.10.0" | maintain snapshot n1
     kafka    | workload set, maintain elect-preferred n1
     """)
   void the_tasks_of_other_systems_succeed(String target, String steps) throws Exception {

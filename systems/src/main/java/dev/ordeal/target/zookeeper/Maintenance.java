@@ -48,7 +48,9 @@ record Maintenance(Settings settings, String version) {
   List<String> libraries() {
     return hasSnapshotCommand()
         ? List.of(
-            "org.eclipse.jetty:jetty-servlet:9.4.58.v20250814",
+            Version.isBefore(version, "3.10.0")
+                ? "org.eclipse.jetty:jetty-servlet:9.4.58.v20250814"
+                : "org.eclipse.jetty.ee10:jetty-ee10-servlet:12.1.12",
             "com.fasterxml.jackson.core:jackson-databind:2.22.3")
         : List.of();
   }
