@@ -99,7 +99,9 @@ class LanguageSuiteTests {
         CompletableFuture.supplyAsync(
             () -> linux.inputReader(StandardCharsets.UTF_8).lines().toList());
     Map<String, String> simulated =
-        results(SimulatorTester.run(Script.class, List.of(), "exec n1 " + String.join(" ", command), "wait 3600000"));
+        results(
+            SimulatorTester.run(
+                Script.class, List.of(), "exec n1 " + String.join(" ", command), "wait 3600000"));
     Map<String, String> real = results(printed.get());
 
     real.values().removeIf(outcome -> !outcome.equals("ok"));

@@ -242,7 +242,8 @@ class LinuxProgramTests {
     assertThat(Script.run(exec("n1", "features"), "wait 1000"))
         .contains("n1: sse2 1, rdrand " + (shows ? 1 : 0))
         .anyMatch(line -> line.matches("n1: random_device (\\d+) (?!\\1$)\\d+"))
-        .isEqualTo(SimulatorTester.run(Script.class, List.of(), exec("n1", "features"), "wait 1000"));
+        .isEqualTo(
+            SimulatorTester.run(Script.class, List.of(), exec("n1", "features"), "wait 1000"));
   }
 
   @Test
