@@ -44,7 +44,7 @@ public final class ClassHooks {
     return type;
   }
 
-  /** The classes of lambdas keep the common hash code, and the JDK's table has a type for each. */
+  /** Avoids collisions in the JDK's method type table, where all lambda classes hash alike. */
   public static int hashOfType(int hash, MethodType type) {
     Class<?> result = type.returnType();
     return result.isHidden() && result.getClassLoader() != null

@@ -19,7 +19,7 @@ final class Mounts {
   /** Each hides what earlier ones have at its path. */
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Each call with a path asks for all folders on its way. */
+  /** Caches translated paths, because every lookup translates each parent folder. */
   private final Map<String, RealPath> recent = new HashMap<>();
 
   /** Begins with a root, and the views and devices of the kernel. */

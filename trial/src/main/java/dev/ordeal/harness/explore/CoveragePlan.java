@@ -40,17 +40,15 @@ public final class CoveragePlan {
   private static final int TIMED_EVERY = 30;
 
   /**
-   * After the first dozen, a walk of a single node follows so many other trials. It costs little,
-   * and no replica makes up for its mistakes.
+   * The number of trials between extra single-node walks, which begin after trial 12. These walks
+   * are cheap, and show recovery bugs that replicas would hide.
    */
   private static final int SINGLE_NODE_AFTER = 3;
 
   /** The first trial that switches threads loads all classes again, so none is in the opening. */
   private static final int SWITCHES_EVERY = 8;
 
-  /**
-   * Switches make a trial several times dearer, so up to this one they come only in small walks.
-   */
+  /** Up to this trial, only small walks switch threads, because switching is expensive. */
   private static final int SMALL_SWITCHES = 100;
 
   /**

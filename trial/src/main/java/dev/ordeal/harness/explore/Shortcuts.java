@@ -127,7 +127,7 @@ public final class Shortcuts {
     }
   }
 
-  /** Lets the next comparison be of a run so far, however telling later ones are. */
+  /** Reserves the next comparison for the best run so far; later runs cannot replace it. */
   public synchronized void requireOneSoFar() {
     required = next;
     next = Optional.empty();
@@ -166,7 +166,7 @@ public final class Shortcuts {
     return kinds.cardinality();
   }
 
-  /** A run that is twice as long must log a fifth more, since it costs many times that again. */
+  /** Penalizes long runs, which are expensive to repeat: twice the length costs a fifth more. */
   private static double price(Sample sample) {
     return Math.pow(1.0 + sample.outcome().run().map(run -> run.trace().events()).orElse(0L), 0.25);
   }

@@ -69,8 +69,7 @@ final class StepPasses {
         drops(best().steps());
       }
       dropNodes();
-      // Any change makes the candidates that have passed new ones, so the likely changes come
-      // first.
+      // Settings go first, because changing one invalidates the cache of passed candidates.
       if (length() <= GLANCE_LENGTH) {
         shrinker.simplifySettings(this::fails);
       }

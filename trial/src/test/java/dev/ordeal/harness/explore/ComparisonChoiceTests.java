@@ -16,7 +16,7 @@ class ComparisonChoiceTests {
   private final ExplorationSpace space = DrawnSettingsTests.space("all");
   private final Shortcuts shortcuts = new Shortcuts();
 
-  /** Returns a run without steps that has logged so many kinds of messages. */
+  /** Returns an empty run with the given numbers of log message kinds and trace events. */
   static SimulatedTrial run(int messages, long events) {
     BitSet logged = new BitSet();
     logged.set(0, messages);
