@@ -16,6 +16,15 @@ int main(void) {
   SHOW(sysinfo(&info), info.totalram * info.mem_unit > info.freeram && info.uptime > 0);
   cpu_set_t processors;
   SHOW(sched_getaffinity(0, sizeof processors, &processors), CPU_ISSET(sched_getcpu(), &processors));
+  int last = CPU_SETSIZE - 1;
+  while (!CPU_ISSET(last, &processors)) {
+    last--;
+  }
+  CPU_ZERO(&processors);
+  SHOW(sched_setaffinity(0, sizeof processors, &processors));
+  CPU_SET(last, &processors);
+  SHOW(sched_setaffinity(0, sizeof processors, &processors), sched_getcpu() == last);
+  SHOW(status_of(CHILD(sched_getaffinity(0, sizeof processors, &processors), _exit(CPU_COUNT(&processors)))));
   struct rlimit limit;
   SHOW(getrlimit(RLIMIT_NOFILE, &limit), dup2(1, limit.rlim_cur));
   SHOW(setrlimit(RLIMIT_NOFILE, &limit));

@@ -1,4 +1,4 @@
-// FIFOs, inotify, files in memory, sendfile, and names that are not UTF-8.
+// FIFOs, inotify, files in memory, sendfile, copy_file_range, and names that are not UTF-8.
 #include "check.h"
 #include <dirent.h>
 #include <sys/inotify.h>
@@ -70,6 +70,17 @@ static void copies(void) {
   SHOW(sendfile(pair[0], from, &offset, 2), offset);
   SHOW(read(pair[1], data, 9), data[1]);
   SHOW(sendfile(open("to", O_RDONLY), from, &offset, 1));
+  off_t goal = 2;
+  SHOW(lseek(from, 0, SEEK_SET), lseek(to, 1, SEEK_SET), copy_file_range(from, NULL, to, NULL, 1000000, 0));
+  SHOW(lseek(to, 0, SEEK_CUR) - lseek(from, 0, SEEK_CUR));
+  SHOW(copy_file_range(from, &offset, to, &goal, 9, 0), goal);
+  SHOW(pread(to, data, 1, 2), data[0]);
+  SHOW(lseek(to, 0, SEEK_CUR));
+  SHOW(offset = 0, copy_file_range(to, &offset, to, NULL, 1000000, 0));
+  SHOW(offset = 0, copy_file_range(to, &offset, to, &goal, 9, 0));
+  SHOW(copy_file_range(from, &offset, open("to", O_WRONLY | O_APPEND), NULL, 1, 0));
+  SHOW(copy_file_range(from, &offset, pair[0], NULL, 1, 0));
+  SHOW(copy_file_range(from, &offset, to, NULL, 1, 1));
 }
 
 static void odd_names(void) {

@@ -35,6 +35,7 @@ static void writes(void) {
   pwrite(source, "new", 3, 0);
   lseek(sent, 0, SEEK_SET);
   sendfile(sent, source, NULL, 3);
+  copy_file_range(open("sent", O_RDONLY), NULL, forced("copied", 0), &(off_t) {0}, 3, 0);
   pwrite(passed(forced("passed", 0)), "new", 3, 0);
   pwrite(forced("written", 0), "new", 3, 0);
   pwrite(forced("dsync", O_DSYNC), "new", 3, 0);

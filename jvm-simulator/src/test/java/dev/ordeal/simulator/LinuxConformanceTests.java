@@ -35,6 +35,9 @@ class LinuxConformanceTests {
 
   static final List<String> IN_CONTAINER = List.of("files", "transfers", "specials", "users");
 
+  /** The seed gives one host in three a second processor. */
+  static final List<String> MORE_MACHINES = List.of("m1", "m2", "m3", "m4", "m5", "m6");
+
   @TempDir static Path programs;
   private static List<String> simulated;
 
@@ -44,6 +47,7 @@ class LinuxConformanceTests {
     for (String family : FAMILIES) {
       script.add("exec " + family + " " + LinuxSources.compile(family + ".c", programs));
     }
+    MORE_MACHINES.forEach(host -> script.add("exec " + host + " " + programs.resolve("machine")));
     Path users = LinuxSources.compile("users.c", programs);
     script.addAll(List.of("root users", "exec users " + users));
     TestImage image = TestImage.of(programs.resolve("image"), "sh", "true");
@@ -86,6 +90,12 @@ class LinuxConformanceTests {
     assertThat(printedBy("contained-" + family))
         .isNotEmpty()
         .containsExactlyElementsOf(printedBy(family));
+  }
+
+  @ParameterizedTest
+  @FieldSource("MORE_MACHINES")
+  void a_thread_keeps_to_its_processors_however_many_the_host_has(String host) {
+    assertThat(printedBy(host)).isEqualTo(printedBy("machine"));
   }
 
   @Test

@@ -115,6 +115,7 @@ class LinuxDiskTests {
   void a_power_failure_takes_back_what_was_not_forced() {
     assertThat(printedBy("power"))
         .containsExactly(
+            "copied:old",
             "dsync:new",
             "flag:new",
             "mapped:old",
@@ -126,6 +127,7 @@ class LinuxDiskTests {
             "written:old");
     assertThat(printedBy("kill"))
         .containsExactly(
+            "copied:new",
             "dsync:new",
             "flag:new",
             "mapped:new",

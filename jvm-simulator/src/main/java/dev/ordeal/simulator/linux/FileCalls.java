@@ -14,7 +14,6 @@ import static dev.ordeal.simulator.linux.PathArgument.at;
 import static dev.ordeal.simulator.linux.PathArgument.plain;
 
 import dev.ordeal.simulator.event.ProgramEvent;
-import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -84,9 +83,8 @@ final class FileCalls {
     table.simulate(Sys.SYNCFS, call -> changes.forceAll());
     table.simulate(Sys.FLOCK, LockCalls::flock);
     table.ignore(Sys.FADVISE64, Sys.READAHEAD, Sys.SYNC_FILE_RANGE);
-    table.fail(Errno.ENOSYS, Sys.OPENAT2, Sys.COPY_FILE_RANGE);
-    table.fail(Errno.EINVAL, Sys.SPLICE); // Go copies by itself only after this error.
-    table.simulate(Sys.SENDFILE, FileCalls::sendFile);
+    table.fail(Errno.ENOSYS, Sys.OPENAT2);
+    CopyCalls.register(table);
     table.simulate(Sys.MEMFD_CREATE, this::createInMemory);
   }
 
@@ -110,42 +108,6 @@ final class FileCalls {
             new RegularFile(call.kernel(), changes, file, Description.O_RDWR),
             call.has(1, MFD_CLOEXEC));
     return number;
-  }
-
-  /** Copies through the simulation, so that the disk and the network see ordinary writes. */
-  private static long sendFile(Call call) throws IOException {
-    Description to = call.description(0);
-    RegularFile from = call.description(1, RegularFile.class, Errno.EINVAL);
-    long start =
-        call.arg(2) == 0
-            ? from.position(call, call.intArg(1))
-            : call.memory().readLong(call.arg(2));
-    if (start < 0 || call.arg(3) < 0 || (to instanceof OpenFile file && file.has(O_APPEND))) {
-      throw Errno.EINVAL.error();
-    }
-    long done = 0;
-    try {
-      while (done < call.arg(3)
-          && call.descriptors().get(call.intArg(0)) == to
-          && call.descriptors().get(call.intArg(1)) == from) {
-        byte[] part = RegularFile.copy(call, call.intArg(1), start + done, call.arg(3) - done);
-        long count = part.length == 0 ? 0 : Errno.check(to.write(call, IoVector.of(part)));
-        done += count;
-        if (count == 0 || count < part.length) {
-          break;
-        }
-      }
-    } catch (ErrnoException e) {
-      if (done == 0) {
-        throw e;
-      }
-    }
-    if (call.arg(2) == 0) {
-      from.seek(call, call.intArg(1), start + done, OpenFile.SEEK_SET);
-    } else {
-      call.reply(2, Struct.longs(start + done));
-    }
-    return done;
   }
 
   private static long readWithFlags(Call call) throws IOException {

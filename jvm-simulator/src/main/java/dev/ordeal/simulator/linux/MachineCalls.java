@@ -47,7 +47,6 @@ final class MachineCalls {
   void register(CallTable table) {
     table.simulate(Sys.GETRANDOM, this::random);
     SchedulingCalls.register(table);
-    table.simulate(Sys.GETCPU, call -> replyToEach(call, 2, 0));
     table.simulate(Sys.GETRUSAGE, call -> call.reply(1, new byte[RUSAGE_BYTES]));
     table.simulate(Sys.TIMES, this::times);
     table.ignore(Sys.IOPRIO_SET, Sys.IOPRIO_GET);
@@ -94,13 +93,6 @@ final class MachineCalls {
   private long times(Call call) {
     call.reply(0, Struct.longs(0, 0, 0, 0));
     return kernel.clocks().ticks();
-  }
-
-  private static long replyToEach(Call call, int arguments, int value) {
-    for (int i = 0; i < arguments; i++) {
-      call.reply(i, Struct.ints(value));
-    }
-    return 0;
   }
 
   private long control(Call call) {

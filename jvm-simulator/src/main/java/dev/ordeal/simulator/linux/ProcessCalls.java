@@ -101,6 +101,7 @@ final class ProcessCalls {
     Task child = process.addTask(id, tracee);
     child.inheritName(call.task());
     child.setNice(call.task().nice());
+    child.setAffinity(call.task().affinity());
     kernel.startThread(process.name(), () -> new TaskRunner(child).run());
     if ((flags & CLONE_PARENT_SETTID) != 0) {
       call.memory().writeInt(call.arg(2), id);

@@ -22,15 +22,28 @@ final class ProcessViews {
   private final Mounts mounts;
 
   /** A thread, or a whole process under the name and state of its first thread. */
-  private record Subject(LinuxProcess process, int id, String name, String state) {
+  private record Subject(
+      LinuxProcess process, int id, String name, String state, Affinity affinity) {
     static Subject of(Task task) {
       return new Subject(
-          task.process(), task.id(), task.name(), task.waits() ? "S (sleeping)" : "R (running)");
+          task.process(),
+          task.id(),
+          task.name(),
+          task.waits() ? "S (sleeping)" : "R (running)",
+          task.affinity());
     }
 
     static Subject of(LinuxProcess process) {
-      String state = process.isEnded() ? "Z (zombie)" : of(process.tasks().get(0)).state;
-      return new Subject(process, process.id(), process.shortName(), state);
+      if (process.isEnded()) {
+        return new Subject(
+            process,
+            process.id(),
+            process.shortName(),
+            "Z (zombie)",
+            Affinity.all(process.kernel()));
+      }
+      Subject first = of(process.tasks().get(0));
+      return new Subject(process, process.id(), process.shortName(), first.state, first.affinity);
     }
   }
 
@@ -166,7 +179,7 @@ final class ProcessViews {
         VmHWM:\t%7$s kB
         VmRSS:\t%7$s kB
         Threads:\t%8$s
-        Cpus_allowed_list:\t0-%9$s
+        Cpus_allowed_list:\t%9$s
         voluntary_ctxt_switches:\t0
         nonvoluntary_ctxt_switches:\t0
         """
@@ -179,7 +192,7 @@ final class ProcessViews {
                 subject.process.credentials().inWords(),
                 PAGES * PAGE_KIB,
                 threadCount(subject.process),
-                kernel.processors() - 1)
+                subject.affinity.range())
         + (kernel.hasCapabilities() ? subject.process.credentials().capabilities().inWords() : "");
   }
 

@@ -2,7 +2,7 @@ package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
-import java.util.BitSet;
+import java.util.Arrays;
 
 /** Calls about processors and policies. They check their arguments, but only the seed schedules. */
 final class SchedulingCalls {
@@ -17,11 +17,12 @@ final class SchedulingCalls {
 
   static void register(CallTable table) {
     table.simulate(Sys.SCHED_GETAFFINITY, ofThread(SchedulingCalls::affinity));
+    table.simulate(Sys.GETCPU, SchedulingCalls::processor);
     table.simulate(Sys.SCHED_GETPARAM, ofThread(call -> call.reply(1, Struct.ints(0))));
     table.simulate(
         Sys.SCHED_RR_GET_INTERVAL,
         ofThread(call -> call.reply(1, TimeStruct.TIMESPEC.bytes(TIME_SLICE_NANOS))));
-    table.simulateForFree(Sys.SCHED_SETAFFINITY, ofThread(SchedulingCalls::checkAffinity));
+    table.simulateForFree(Sys.SCHED_SETAFFINITY, ofThread(SchedulingCalls::setAffinity));
     table.simulateForFree(Sys.SCHED_GETSCHEDULER, ofThread(call -> SCHED_OTHER));
     table.simulateForFree(Sys.SCHED_SETSCHEDULER, ofThread(call -> 0));
     table.simulateForFree(Sys.SCHED_SETPARAM, ofThread(call -> 0));
@@ -37,24 +38,31 @@ final class SchedulingCalls {
     };
   }
 
-  private static long processors(Call call) {
-    return (1L << call.kernel().processors()) - 1;
-  }
-
   private static long affinity(Call call) {
     if (call.intArg(1) < Long.BYTES) {
       throw Errno.EINVAL.error();
     }
-    call.memory().write(call.arg(2), Struct.longs(processors(call)));
+    call.memory().write(call.arg(2), Struct.longs(call.namedTask().affinity().mask()));
     return Long.BYTES;
   }
 
   /**
    * A server may be set up for a machine with more processors, so it may name any of the first 64.
+   * If the host has none of those, nothing changes.
    */
-  private static long checkAffinity(Call call) {
-    byte[] wanted = call.memory().read(call.arg(2), Math.min(call.intArg(1), Long.BYTES));
-    return BitSet.valueOf(wanted).isEmpty() ? Errno.EINVAL.result() : 0;
+  private static long setAffinity(Call call) {
+    byte[] bytes = call.memory().read(call.arg(2), Math.min(call.intArg(1), Long.BYTES));
+    long wanted = Struct.wrap(Arrays.copyOf(bytes, Long.BYTES)).getLong();
+    long present = wanted & Affinity.all(call.kernel()).mask();
+    if (present != 0) {
+      call.namedTask().setAffinity(new Affinity(present));
+    }
+    return wanted == 0 ? Errno.EINVAL.result() : 0;
+  }
+
+  private static long processor(Call call) {
+    call.reply(0, Struct.ints(call.task().affinity().first()));
+    return call.reply(1, Struct.ints(0));
   }
 
   /** The caller stands for a whole group or user. */

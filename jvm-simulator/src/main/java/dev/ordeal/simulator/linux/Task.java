@@ -19,6 +19,7 @@ final class Task {
   private int id;
   private String name = "";
   private int nice;
+  private Affinity affinity;
   private long idAddress;
   private long robustList;
   private boolean ended;
@@ -34,6 +35,7 @@ final class Task {
     this.process = process;
     this.id = id;
     this.tracee = tracee;
+    affinity = Affinity.all(process.kernel());
   }
 
   int id() {
@@ -67,6 +69,14 @@ final class Task {
 
   void setNice(int value) {
     nice = value;
+  }
+
+  Affinity affinity() {
+    return affinity;
+  }
+
+  void setAffinity(Affinity processors) {
+    affinity = processors;
   }
 
   boolean waits() {
