@@ -1,4 +1,5 @@
 #include "check.h"
+#include <linux/capability.h>
 #include <sys/auxv.h>
 #include <sys/prctl.h>
 #include <sys/random.h>
@@ -36,6 +37,12 @@ int main(void) {
   SHOW(setuid(getuid()));
   SHOW(prctl(PR_SET_CHILD_SUBREAPER, 1), status_of(CHILD(CHILD(_exit(3)))), status_of(-1));
   SHOW(setpriority(PRIO_PROCESS, 0, 99), status_of(CHILD(_exit(getpriority(PRIO_PROCESS, 0)))));
+  struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3};
+  struct __user_cap_data_struct sets[2];
+  SHOW(syscall(SYS_capget, &header, sets));
+  SHOW(getuid() != 0 && sets->effective != 0);
+  SHOW(syscall(SYS_capset, &header, sets));
+  SHOW(prctl(PR_CAPBSET_READ, CAP_CHOWN));
   char name[16];
   SHOW(prctl(PR_SET_NAME, "worker"), prctl(PR_GET_NAME, name), strcmp(name, "worker"));
 }

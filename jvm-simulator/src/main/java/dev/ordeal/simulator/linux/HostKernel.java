@@ -56,7 +56,6 @@ public final class HostKernel extends Kernel {
   private final ThreadLoop loop;
   private final SimulatedProcess owner;
   private final Optional<ContainerMounts> container;
-  private final boolean hasCapabilities;
   private final Launches launches;
   private final IntConsumer whenEnded;
   private final ProgramOutput output;
@@ -90,7 +89,6 @@ public final class HostKernel extends Kernel {
       throws IOException {
     super(new SplittableRandom(seed), owner.clock(), hostFiles.ids());
     container = hostFiles.container().map(ContainerFiles::mounts);
-    hasCapabilities = hostFiles.owner().equals(Owner.ROOT);
     launches = new Launches(this, hostFiles, command);
     this.whenEnded = whenEnded;
     this.loop = loop;
@@ -107,7 +105,7 @@ public final class HostKernel extends Kernel {
     TimeCalls.registerDescriptors(table);
     SignalCalls.registerDescriptors(table);
     new MachineCalls(this).registerIdentity(table);
-    UserCalls.register(table, hasCapabilities);
+    UserCalls.register(table);
     sharedMemory.register(table);
     new SemaphoreCalls().register(table);
   }
@@ -306,11 +304,6 @@ public final class HostKernel extends Kernel {
   @Override
   String hostName() {
     return container.map(ContainerMounts::hostName).orElse(name());
-  }
-
-  @Override
-  boolean hasCapabilities() {
-    return hasCapabilities;
   }
 
   @Override

@@ -121,11 +121,6 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     return name();
   }
 
-  /** Returns whether its program has started as root or in a container. */
-  boolean hasCapabilities() {
-    return false;
-  }
-
   abstract Spawner spawner();
 
   abstract SpinWatchdog watchdog();

@@ -27,15 +27,10 @@ final class MachineCalls {
   private static final int PR_SET_DUMPABLE = 4;
   private static final int PR_SET_NAME = 15;
   private static final int PR_GET_NAME = 16;
-  private static final int PR_CAPBSET_READ = 23;
-  private static final int PR_GET_SECUREBITS = 27;
   private static final int PR_SET_TIMERSLACK = 29;
   private static final int PR_SET_CHILD_SUBREAPER = 36;
-  private static final int PR_SET_NO_NEW_PRIVS = 38;
-  private static final int PR_GET_NO_NEW_PRIVS = 39;
   private static final int PR_SET_THP_DISABLE = 41;
   private static final int PR_GET_THP_DISABLE = 42;
-  private static final int PR_CAP_AMBIENT = 47;
   private static final int PR_SET_VMA = 0x5356_4d41;
 
   private final Kernel kernel;
@@ -96,10 +91,7 @@ final class MachineCalls {
   }
 
   private long control(Call call) {
-    OptionalLong answer =
-        kernel.hasCapabilities()
-            ? call.credentials().capabilities().control(call)
-            : OptionalLong.empty();
+    OptionalLong answer = call.credentials().capabilities().control(call);
     if (answer.isPresent()) {
       return answer.getAsLong();
     }
@@ -121,16 +113,9 @@ final class MachineCalls {
         call.process().setSubreaper(call.arg(1) != 0);
         yield 0;
       }
-      case PR_GET_DUMPABLE, PR_GET_NO_NEW_PRIVS -> 1;
-      case PR_SET_DUMPABLE,
-          PR_SET_TIMERSLACK,
-          PR_SET_NO_NEW_PRIVS,
-          PR_SET_THP_DISABLE,
-          PR_GET_THP_DISABLE,
-          PR_SET_VMA ->
+      case PR_GET_DUMPABLE -> 1;
+      case PR_SET_DUMPABLE, PR_SET_TIMERSLACK, PR_SET_THP_DISABLE, PR_GET_THP_DISABLE, PR_SET_VMA ->
           0;
-      // The library libcap tries these when it is loaded.
-      case PR_CAPBSET_READ, PR_GET_SECUREBITS, PR_CAP_AMBIENT -> Errno.EINVAL.result();
       default -> throw kernel.refuse("prctl " + call.intArg(0), Errno.EINVAL);
     };
   }

@@ -193,7 +193,7 @@ final class ProcessViews {
                 PAGES * PAGE_KIB,
                 threadCount(subject.process),
                 subject.affinity.range())
-        + (kernel.hasCapabilities() ? subject.process.credentials().capabilities().inWords() : "");
+        + subject.process.credentials().capabilities().inWords();
   }
 
   /** Returns a file that the real kernel makes from the memory of the process. */

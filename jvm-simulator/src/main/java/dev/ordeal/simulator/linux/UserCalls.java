@@ -22,7 +22,7 @@ final class UserCalls {
 
   private UserCalls() {}
 
-  static void register(CallTable table, boolean hasCapabilities) {
+  static void register(CallTable table) {
     table.simulate(Sys.GETUID, call -> call.credentials().users().real());
     table.simulate(Sys.GETEUID, call -> call.credentials().users().effective());
     table.simulate(Sys.GETGID, call -> call.credentials().groups().real());
@@ -44,14 +44,9 @@ final class UserCalls {
         table, Sys.SETFSUID, Sys.SETFSGID, (call, ids, may) -> ids.setOfFiles(call.intArg(0), may));
     table.simulateForFree(Sys.GETGROUPS, UserCalls::tellGroups);
     table.simulateForFree(Sys.SETGROUPS, UserCalls::setGroups);
-    if (hasCapabilities) {
-      table.fail(Errno.EPERM, Sys.KEYCTL, Sys.ADD_KEY, Sys.REQUEST_KEY); // As under Docker.
-
-      table.simulate(Sys.CAPGET, UserCalls::tellCapabilities);
-      table.simulate(Sys.CAPSET, UserCalls::setCapabilities);
-    } else {
-      table.fail(Errno.ENOSYS, Sys.CAPGET);
-    }
+    table.simulate(Sys.CAPGET, UserCalls::tellCapabilities);
+    table.simulate(Sys.CAPSET, UserCalls::setCapabilities);
+    table.fail(Errno.EPERM, Sys.KEYCTL, Sys.ADD_KEY, Sys.REQUEST_KEY); // As under Docker.
   }
 
   private static void registerPair(CallTable table, Sys ofUser, Sys ofGroup, Change change) {
