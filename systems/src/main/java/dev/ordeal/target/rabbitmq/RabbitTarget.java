@@ -46,6 +46,17 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
 
   private static final String ERLANG = "-setcookie ordeal +S 1:1 +sbwt none";
 
+  /**
+   * Erlang seeks each module in a hundred folders, which is half of a start's system calls. This
+   * puts the fullest folders first, and again after RabbitMQ has put its plugins before them.
+   */
+  private static final String SORT_CODE_PATH =
+      """
+      -eval 'Sizes = [{length(filelib:wildcard([$*], D)), D} || D <- code:get_path()], \
+      Path = [D || {_, D} <- lists:sort(Sizes)], \
+      [timer:apply_after(Millis, code, add_pathsa, [Path]) || Millis <- [0, 20, 40]]'\
+      """;
+
   /** How queues are replicated. */
   enum Queues {
     /** By Raft. */
@@ -136,7 +147,7 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
       // A simulated node must not depend on how this machine's own server is set up.
       launch =
           launch
-
+              .environment("ERL_AFLAGS", SORT_CODE_PATH)
               // This halves the system calls for each access to a file.
               .environment("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", ERLANG + " +IOs false")
               .environment("RABBITMQ_LOG_BASE", view.dataDirectory())
