@@ -206,9 +206,12 @@ public final class CoveragePlan {
   }
 
   private Candidate choose(Predicate<Candidate> isAffordable) {
+    // What all walks have, such as the only size of a cluster, cannot be avoided.
+    boolean canAvoid =
+        waiting.stream().anyMatch(each -> each.path.walks() && !failures.areLikelyWith(each.items));
+    Predicate<Candidate> isAvoided = each -> canAvoid && failures.areLikelyWith(each.items);
     Comparator<Candidate> order =
-        Comparator.comparing(isAffordable::test)
-            .thenComparing(each -> !failures.areLikelyWith(each.items));
+        Comparator.comparing(isAffordable::test).thenComparing(isAvoided.negate()::test);
     if (isTurnOfPlan()) {
       order = order.thenComparingDouble(this::gain);
     }
@@ -220,10 +223,7 @@ public final class CoveragePlan {
     // Seeds that are passed over for good must not fill the list.
     if (turns > OPENING) {
       waiting.stream()
-          .filter(
-              each ->
-                  each.path.walks()
-                      && (!isAffordable.test(each) || failures.areLikelyWith(each.items)))
+          .filter(each -> each.path.walks() && (!isAffordable.test(each) || isAvoided.test(each)))
           .findFirst()
           .ifPresent(waiting::remove);
     }

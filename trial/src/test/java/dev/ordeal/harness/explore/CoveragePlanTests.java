@@ -2,6 +2,9 @@ package dev.ordeal.harness.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.check.Findings;
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.walk.Aims;
@@ -96,6 +99,19 @@ class CoveragePlanTests {
     assertThat(items(plan, 16))
         .filteredOn("a walk of 1 node"::equals)
         .hasSizeGreaterThanOrEqualTo(4);
+  }
+
+  @Test
+  void a_failure_that_needs_only_what_every_walk_has_does_not_end_the_walks() {
+    CoveragePlan plan = new Corpus(1).plan(space.withNodes(1));
+    SimulatedTrial failed =
+        ComparisonChoiceTests.run(1, 1)
+            .judged(new Verdict.Invalid("A write is lost.", Findings.NONE, null, null));
+    IntStream.range(1, 20).forEach(seed -> plan.learn(SeedPath.ofWalk(seed), failed));
+
+    assertThat(Stream.generate(() -> plan.next(BOUNDS)).limit(12))
+        .filteredOn(SeedPath::walks)
+        .hasSizeGreaterThan(8);
   }
 
   @Test
