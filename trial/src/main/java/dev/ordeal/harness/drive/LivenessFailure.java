@@ -62,24 +62,31 @@ public class LivenessFailure {
     return new Violation(
         NO_ANSWER,
         "a majority that runs and is connected serves its clients",
-        "%s ran and were connected, but served no %s for %s s"
-            .formatted(String.join(" ", in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+        "%s, but served no %s for %s s"
+            .formatted(ranConnected(in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
   }
 
   static Violation leftBehind(List<String> nodes, long nanos) {
     return new Violation(
         LEFT_BEHIND,
         CATCHES_UP,
-        "%s ran and was connected, but did not serve for %s s, while other nodes did"
-            .formatted(String.join(" ", nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
+        "%s, but did not serve for %s s, while other nodes did"
+            .formatted(ranConnected(nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
   }
 
   static Violation staleCopy(List<String> nodes, long nanos) {
     return new Violation(
         LEFT_BEHIND,
         CATCHES_UP,
-        "%s ran and was connected, but %s for %s s, while those of other nodes did"
-            .formatted(String.join(" ", nodes), STALE_COPY, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+        "%s, but %s for %s s, while those of other nodes did"
+            .formatted(ranConnected(nodes), STALE_COPY, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  }
+
+  private static String ranConnected(List<String> nodes) {
+    return String.join(" ", nodes)
+        + " ran and "
+        + (nodes.size() == 1 ? "was" : "were")
+        + " connected";
   }
 
   static Violation cannotStart(String node, Deployment deployment) {
