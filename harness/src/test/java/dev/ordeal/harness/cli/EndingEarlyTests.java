@@ -58,13 +58,13 @@ class EndingEarlyTests {
 
     assertThat(nodes).hasSize(3).allMatch(EndingEarlyTests::lives);
     assertThat(JsonlHistory.read(historyOf("killed")).events()).hasSizeGreaterThan(100);
-    assertThat(Ordeal.execute("clean")).isZero();
+    assertThat(Await.exitCode(ordeal("clean"))).isZero();
     assertThat(nodes).noneMatch(EndingEarlyTests::lives);
     assertThat(new LocalEnvironment().leftovers()).isEmpty();
   }
 
-  /** Starts a long trial and returns the processes of its nodes once there is some history. */
-  private List<Long> startTrialAndAwaitOperations(String name) throws Exception {
+  /** Starts a command with a cache of its own, because "clean" empties that of its user. */
+  private Process ordeal(String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -72,14 +72,26 @@ class EndingEarlyTests {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Ordeal.class.getName()));
-    command.addAll(List.of("test", "--on", "local", "--nodes", "3", "--nemesis", "pause:one"));
-    command.addAll(List.of("--time-limit", "10m", "--store", directory.toString()));
-    command.addAll(List.of("--name", name));
-    harness =
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("output").toFile())
-            .start();
+            .redirectOutput(directory.resolve("output").toFile());
+    builder.environment().put("XDG_CACHE_HOME", directory.resolve("cache").toString());
+    return builder.start();
+  }
+
+  /** Starts a long trial and returns the processes of its nodes once there is some history. */
+  private List<Long> startTrialAndAwaitOperations(String name) throws Exception {
+    harness =
+        ordeal(
+            "test",
+            "--on=local",
+            "--nodes=3",
+            "--nemesis=pause:one",
+            "--time-limit=10m",
+            "--store=" + directory,
+            "--name=" + name);
     Await.until("there are operations", () -> lines(name) >= 300 || !harness.isAlive());
     assertThat(harness.isAlive()).as("the harness runs; it said: %s", output()).isTrue();
     // A shell that sends a signal is no node.
