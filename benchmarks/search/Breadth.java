@@ -90,7 +90,7 @@ public final class Breadth implements SearchListener {
   }
 
   /** Returns the processor time of this process and all below it, living or ended. */
-  private static double seconds() {
+  static double seconds() {
     ProcessHandle own = ProcessHandle.current();
     return Stream.concat(Stream.of(own), own.descendants()).mapToLong(Breadth::ticks).sum() / 100.0;
   }
