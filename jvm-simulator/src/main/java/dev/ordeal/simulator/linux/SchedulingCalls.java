@@ -16,13 +16,13 @@ final class SchedulingCalls {
   private SchedulingCalls() {}
 
   static void register(CallTable table) {
-    table.simulate(Sys.SCHED_GETAFFINITY, ofThread(SchedulingCalls::affinity));
+    table.simulate(Sys.SCHED_GETAFFINITY, SchedulingCalls::affinity);
     table.simulate(Sys.GETCPU, SchedulingCalls::processor);
     table.simulate(Sys.SCHED_GETPARAM, ofThread(call -> call.reply(1, Struct.ints(0))));
     table.simulate(
         Sys.SCHED_RR_GET_INTERVAL,
         ofThread(call -> call.reply(1, TimeStruct.TIMESPEC.bytes(TIME_SLICE_NANOS))));
-    table.simulateForFree(Sys.SCHED_SETAFFINITY, ofThread(SchedulingCalls::setAffinity));
+    table.simulateForFree(Sys.SCHED_SETAFFINITY, SchedulingCalls::setAffinity);
     table.simulateForFree(Sys.SCHED_GETSCHEDULER, ofThread(call -> SCHED_OTHER));
     table.simulateForFree(Sys.SCHED_SETSCHEDULER, ofThread(call -> 0));
     table.simulateForFree(Sys.SCHED_SETPARAM, ofThread(call -> 0));
@@ -39,10 +39,11 @@ final class SchedulingCalls {
   }
 
   private static long affinity(Call call) {
+    Task task = call.namedTask();
     if (call.intArg(1) < Long.BYTES) {
       throw Errno.EINVAL.error();
     }
-    call.memory().write(call.arg(2), Struct.longs(call.namedTask().affinity().mask()));
+    call.memory().write(call.arg(2), Struct.longs(task.affinity().mask()));
     return Long.BYTES;
   }
 
@@ -51,11 +52,12 @@ final class SchedulingCalls {
    * If the host has none of those, nothing changes.
    */
   private static long setAffinity(Call call) {
+    Task task = call.namedTask();
     byte[] bytes = call.memory().read(call.arg(2), Math.min(call.intArg(1), Long.BYTES));
     long wanted = Struct.wrap(Arrays.copyOf(bytes, Long.BYTES)).getLong();
     long present = wanted & Affinity.all(call.kernel()).mask();
     if (present != 0) {
-      call.namedTask().setAffinity(new Affinity(present));
+      task.setAffinity(new Affinity(present));
     }
     return wanted == 0 ? Errno.EINVAL.result() : 0;
   }
