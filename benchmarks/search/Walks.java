@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Prints for {@code compare} what a walk of three nodes costs in a warm JVM. A seed names other
- * steps in another build, so the first checkout writes its steps down, and both run those.
+ * Measures a three-node walk in a warm JVM for {@code compare}. The same seed gives different steps
+ * in different builds, so the first checkout saves its walks as scenarios, and both replay them.
  */
 public final class Walks {
   private static final int TO_WARM_UP = 2;

@@ -35,7 +35,7 @@ class LinuxConformanceTests {
 
   static final List<String> IN_CONTAINER = List.of("files", "transfers", "specials", "users");
 
-  /** The seed gives one host in three a second processor. */
+  /** Extra hosts for machine.c, because only about one host in three gets two processors. */
   static final List<String> MORE_MACHINES = List.of("m1", "m2", "m3", "m4", "m5", "m6");
 
   @TempDir static Path programs;

@@ -63,7 +63,7 @@ class EndingEarlyTests {
     assertThat(new LocalEnvironment().leftovers()).isEmpty();
   }
 
-  /** Starts a command with a cache of its own, because "clean" empties that of its user. */
+  /** Starts Ordeal with a temporary cache, so that "clean" leaves the developer's images alone. */
   private Process ordeal(String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(

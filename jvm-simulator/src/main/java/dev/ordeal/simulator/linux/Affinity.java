@@ -10,7 +10,7 @@ record Affinity(long mask) {
     return Long.numberOfTrailingZeros(mask);
   }
 
-  /** Returns it as a range, which is exact for the two processors that a host has at most. */
+  /** Formats the mask as "first-last". A host has at most two processors, so there is no gap. */
   String range() {
     return first() + "-" + (Long.SIZE - 1 - Long.numberOfLeadingZeros(mask));
   }

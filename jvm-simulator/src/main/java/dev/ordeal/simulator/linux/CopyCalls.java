@@ -13,7 +13,7 @@ import java.io.IOException;
 final class CopyCalls {
   private CopyCalls() {}
 
-  /** An open file, and the address of the offset to use; if that is null, its position is used. */
+  /** A source or destination. With a null {@code offsetAddress}, the file's position is used. */
   private record Side(RegularFile file, int descriptor, long offsetAddress) {
     long offset(Call call) {
       long offset =
@@ -35,7 +35,7 @@ final class CopyCalls {
     }
   }
 
-  /** Writes a part to the descriptor in the call's first argument, and returns how much it took. */
+  /** Writes a chunk to the descriptor in the call's first argument; returns the bytes written. */
   private interface Sink {
     long write(IoVector part, long done) throws IOException;
   }
@@ -65,7 +65,7 @@ final class CopyCalls {
     long start = from.offset(call);
     long goal = to.offset(call);
     long wanted = call.arg(4) < 0 ? Long.MAX_VALUE : call.arg(4);
-    // Within one file, the copy must not read what it has written.
+    // A copy within one file stops at the old end of the file, and its ranges may not overlap.
     boolean isSame = from.file.inode == to.file.inode;
     long most = isSame ? Math.min(wanted, from.file.inode.size - start) : wanted;
     if ((isSame && Math.abs(goal - start) < most) || call.intArg(5) != 0) {
@@ -90,7 +90,7 @@ final class CopyCalls {
     Description to = call.description(0);
     long done = 0;
     try {
-      // A write can wait, and another thread can reuse a descriptor meanwhile.
+      // A write can block, and another thread may close and reuse either descriptor meanwhile.
       while (done < most
           && call.description(0) == to
           && call.descriptors().get(from.descriptor) == from.file) {

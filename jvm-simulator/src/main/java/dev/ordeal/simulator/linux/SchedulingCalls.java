@@ -49,7 +49,7 @@ final class SchedulingCalls {
 
   /**
    * A server may be set up for a machine with more processors, so it may name any of the first 64.
-   * If the host has none of those, nothing changes.
+   * If the mask names none of the host's processors, the affinity stays as it is.
    */
   private static long setAffinity(Call call) {
     Task task = call.namedTask();

@@ -47,8 +47,9 @@ public record RabbitTarget(Settings settings) implements InstalledTarget, Joinin
   private static final String ERLANG = "-setcookie ordeal +S 1:1 +sbwt none";
 
   /**
-   * Erlang seeks each module in a hundred folders, which is half of a start's system calls. This
-   * puts the fullest folders first, and again after RabbitMQ has put its plugins before them.
+   * Sorts Erlang's code path, largest folders first, because searching it for modules causes half
+   * of the system calls of a start. Timers repeat the sort, since RabbitMQ moves its plugins to the
+   * front while it boots.
    */
   private static final String SORT_CODE_PATH =
       """

@@ -206,7 +206,7 @@ public final class CoveragePlan {
   }
 
   private Candidate choose(Predicate<Candidate> isAffordable) {
-    // What all walks have, such as the only size of a cluster, cannot be avoided.
+    // A failure cannot be avoided if every walk has what it needs, such as a fixed cluster size.
     boolean canAvoid =
         waiting.stream().anyMatch(each -> each.path.walks() && !failures.areLikelyWith(each.items));
     Predicate<Candidate> isAvoided = each -> canAvoid && failures.areLikelyWith(each.items);
