@@ -36,8 +36,8 @@ jobs:
         env:
           # What a hosted runner may lack, and what only a night has time for.
           ORDEAL_ALLOWED_SKIPS: >-
-            need root, mount namespace, ORDEAL_ENGINES, Knossos cannot be asked, no promtool,
-            no recorded histories, no chromium, which is not installed
+            ROOT, NAMESPACES, SEVERAL_ENGINES, KNOSSOS, PROMETHEUS, RECORDED_HISTORIES,
+            CHROMIUM, SERVERS, PYTHON_MODULES
         run: mvn -B -ntp verify -Plint,slow
       - name: A short trial of what was built
         env:

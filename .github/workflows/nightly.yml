@@ -87,7 +87,7 @@ jobs:
           && sudo systemctl stop etcd nats-server redis-server redis-sentinel postgresql
       - name: Run the tests of a build with all rounds
         env:
-          ORDEAL_ALLOWED_SKIPS: ORDEAL_ENGINES, Knossos cannot be asked, no recorded histories, root may look
+          ORDEAL_ALLOWED_SKIPS: SEVERAL_ENGINES, KNOSSOS, RECORDED_HISTORIES, ORDINARY_USER
         run: sudo --preserve-env env "PATH=$PATH" mvn -B -ntp verify -Pslow -Dordeal.nightly -DexcludedGroups=nightly
       - name: Install micromamba for the samples from conda-forge
         if: ${{ !cancelled() }}

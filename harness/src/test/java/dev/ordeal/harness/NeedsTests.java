@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
@@ -20,20 +21,24 @@ class NeedsTests {
 
   @Test
   void returns_a_tool_that_is_there() {
-    assertThat(Needs.tool(() -> "java")).isEqualTo("java");
+    assertThat(Needs.jdk25(() -> "java")).isEqualTo("java");
   }
 
   @Test
   void skips_with_the_reason_why_a_tool_is_missing() {
-    assertThatThrownBy(() -> Needs.check(IOException.class, throwing(new IOException("no engine"))))
+    assertThatThrownBy(
+            () ->
+                Needs.check(
+                    Prerequisite.DOCKER, IOException.class, throwing(new IOException("no engine"))))
         .isInstanceOf(TestAbortedException.class)
-        .hasMessage("no engine");
+        .hasMessage("DOCKER: no engine");
   }
 
   @Test
   void does_not_skip_if_the_check_itself_is_broken() {
     Exception bug = new IllegalStateException("a bug");
 
-    assertThatThrownBy(() -> Needs.check(IOException.class, throwing(bug))).isSameAs(bug);
+    assertThatThrownBy(() -> Needs.check(Prerequisite.DOCKER, IOException.class, throwing(bug)))
+        .isSameAs(bug);
   }
 }

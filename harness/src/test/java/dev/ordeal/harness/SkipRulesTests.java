@@ -1,9 +1,12 @@
 package dev.ordeal.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.testing.SkipLog;
 import dev.ordeal.testing.SkipRules;
 import java.util.ArrayList;
@@ -25,21 +28,27 @@ import org.junit.platform.testkit.engine.Events;
 
 class SkipRulesTests {
   static class Lacking {
-    @RegisterExtension static final SkipRules RULES = new SkipRules("Knossos, a swarm,");
+    @RegisterExtension static final SkipRules RULES = new SkipRules("KNOSSOS, ROOT,");
 
     @Test
     void allowed() {
-      abort("this needs a swarm");
+      Needs.that(Prerequisite.ROOT, false, "in any words");
+    }
+
+    @Test
+    void untyped() {
+      abort("ROOT");
     }
 
     @Test
     void not_allowed() {
-      abort("no chromium");
+      Needs.that(Prerequisite.CHROMIUM, false, "none for ROOT");
     }
 
     @TestFactory
     DynamicTest factory() {
-      return DynamicTest.dynamicTest("dynamic", () -> abort("no Ruby"));
+      return DynamicTest.dynamicTest(
+          "dynamic", () -> Needs.that(Prerequisite.LANGUAGES, false, "no Ruby"));
     }
 
     @Tag("slow")
@@ -83,7 +92,7 @@ class SkipRulesTests {
 
     @BeforeAll
     static void lacks() {
-      abort("no chromium");
+      Needs.that(Prerequisite.CHROMIUM, false, "none for ROOT");
     }
 
     @Test
@@ -105,7 +114,7 @@ class SkipRulesTests {
     assertThat(events.aborted().map(each -> each.getTestDescriptor().getDisplayName()))
         .containsExactly("allowed()");
     assertThat(events.failed().map(each -> each.getTestDescriptor().getDisplayName()))
-        .containsExactlyInAnyOrder("not_allowed()", "dynamic");
+        .containsExactlyInAnyOrder("not_allowed()", "untyped()", "dynamic");
     assertThat(run(LackingFromTheStart.class, Map.of()).failed().count()).isOne();
   }
 
@@ -154,5 +163,11 @@ class SkipRulesTests {
   void the_summary_names_each_test_once_under_its_reason() {
     assertThat(SkipLog.summary(List.of("B.b\tno engine", "C\tno JDK", "A\tno engine", "C\tno JDK")))
         .containsExactly("skipped (no JDK): C", "skipped (no engine): A, B.b");
+  }
+
+  @Test
+  void an_unknown_prerequisite_is_refused() {
+    assertThatThrownBy(() -> new SkipRules("need root"))
+        .hasMessageContainingAll("need root", "[ROOT, ");
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class BackOffTests {
   @Test
   void a_slow_node_is_not_left_behind() throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Registry registry = Registry.including(FollowerTarget.class.getName());
     String walk = "wait 3s\ncut n2\nwait 210s\nback n2\nread n2";
     String timed =

@@ -48,7 +48,7 @@ class ReplicaCheckTests {
 
   @Test
   void only_a_copy_that_never_gets_a_write_is_left_behind() throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     try (TrialSimulator simulator = new TrialSimulator()) {
       SimulatedTrial prompt = run(simulator, "${key}", 0);
       SimulatedTrial late = run(simulator, "${key}", 400);

@@ -1,11 +1,10 @@
 package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.ordeal.simulator.DiskCase.Certainty;
-import java.nio.file.Files;
+import dev.ordeal.testing.Needs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,10 +36,7 @@ class DiskConformanceTests {
   @Test
   @Tag("slow")
   void a_real_ext4_does_so_too(@TempDir Path folder) throws Exception {
-    assumeTrue(
-        System.getProperty("user.name").equals("root")
-            && Files.exists(Path.of("/dev/loop-control")),
-        "images of ext4 need root and loop devices");
+    Needs.loopDevices();
 
     Process process =
         new ProcessBuilder(

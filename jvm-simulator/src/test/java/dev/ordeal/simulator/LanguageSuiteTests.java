@@ -3,6 +3,7 @@ package dev.ordeal.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +61,7 @@ class LanguageSuiteTests {
       })
   void what_passes_of_cpython_on_linux_passes_simulated(String module, @TempDir Path folder)
       throws Exception {
-    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    Needs.noObstacle(Prerequisite.TRACING, LinuxProgram.unsupported());
     LinuxSources.needPythonModule("test." + module, folder);
     compare(module, List.of(LinuxSources.PYTHON, copy("suite.py", folder), module), folder);
   }
@@ -70,7 +70,7 @@ class LanguageSuiteTests {
   @ValueSource(strings = {"net", "os", "os/exec", "os/signal", "syscall"})
   void what_passes_of_go_on_linux_passes_simulated(String name, @TempDir Path folder)
       throws Exception {
-    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    Needs.noObstacle(Prerequisite.TRACING, LinuxProgram.unsupported());
     String tests = folder.resolve(Path.of(name).getFileName() + ".test").toString();
     go(folder, "test", "-vet=off", "-c", "-o", tests, name);
     String sources = go(folder, "list", "-f", "{{.Dir}}", name).get(0);
@@ -81,7 +81,8 @@ class LanguageSuiteTests {
   private static List<String> go(Path folder, String... arguments) throws Exception {
     List<String> command = Stream.concat(Stream.of("go"), Stream.of(arguments)).toList();
     return LinuxSources.outputOf(
-        Needs.tool(IOException.class, () -> LinuxSources.start(command, folder)));
+        Needs.tool(
+            Prerequisite.LANGUAGES, IOException.class, () -> LinuxSources.start(command, folder)));
   }
 
   private static String copy(String script, Path folder) throws Exception {
@@ -89,8 +90,7 @@ class LanguageSuiteTests {
   }
 
   private static void compare(String module, List<String> command, Path folder) throws Exception {
-    Assumptions.assumeTrue(
-        System.getProperty("user.name").equals("root"), "network namespaces need root");
+    Needs.root();
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 
     Process linux =

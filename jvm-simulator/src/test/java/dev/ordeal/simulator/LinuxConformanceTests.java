@@ -2,11 +2,11 @@ package dev.ordeal.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,7 +80,7 @@ class LinuxConformanceTests {
 
   @Test
   void root_can_do_what_it_can_on_linux(@TempDir Path folder) throws Exception {
-    Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    Needs.root();
     a_program_prints_what_it_prints_on_linux("users", folder);
   }
 

@@ -3,13 +3,13 @@ package dev.ordeal.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** Compiles and runs the programs in the folder {@code linux} of the test resources. */
 final class LinuxSources {
@@ -25,16 +25,21 @@ final class LinuxSources {
   /** Aborts the test unless Python has a module. */
   static void needPythonModule(String name, Path folder) throws Exception {
     Process python =
-        Needs.tool(IOException.class, () -> start(List.of(PYTHON, "-c", "import " + name), folder));
-    Assumptions.assumeTrue(
-        python.waitFor() == 0, PYTHON + " needs the module " + name + ", which is not installed");
+        Needs.tool(
+            Prerequisite.LANGUAGES,
+            IOException.class,
+            () -> start(List.of(PYTHON, "-c", "import " + name), folder));
+    Needs.that(
+        Prerequisite.PYTHON_MODULES,
+        python.waitFor() == 0,
+        PYTHON + " needs the module " + name + ", which is not installed");
   }
 
   /**
    * Compiles a file in C or Go into a folder; aborts the test if the compiler or Linux is missing.
    */
   static Path compile(String file, Path folder, String... optionsOfGcc) throws Exception {
-    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    Needs.noObstacle(Prerequisite.TRACING, LinuxProgram.unsupported());
     String source = path(file);
     Path program = folder.resolve(file.substring(0, file.indexOf('.')));
     List<String> command =
@@ -44,7 +49,7 @@ final class LinuxSources {
                     Stream.of("gcc", "-w", "-pthread", "-o", program.toString(), source),
                     Stream.of(optionsOfGcc))
                 .toList();
-    outputOf(Needs.tool(IOException.class, () -> start(command, folder)));
+    outputOf(Needs.tool(Prerequisite.LANGUAGES, IOException.class, () -> start(command, folder)));
     return program;
   }
 

@@ -58,6 +58,6 @@ final class SimulatorTester {
 
   /** Aborts the test where there is no JDK 25. */
   static SimulatorJvm jvm() {
-    return Needs.tool(SimulatorJvm::find);
+    return Needs.jdk25(SimulatorJvm::find);
   }
 }

@@ -2,11 +2,12 @@ package dev.ordeal.simulator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.simulator.tcp.Cases;
 import dev.ordeal.simulator.tcp.LinuxNetwork;
 import dev.ordeal.simulator.tcp.SimulatedNetwork;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,9 +33,11 @@ class TcpConformanceTests {
   @Test
   @Tag("slow")
   void linux_does_what_the_cases_expect() throws Exception {
-    assumeTrue(
+    Needs.root();
+    Needs.that(
+        Prerequisite.NAMESPACES,
         new ProcessBuilder("sh", "-c", "unshare --net iptables -S && ip -V").start().waitFor() == 0,
-        "cuts between real sockets need root, ip and iptables");
+        "cuts between real sockets need unshare, ip and iptables");
     Process jvm =
         new ProcessBuilder(
                 "unshare",

@@ -1,5 +1,7 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +11,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** An image for {@link ContainerSteps}, of programs and libraries of this machine. */
 record TestImage(Path folder) {
@@ -17,7 +18,7 @@ record TestImage(Path folder) {
 
   /** Creates one with these programs of {@code /bin}, and the users root and app. */
   static TestImage of(Path folder, String... programs) throws Exception {
-    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    Needs.noObstacle(Prerequisite.TRACING, LinuxProgram.unsupported());
     TestImage image = new TestImage(folder);
     image.write("/etc/passwd", "root:x:0:0::/root:/bin/sh\napp:x:5:6::/home/app:/bin/sh");
     image.write("/etc/group", "root:x:0:\napp:x:6:\nstaff:x:50:other,app");

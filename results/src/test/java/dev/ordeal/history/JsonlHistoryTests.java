@@ -3,8 +3,9 @@ package dev.ordeal.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -249,7 +250,7 @@ class JsonlHistoryTests {
   @Test
   void says_when_the_disk_is_full_and_writes_nothing_after_it() throws IOException {
     Path full = Path.of("/dev/full");
-    assumeTrue(Files.exists(full), "no /dev/full here");
+    Needs.that(Prerequisite.DEVICES, Files.exists(full), "no /dev/full here");
     try (HistoryWriter writer = new JsonlWriter(new FileOutputStream(full.toFile()))) {
       assertThatIOException().isThrownBy(() -> writer.append(GOLDEN.get(0)));
       assertThatIOException()

@@ -19,6 +19,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.history.EventType;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +51,9 @@ class ActionsTests {
     String text = "target " + target + "\nnodes 3\nseed 1\nwrite n1\n" + steps.replace(", ", "\n");
     Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
     Needs.check(
-        EnvironmentException.class, () -> new SimEnvironment().check(scenario.plan().target()));
+        Prerequisite.SERVERS,
+        EnvironmentException.class,
+        () -> new SimEnvironment().check(scenario.plan().target()));
     try (TrialSimulator simulator = new TrialSimulator()) {
       return ScenarioTrial.run(scenario, simulator);
     }

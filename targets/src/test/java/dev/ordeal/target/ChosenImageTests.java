@@ -20,6 +20,7 @@ import dev.ordeal.target.kafka.KafkaTarget;
 import dev.ordeal.target.ratis.RatisTarget;
 import dev.ordeal.target.zookeeper.ZooKeeperTarget;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -132,7 +133,8 @@ class ChosenImageTests {
 
   /** Makes an image as a user would have it. */
   private void build(Image base, String more) throws IOException, InterruptedException {
-    Needs.check(EnvironmentException.class, () -> docker().check(new EtcdTarget()));
+    Needs.check(
+        Prerequisite.DOCKER, EnvironmentException.class, () -> docker().check(new EtcdTarget()));
     Path context = Files.createTempDirectory(folder, "context");
     for (Map.Entry<String, Path> file : base.context().entrySet()) {
       Files.createDirectories(context.resolve(file.getKey()).getParent());

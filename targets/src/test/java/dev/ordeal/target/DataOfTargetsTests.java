@@ -14,6 +14,7 @@ import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.Call;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -36,7 +37,9 @@ class DataOfTargetsTests {
   private static SimulatedTrial run(String text) throws Exception {
     Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
     Needs.check(
-        EnvironmentException.class, () -> new SimEnvironment().check(scenario.plan().target()));
+        Prerequisite.SERVERS,
+        EnvironmentException.class,
+        () -> new SimEnvironment().check(scenario.plan().target()));
     return ScenarioTrial.run(scenario, SIMULATOR);
   }
 

@@ -13,6 +13,7 @@ import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.InstalledTarget;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,10 @@ class FoundScenariosTests {
         ScenarioReader.read(Files.readString(file), Registry.load(), new SimEnvironment());
 
     if (scenario.plan().target() instanceof InstalledTarget installed) {
-      Needs.check(EnvironmentException.class, () -> new SimEnvironment().check(installed));
+      Needs.check(
+          Prerequisite.SERVERS,
+          EnvironmentException.class,
+          () -> new SimEnvironment().check(installed));
     }
     try (TrialSimulator simulator = new TrialSimulator()) {
       SimulatedTrial run = ScenarioTrial.run(scenario, simulator);

@@ -14,6 +14,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.target.postgres.PostgresTarget;
 import dev.ordeal.target.redis.RedisTarget;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.workload.SetWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +47,7 @@ class JoinedTargetsTests {
   @TempDir private Path folder;
 
   private Trial trial(Target target, String compose) throws IOException {
-    Needs.check(EnvironmentException.class, () -> docker().check(target));
+    Needs.check(Prerequisite.DOCKER, EnvironmentException.class, () -> docker().check(target));
     Files.writeString(folder.resolve("Dockerfile"), target.image().dockerfile());
     Path file = Files.writeString(folder.resolve("compose.yml"), compose);
     return Trial.named("joined")

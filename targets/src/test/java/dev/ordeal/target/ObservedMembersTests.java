@@ -1,7 +1,6 @@
 package dev.ordeal.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,6 +18,7 @@ import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.target.etcd.EtcdTarget;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.workload.Client;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * Lets nodes leave and join while clients write, and compares the evidence with the members that
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
  * often.
  */
 @Tag("slow")
+@EnabledIf(value = "isLeaveChosen", disabledReason = "ordeal.faults does not name leave")
 class ObservedMembersTests {
   private static final int INJECTIONS = Integer.getInteger("ordeal.injections", 1);
   private static final String FAULTS = System.getProperty("ordeal.faults", "all");
@@ -90,14 +92,13 @@ class ObservedMembersTests {
   @Test
   void evidence_of_docker_members_is_what_other_nodes_know() throws Exception {
     DockerEnvironment docker = new DockerEnvironment();
-    Needs.check(EnvironmentException.class, () -> docker.check(new EtcdTarget()));
+    Needs.check(
+        Prerequisite.DOCKER, EnvironmentException.class, () -> docker.check(new EtcdTarget()));
     compare(docker, new EtcdTarget(), ObservedMembersTests::etcd);
   }
 
   private void compare(Environment environment, Target target, Members members) throws Exception {
-    assumeTrue(
-        List.of(FAULTS.split(",")).stream().anyMatch(Set.of("all", "leave")::contains),
-        "ordeal.faults does not name leave");
+
     String name = "members-" + target.name() + "-" + ProcessHandle.current().pid();
     SplittableRandom random = new SplittableRandom(Long.getLong("ordeal.seed", 1));
     try (Deployment deployment = environment.launch(target, new ClusterPlan(name, NODES))) {
@@ -181,5 +182,9 @@ class ObservedMembersTests {
 
   private static <T> T result(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
+  }
+
+  static boolean isLeaveChosen() {
+    return List.of(FAULTS.split(",")).stream().anyMatch(Set.of("all", "leave")::contains);
   }
 }

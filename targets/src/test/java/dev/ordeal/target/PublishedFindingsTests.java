@@ -8,6 +8,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.target.etcd.EtcdTarget;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class PublishedFindingsTests {
 
   @Test
   void some_fail_and_pass_on_simulated_nodes() throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     show("microraft");
   }
 
@@ -46,14 +47,17 @@ class PublishedFindingsTests {
   @ParameterizedTest
   @MethodSource("more")
   void more_fail_and_pass_on_simulated_nodes(String finding) throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     show(finding);
   }
 
   /** These run at the same time, since they mostly wait. */
   @Test
   void some_fail_and_pass_in_containers() throws Exception {
-    Needs.check(EnvironmentException.class, () -> Environments.docker().check(new EtcdTarget()));
+    Needs.check(
+        Prerequisite.DOCKER,
+        EnvironmentException.class,
+        () -> Environments.docker().check(new EtcdTarget()));
     show("redis-split-brain", "postgres-write-skew");
   }
 

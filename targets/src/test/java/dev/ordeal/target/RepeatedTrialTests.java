@@ -104,7 +104,7 @@ class RepeatedTrialTests {
   }
 
   private static SimulatorJvm jvm() {
-    return Needs.tool(SimulatorJvm::find);
+    return Needs.jdk25(SimulatorJvm::find);
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Unready;
+import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
@@ -18,6 +19,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
 import java.util.HashMap;
@@ -38,7 +40,9 @@ class RunNamesTests {
 
   private static Deployment launch(Environment environment, Target target, String workload)
       throws Exception {
-    Needs.check(EnvironmentException.class, () -> environment.check(target));
+    if (environment instanceof DockerEnvironment) {
+      Needs.check(Prerequisite.DOCKER, EnvironmentException.class, () -> environment.check(target));
+    }
     String cluster = "names-" + target.name() + "-" + ProcessHandle.current().pid();
     return environment.launch(target, new ClusterPlan(cluster, NODES, 0, workload));
   }

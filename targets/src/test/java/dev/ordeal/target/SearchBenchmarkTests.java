@@ -24,7 +24,7 @@ class SearchBenchmarkTests {
 
   @BeforeAll
   static void needsItsJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @Test

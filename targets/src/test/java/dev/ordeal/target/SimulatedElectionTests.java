@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedElectionTests {
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   private static SimulatedTrial run(TrialSimulator simulator, String text) throws Exception {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class SimulatedLeadersTests {
   @Test
   void a_look_before_the_kill_of_the_leader_still_finds_it() throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Scenario scenario =
         ScenarioReader.read(
             "target zookeeper\nnodes 3\nkill n3", Registry.load(), new SimEnvironment());

@@ -14,6 +14,7 @@ import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.Event;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -43,7 +44,9 @@ class SimulatedLinuxServersTests {
   private static SimulatedTrial run(String text) throws Exception {
     Scenario scenario = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
     Needs.check(
-        EnvironmentException.class, () -> new SimEnvironment().check(scenario.plan().target()));
+        Prerequisite.SERVERS,
+        EnvironmentException.class,
+        () -> new SimEnvironment().check(scenario.plan().target()));
     return ScenarioTrial.run(scenario, simulator);
   }
 

@@ -18,6 +18,7 @@ import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TransactionalTarget;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.workload.AppendTxnWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +83,10 @@ class SqlTransactionsTests {
       throws Exception {
 
     TrialPlan named = scenario(target, workload + " keys=1", nodes, "write n1").plan();
-    Needs.check(EnvironmentException.class, () -> new SimEnvironment().check(named.target()));
+    Needs.check(
+        Prerequisite.SERVERS,
+        EnvironmentException.class,
+        () -> new SimEnvironment().check(named.target()));
     TrialPlan plan =
         Trial.named("load")
             .target(named.target())

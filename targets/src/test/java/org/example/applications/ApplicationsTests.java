@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
 import dev.ordeal.target.kafka.Kafka;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.testing.Rounds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,17 +128,17 @@ class ApplicationsTests {
   @ParameterizedTest
   @Tag("nightly")
   @CsvSource({
-    "postgres,2",
-    "standby,1",
-    "redis,8",
-    "etcd,1",
-    "nats,1",
-    "mariadb,3",
-    "vanished_client,3"
+    "postgres,2,postgres",
+    "standby,1,postgres",
+    "redis,8,redis-server",
+    "etcd,1,etcd",
+    "nats,1,nats-server",
+    "mariadb,3,mariadbd",
+    "vanished_client,3,postgres"
   })
-  void starts_a_server_of_this_machine(String test, int seeds) {
+  void starts_a_server_of_this_machine(String test, int seeds, String program) {
+    needServer(program);
     String words = search(Dependencies.class, test, seeds);
-    Assumptions.assumeFalse(words.contains("is not installed"), words);
     assertThat(words)
         .startsWith("Passed " + seeds + " seed")
         .doesNotContain("Warning", "ran differently");
@@ -145,11 +147,11 @@ class ApplicationsTests {
   @Test
   @Tag("nightly")
   void spring_reaches_a_redis_that_starts_later_with_kept_classes() throws IOException {
+    needServer("redis-server");
     System.setProperty(
         SpringTickets.PROPERTY, SpringTickets.compile(store.resolve("tickets")).toString());
     try {
       String words = search(SpringTickets.class, "atomic", 2);
-      Assumptions.assumeFalse(words.contains("is not installed"), words);
       assertThat(words).startsWith("Passed 2 seeds").doesNotContain("ran differently");
       assertThat(search(SpringTickets.class, "racing", 2)).startsWith("[twice]");
     } finally {
@@ -162,5 +164,9 @@ class ApplicationsTests {
   void names_the_package_of_a_missing_program() {
     assertThat(search(Dependencies.class, "missing", 1))
         .contains("run 'apt-get install its-package'");
+  }
+
+  private static void needServer(String program) {
+    Needs.that(Prerequisite.SERVERS, Server.isInstalled(program), program + " is not installed");
   }
 }

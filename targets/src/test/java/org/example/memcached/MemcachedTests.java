@@ -10,6 +10,7 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.junit.OrdealTrial;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 class MemcachedTests {
   @BeforeAll
   static void needsAnEngine() {
-    Needs.check(EnvironmentException.class, () -> docker().check(new MemcachedTarget()));
+    Needs.check(
+        Prerequisite.DOCKER,
+        EnvironmentException.class,
+        () -> docker().check(new MemcachedTarget()));
   }
 
   private static TrialResult run(Trial trial, String nemesis) throws Exception {

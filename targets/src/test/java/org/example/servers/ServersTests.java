@@ -66,7 +66,7 @@ class ServersTests {
 
   @BeforeAll
   static void needsItsJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @Test

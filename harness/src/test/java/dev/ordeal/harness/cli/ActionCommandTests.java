@@ -52,7 +52,7 @@ class ActionCommandTests {
     """)
   void a_search_finds_a_planted_weakness_and_real_processes_confirm_it(
       String first, String next, String step, String withoutUpgrade) throws IOException {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Result found =
         ordeal(
             "explore --nemesis=walk,kill,action:compact --seed=1 --threads=1 --stop-after=1 --target="
@@ -69,7 +69,7 @@ class ActionCommandTests {
   @Tag("nightly")
   @Test
   void a_search_whose_task_never_succeeds_is_not_green() throws IOException {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Path file = VersionedFile.write(folder, "plain", "plain");
     Result result =
         ordeal(

@@ -209,7 +209,7 @@ class ExploreCommandTests {
   @Test
   @Tag("nightly")
   void coverage_counts_the_lines_of_the_nodes_and_names_what_never_ran() throws IOException {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Result result =
         run(
             "explore",
@@ -233,7 +233,7 @@ class ExploreCommandTests {
 
   @Test
   void coverage_without_classes_is_refused_before_the_search() throws IOException {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Result model = run("explore", "--coverage");
     Result typo =
         run(

@@ -15,12 +15,12 @@ import dev.ordeal.harness.target.Violation;
 import dev.ordeal.simulator.LinuxProgram;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,8 +43,8 @@ class FailingWithoutFaultsTests {
 
   @BeforeAll
   static void check() {
-    Needs.tool(SimulatorJvm::find);
-    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
+    Needs.jdk25(SimulatorJvm::find);
+    Needs.noObstacle(Prerequisite.TRACING, LinuxProgram.unsupported());
   }
 
   @Test

@@ -51,7 +51,7 @@ class FollowUpTests {
   }
 
   private FollowUp followUp(String version) throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Path file = file("target mended version=\"" + version + "\"\n" + EMPTIED);
     SimulatedFailure failure =
         SimulatedFailure.read(file, Optional.empty(), registry, store, simulator).orElseThrow();

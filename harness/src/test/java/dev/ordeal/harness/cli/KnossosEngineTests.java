@@ -1,12 +1,13 @@
 package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.check.knossos.KnossosAlgorithm;
 import dev.ordeal.check.knossos.KnossosClassPath;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class KnossosEngineTests {
     String variable = System.getenv("ORDEAL_KNOSSOS_CLASSPATH");
     String entries = variable == null || variable.isEmpty() ? "/nowhere" : variable;
     String missing = KnossosClassPath.of(entries).missing();
-    assumeTrue(missing == null, missing);
+    Needs.that(Prerequisite.KNOSSOS, missing == null, missing);
     return "--knossos-classpath=" + entries;
   }
 

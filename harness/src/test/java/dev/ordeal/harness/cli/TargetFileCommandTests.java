@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -126,7 +127,7 @@ class TargetFileCommandTests {
   @Test
   @Tag("nightly")
   void a_search_finds_that_the_store_forgets() throws IOException {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Result result =
         Result.of(
             "explore",
@@ -145,7 +146,7 @@ class TargetFileCommandTests {
   }
 
   private Result simulate(String yaml) throws IOException {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     return Result.of(
         "test",
         "--target=" + file(yaml),
@@ -303,7 +304,10 @@ class TargetFileCommandTests {
   @Test
   @Tag("nightly")
   void a_script_beside_the_file_gets_into_the_image() throws IOException {
-    Needs.check(EnvironmentException.class, () -> Environments.docker().check(new PaxosTarget()));
+    Needs.check(
+        Prerequisite.DOCKER,
+        EnvironmentException.class,
+        () -> Environments.docker().check(new PaxosTarget()));
     Path file = file(STORE.replace("node:", "node:\n  debian: [python3]"));
 
     Result result =
@@ -351,8 +355,11 @@ class TargetFileCommandTests {
   @Tag("nightly")
   @ValueSource(strings = {"sim", "local", "docker"})
   void a_command_forms_the_cluster_once_all_nodes_listen(String environment) throws IOException {
-    Needs.tool(SimulatorJvm::find);
-    Needs.check(EnvironmentException.class, () -> Environments.docker().check(new PaxosTarget()));
+    Needs.jdk25(SimulatorJvm::find);
+    Needs.check(
+        Prerequisite.DOCKER,
+        EnvironmentException.class,
+        () -> Environments.docker().check(new PaxosTarget()));
 
     Result result =
         Result.of(

@@ -34,7 +34,7 @@ class TestCommandsSampleTests {
   @BeforeAll
   static void needs_an_engine_and_the_simulator() {
     TestEngine.engine();
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   private Result ordeal(String arguments) {

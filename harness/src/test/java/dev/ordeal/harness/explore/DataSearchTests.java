@@ -43,7 +43,7 @@ class DataSearchTests {
 
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @AfterAll

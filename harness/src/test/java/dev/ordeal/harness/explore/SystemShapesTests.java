@@ -46,7 +46,7 @@ class SystemShapesTests {
 
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @AfterAll

@@ -39,7 +39,7 @@ class StoredFaultsTests {
   @ParameterizedTest(name = "line {index}")
   @MethodSource("texts")
   void every_fault_of_a_stored_text_lands(String faults) {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
 
     assertThat(failureWith("ordeal.faults", faults)).isEmpty();
   }

@@ -2,7 +2,6 @@ package dev.ordeal.harness.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
@@ -17,6 +16,8 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.history.Event;
 import dev.ordeal.simulator.LinuxProgram;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import org.example.fragile.FragileTarget;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +47,8 @@ class NamedFaultsTests {
 
   @BeforeAll
   static void compile() throws Exception {
-    LinuxProgram.unsupported().ifPresent(Assumptions::abort);
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/cc")), "no C compiler");
+    Needs.noObstacle(Prerequisite.TRACING, LinuxProgram.unsupported());
+    Needs.that(Prerequisite.LANGUAGES, Files.isExecutable(Path.of("/usr/bin/cc")), "no C compiler");
     Process cc =
         new ProcessBuilder(
                 "cc",

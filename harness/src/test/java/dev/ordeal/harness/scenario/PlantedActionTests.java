@@ -31,7 +31,7 @@ class PlantedActionTests {
 
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @AfterAll

@@ -47,7 +47,7 @@ class ScenarioTrialTests {
 
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @Tag("nightly")

@@ -73,7 +73,7 @@ class ShrinkingTests {
 
   @Test
   void a_lost_write_does_not_shrink_to_a_stale_read() throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     String text =
         "target standby hot=true\nnodes 3\nat 1s: n1 write lost 1\n"
             + "at 2s: n1 read lost\nat 3s: n2 read lost\nat 4s: n3 read lost\n".repeat(2);

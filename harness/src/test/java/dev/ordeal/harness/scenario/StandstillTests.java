@@ -32,7 +32,7 @@ class StandstillTests {
 
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   @AfterAll

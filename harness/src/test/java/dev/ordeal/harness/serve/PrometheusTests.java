@@ -1,13 +1,13 @@
 package dev.ordeal.harness.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.LocalDiskFaults;
 import dev.ordeal.harness.cli.Ordeal;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,7 +56,7 @@ class PrometheusTests {
     boolean installed =
         Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "promtool")));
-    assumeTrue(installed, "no promtool on the PATH");
+    Needs.that(Prerequisite.PROMETHEUS, installed, "no promtool on the PATH");
   }
 
   @Test
@@ -79,7 +79,7 @@ class PrometheusTests {
   @Tag("nightly")
   @Test
   void a_slow_disk_raises_an_alert() throws Exception {
-    LocalDiskFaults.assumePossible();
+    Needs.loopDevices();
     awaitDuringTrial(List.of(), Set.of("DiskSlow"), List.of("--nemesis", "disk:slow@5s+9m"));
   }
 

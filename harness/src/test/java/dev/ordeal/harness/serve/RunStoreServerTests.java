@@ -3,7 +3,6 @@ package dev.ordeal.harness.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -12,6 +11,8 @@ import dev.ordeal.report.RunLock;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -207,7 +208,8 @@ class RunStoreServerTests {
     Path closed = sample.store().root().resolve("trial-1");
     Files.setPosixFilePermissions(closed, Set.of());
     try {
-      assumeFalse(Files.isReadable(closed), "root may look into everything");
+      Needs.that(
+          Prerequisite.ORDINARY_USER, !Files.isReadable(closed), "root may look into everything");
 
       assertThat(page("/")).contains("2 runs", "cannot list " + closed + ": permission denied.");
     } finally {

@@ -1,6 +1,7 @@
 package dev.ordeal.check.knossos;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 
 /** Finds the real Knossos for tests. These are skipped if it is missing. */
 final class RealKnossos {
@@ -16,7 +17,7 @@ final class RealKnossos {
             ? KnossosClassPath.ours()
             : KnossosClassPath.of(entries);
     String missing = classPath.missing();
-    assumeTrue(missing == null, missing);
+    Needs.that(Prerequisite.KNOSSOS, missing == null, missing);
     return classPath;
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredRunTests {
   @Test
   void a_run_with_steps_and_a_trap_is_replayed(@TempDir Path store) {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     String run =
         "../../harness/src/test/resources/releases/5dab7b42/store/scenario/20261229T121023.288Z";
 

@@ -1,6 +1,5 @@
 package dev.ordeal.testing;
 
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -76,7 +75,8 @@ public final class HeadlessBrowser implements AutoCloseable {
                 List.of("chromium", "chromium-browser").stream().map(Path.of(folder)::resolve))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseGet(() -> abort("no chromium on the PATH"));
+        .orElseThrow(
+            () -> new MissingPrerequisite(Prerequisite.CHROMIUM, "no chromium on the PATH"));
   }
 
   /** Starts a browser whose window has this size, in pixels; skips the test if there is none. */

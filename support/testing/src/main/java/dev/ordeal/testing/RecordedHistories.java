@@ -1,6 +1,5 @@
 package dev.ordeal.testing;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,8 @@ public final class RecordedHistories {
   public static Path folder() {
     Path beside = Path.of("").toAbsolutePath().getParent().resolveSibling("shared");
     Path histories = Path.of(System.getProperty("ordeal.shared", beside.toString()), "histories");
-    assumeTrue(
+    Needs.that(
+        Prerequisite.RECORDED_HISTORIES,
         Files.exists(histories.resolve("verdicts.tsv")),
         "no recorded histories in " + histories + "; -Dordeal.shared names another place");
     return histories;

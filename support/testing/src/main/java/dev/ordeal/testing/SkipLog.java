@@ -64,7 +64,7 @@ public final class SkipLog implements TestExecutionListener {
   }
 
   private static void note(TestIdentifier test, String reason) {
-    String why = reason.replace("Assumption failed: ", "").replaceAll("\\s+", " ");
+    String why = reason.replaceAll("\\s+", " ");
     String line = name(test) + "\t" + why;
     if (!reason.equals(SkipRules.SLOW)) {
       // A build of some modules has no last one.

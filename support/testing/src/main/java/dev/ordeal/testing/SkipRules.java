@@ -1,6 +1,9 @@
 package dev.ordeal.testing;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
@@ -15,9 +18,9 @@ import org.opentest4j.TestAbortedException;
 /**
  * Decides which tests may be skipped. A test tagged {@code slow} runs only in Maven's profile
  * {@code slow}, or if it is named. One tagged {@code nightly} runs only with {@code
- * -Dordeal.nightly}, or in its {@link NightlyShare}. A test that lacks something aborts with a
- * reason; if {@code ORDEAL_ALLOWED_SKIPS} is set, it fails unless the reason has one of the phrases
- * listed there.
+ * -Dordeal.nightly}, or in its {@link NightlyShare}. A test that lacks something aborts through
+ * {@link Needs}; if {@code ORDEAL_ALLOWED_SKIPS} is set, it fails unless that lists its {@link
+ * Prerequisite}. Any other abort fails.
  */
 public final class SkipRules
     implements ExecutionCondition,
@@ -32,16 +35,34 @@ public final class SkipRules
   private static final String NIGHTLY = "tagged nightly; .ci/nightly runs them";
   private static final String VARIABLE = "ORDEAL_ALLOWED_SKIPS";
 
-  private final Optional<String> allowed;
+  private final Set<Prerequisite> allowed;
 
   /** Follows the environment. */
   public SkipRules() {
-    this.allowed = Optional.ofNullable(System.getenv(VARIABLE));
+    this.allowed =
+        Optional.ofNullable(System.getenv(VARIABLE))
+            .map(SkipRules::parse)
+            .orElse(EnumSet.allOf(Prerequisite.class));
   }
 
-  /** Allows the skips whose reason has one of these phrases, with commas between them. */
+  /** Allows skips for these prerequisites: names with commas between them, or {@code none}. */
   public SkipRules(String allowed) {
-    this.allowed = Optional.of(allowed);
+    this.allowed = parse(allowed);
+  }
+
+  private static Set<Prerequisite> parse(String names) {
+    try {
+      return Stream.of(names.split(",", -1))
+          .map(String::strip)
+          .filter(name -> !name.isEmpty() && !name.equals("none"))
+          .map(Prerequisite::valueOf)
+          .collect(Collectors.toSet());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s is '%s'; expected none, or some of %s"
+              .formatted(VARIABLE, names, EnumSet.allOf(Prerequisite.class)),
+          e);
+    }
   }
 
   @Override
@@ -99,13 +120,16 @@ public final class SkipRules
   }
 
   private Throwable outcome(Throwable thrown) {
-    String reason = String.valueOf(thrown.getMessage());
-    if (!(thrown instanceof TestAbortedException)
-        || allowed.isEmpty()
-        || Stream.of(allowed.get().split(",", -1))
-            .anyMatch(phrase -> !phrase.isBlank() && reason.contains(phrase.strip()))) {
-      return thrown;
+    if (thrown instanceof MissingPrerequisite missing) {
+      return allowed.contains(missing.prerequisite())
+          ? thrown
+          : new AssertionError(
+              VARIABLE + " does not allow this skip: " + thrown.getMessage(), thrown);
     }
-    return new AssertionError(VARIABLE + " does not allow this skip: " + reason, thrown);
+    return thrown instanceof TestAbortedException
+        ? new AssertionError(
+            "a test skips through Needs, which names its Prerequisite: " + thrown.getMessage(),
+            thrown)
+        : thrown;
   }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -22,8 +23,8 @@ class ComposeConfirmationTests {
   /** The stale read comes just after the partition. Node n4 has no port for clients. */
   @Test
   void a_stale_read_is_confirmed_beside_a_job_and_another_role() throws Exception {
-    Needs.tool(SimulatorJvm::find);
-    Needs.tool(EnvironmentException.class, new DockerEnvironment()::leftovers);
+    Needs.jdk25(SimulatorJvm::find);
+    Needs.tool(Prerequisite.DOCKER, EnvironmentException.class, new DockerEnvironment()::leftovers);
     Path more =
         Files.writeString(
             store.resolve("more.yml"),

@@ -11,6 +11,7 @@ import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.junit.OrdealTrial;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.workload.RegisterTxnWorkload;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +88,7 @@ class EtcdTargetTests {
   }
 
   private static void requireDocker() {
-    Needs.check(EnvironmentException.class, () -> docker().check(new EtcdTarget()));
+    Needs.check(
+        Prerequisite.DOCKER, EnvironmentException.class, () -> docker().check(new EtcdTarget()));
   }
 }

@@ -1,12 +1,12 @@
 package dev.ordeal.harness.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.libraries.Listed.When;
 import dev.ordeal.harness.libraries.Outcome.Status;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +64,9 @@ class LibrariesTests {
   @MethodSource("cases")
   void what_passes_on_a_plain_jvm_passes_simulated_or_is_listed(Library library, int part)
       throws Exception {
-    SimulatorJvm jvm = Needs.tool(SimulatorJvm::find);
-    assumeTrue(
+    SimulatorJvm jvm = Needs.jdk25(SimulatorJvm::find);
+    Needs.that(
+        Prerequisite.NAMESPACES,
         withoutNetwork(List.of("true")).start().waitFor() == 0,
         "a network of its own needs unshare and ip");
     Workspace workspace = new Workspace(folder);

@@ -45,7 +45,7 @@ public final class NoisyTarget implements Target {
   }
 
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   static TrialPlan plan(Path store, Duration timeLimit) {

@@ -41,7 +41,7 @@ class ShortcutSearchTests {
 
   @BeforeAll
   static void requireJdk() {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   private SearchRecord search(String losesWith) throws Exception {

@@ -92,7 +92,7 @@ class CommandRunnerTests {
   @BeforeAll
   static void write_a_project() throws IOException {
     TestEngine.engine();
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     simulator = new TrialSimulator();
     cases = project("cases", RULES + CASES, SETUP, true);
   }

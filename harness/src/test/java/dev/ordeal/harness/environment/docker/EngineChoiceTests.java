@@ -9,6 +9,7 @@ import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,7 +38,7 @@ class EngineChoiceTests {
 
   @BeforeEach
   void begin_without_settings() throws Exception {
-    Needs.tool(EnvironmentException.class, ComposeFile::program);
+    Needs.tool(Prerequisite.COMPOSE, EnvironmentException.class, ComposeFile::program);
     List.of("DOCKER_HOST", "DOCKER_CONTEXT", "DOCKER_TLS_VERIFY", "DOCKER_CERT_PATH")
         .forEach(name -> variables.put(name, ""));
     variables.put("DOCKER_CONFIG", home.resolve("docker").toString());
@@ -126,7 +127,7 @@ class EngineChoiceTests {
     ProcessBuilder docker = new ProcessBuilder("docker").redirectErrorStream(true);
     docker.command().addAll(List.of(arguments));
     docker.environment().putAll(variables);
-    Process process = Needs.tool(IOException.class, docker::start);
+    Process process = Needs.tool(Prerequisite.DOCKER, IOException.class, docker::start);
     String said = output(process);
     assertThat(process.exitValue()).as(said).isZero();
   }

@@ -15,6 +15,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -81,7 +82,7 @@ class LiveProjectTests {
   @BeforeAll
   static void start_the_users_copy() throws Exception {
     engine = TestEngine.engine();
-    Needs.tool(EnvironmentException.class, ComposeFile::program);
+    Needs.tool(Prerequisite.COMPOSE, EnvironmentException.class, ComposeFile::program);
     live = OwnProject.next(engine);
     Map<String, String> label = Map.of(ComposeProject.PROJECT, live.name());
     engine.createVolumeCmd().withName(live.name() + "-old").withLabels(label).exec();

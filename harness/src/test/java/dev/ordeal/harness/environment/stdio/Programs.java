@@ -1,11 +1,12 @@
 package dev.ordeal.harness.environment.stdio;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -51,7 +52,7 @@ final class Programs {
     boolean isInstalled =
         Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
             .anyMatch(each -> Files.isExecutable(Path.of(each, interpreter)));
-    assumeTrue(isInstalled, interpreter + " is not installed");
+    Needs.that(Prerequisite.LANGUAGES, isInstalled, interpreter + " is not installed");
     return interpreter;
   }
 

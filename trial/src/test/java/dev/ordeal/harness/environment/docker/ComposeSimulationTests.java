@@ -20,6 +20,7 @@ import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,8 +45,8 @@ class ComposeSimulationTests {
   @BeforeAll
   static void find_the_project() throws Exception {
     TestEngine.engine();
-    Needs.tool(EnvironmentException.class, ComposeFile::program);
-    Needs.tool(IllegalStateException.class, SimulatorJvm::find);
+    Needs.tool(Prerequisite.COMPOSE, EnvironmentException.class, ComposeFile::program);
+    Needs.jdk25(SimulatorJvm::find);
     project = Path.of(ComposeSimulationTests.class.getResource("meaning").toURI());
   }
 

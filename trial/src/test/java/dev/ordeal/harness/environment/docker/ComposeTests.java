@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class ComposeTests {
   static void start_a_project() throws Exception {
     engine = TestEngine.engine();
     file = Path.of(ComposeTests.class.getResource("beacons.yml").toURI());
-    Needs.tool(EnvironmentException.class, ComposeFile::program);
+    Needs.tool(Prerequisite.COMPOSE, EnvironmentException.class, ComposeFile::program);
     project = OwnProject.next(engine);
     TestEngine.up(file, project);
     Await.until("the beacons listen", ComposeTests::canBeJoined);

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.Await;
@@ -16,6 +15,7 @@ import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -230,7 +230,7 @@ class DockerDiskTests {
   @Test
   void a_local_trial_that_begins_meanwhile_does_not_keep_the_disk_of_a_container_in_use()
       throws Exception {
-    assumeTrue(System.getProperty("user.name").equals("root"), "local disks need root");
+    Needs.root();
     ClusterPlan plan =
         new ClusterPlan("beside-" + NAME, List.of("n1"), 0, "register", Set.of(Capability.POWER));
     try (Deployment local = new LocalEnvironment().launch(new ObserverTarget(), plan)) {

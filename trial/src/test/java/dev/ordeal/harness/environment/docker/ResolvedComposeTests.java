@@ -11,6 +11,7 @@ import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.environment.image.TestTar;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,7 @@ class ResolvedComposeTests {
   @TempDir Path folder;
 
   private ResolvedCompose compose(String text) throws Exception {
-    Needs.tool(EnvironmentException.class, ComposeFile::program);
+    Needs.tool(Prerequisite.COMPOSE, EnvironmentException.class, ComposeFile::program);
     return ResolvedCompose.of(List.of(Files.writeString(folder.resolve("compose.yml"), text)));
   }
 

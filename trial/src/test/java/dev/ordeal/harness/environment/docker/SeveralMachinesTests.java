@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -14,6 +13,8 @@ import dev.ordeal.nemesis.Evidence;
 import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.Grudge;
 import dev.ordeal.nemesis.Impairment;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,10 @@ class SeveralMachinesTests {
 
   @BeforeAll
   static void launch() throws EnvironmentException {
-    assumeTrue(ENGINES != null, "ORDEAL_ENGINES names no engines; see .ci/several-machines");
+    Needs.that(
+        Prerequisite.SEVERAL_ENGINES,
+        ENGINES != null,
+        "ORDEAL_ENGINES names no engines; see .ci/several-machines");
     engines = new ArrayList<>();
     for (EngineAddress address : EngineAddress.list(ENGINES)) {
       engines.add(address.connect());

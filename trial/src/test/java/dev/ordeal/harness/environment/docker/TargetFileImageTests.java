@@ -63,7 +63,7 @@ class TargetFileImageTests {
 
   private static SimulatedTrial run(TrialSimulator simulator, Path file, String step)
       throws Exception {
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     String text = "target %s\nnodes 1\nseed 1\nwrite n1\n%s".formatted(file, step);
     return ScenarioTrial.run(
         ScenarioReader.read(text, Registry.load(), new SimEnvironment()), simulator);

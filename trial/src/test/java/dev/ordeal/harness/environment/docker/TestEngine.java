@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ public final class TestEngine {
 
   /** Returns the engine; skips the test if there is none. */
   public static DockerClient engine() {
-    return Needs.tool(EnvironmentException.class, DockerEngine::find).client();
+    return Needs.tool(Prerequisite.DOCKER, EnvironmentException.class, DockerEngine::find).client();
   }
 
   /** Starts a Compose file as its user would. */

@@ -21,7 +21,7 @@ class PreparedDataTests {
 
   @BeforeAll
   static void needsSimulator() throws Exception {
-    Needs.tool(IllegalStateException.class, SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
   }
 
   private Path prepared(String script) throws IOException {

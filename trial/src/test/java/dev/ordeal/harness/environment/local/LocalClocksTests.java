@@ -3,10 +3,11 @@ package dev.ordeal.harness.environment.local;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.environment.NodeClock;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,7 +35,7 @@ class LocalClocksTests {
 
   @BeforeEach
   void compile() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/cc")), "no C compiler");
+    Needs.that(Prerequisite.LANGUAGES, Files.isExecutable(Path.of("/usr/bin/cc")), "no C compiler");
     clocks = LocalClocks.create(directory.resolve("clocks"), List.of("n1"));
     Path source = directory.resolve("wait.c");
     try (InputStream content = LocalClocksTests.class.getResourceAsStream("wait.c")) {

@@ -8,11 +8,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Await;
-import dev.ordeal.harness.LocalDiskFaults;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.LoopDevices;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.testing.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class LocalPowerTests {
 
   @BeforeAll
   static void isPossible() {
-    LocalDiskFaults.assumePossible();
+    Needs.loopDevices();
   }
 
   @Test

@@ -2,9 +2,10 @@ package dev.ordeal.harness.environment.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ class OwnHostNamesTests {
 
   @Test
   void shared_memory_of_a_node_ends_with_it(@TempDir Path directory) throws Exception {
-    assumeTrue(isPossible(), "this user may not create a mount namespace");
+    Needs.that(Prerequisite.NAMESPACES, isPossible(), "this user may not create a mount namespace");
     Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 n1\n");
     Path shared = Path.of("/dev/shm/ordeal-test-" + ProcessHandle.current().pid());
     String script = "cat /etc/hosts; echo 1 > " + shared + " && readlink /proc/self/ns/ipc";
@@ -41,7 +42,7 @@ class OwnHostNamesTests {
 
   @Test
   void an_ordinary_user_stays_that_user() throws Exception {
-    assumeTrue(isPossible(), "this user may not create a mount namespace");
+    Needs.that(Prerequisite.NAMESPACES, isPossible(), "this user may not create a mount namespace");
     Path hosts = Path.of("/etc/passwd");
     List<String> script = List.of("sh", "-c", "cmp /etc/hosts /etc/passwd && id -u");
     List<String> command = new ArrayList<>();

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.observed;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Await;
 import dev.ordeal.harness.environment.ClusterPlan;
@@ -13,6 +12,8 @@ import dev.ordeal.harness.environment.local.LocalEnvironment;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
+import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,7 +65,7 @@ class ObservedFaultsTests {
   @Test
   void evidence_of_faults_on_several_machines_is_what_nodes_see() throws Exception {
     String engines = System.getenv("ORDEAL_ENGINES");
-    assumeTrue(engines != null, "ORDEAL_ENGINES names no engines");
+    Needs.that(Prerequisite.SEVERAL_ENGINES, engines != null, "ORDEAL_ENGINES names no engines");
     compare(new DockerEnvironment().with(Map.of(DockerEnvironment.ENGINES, engines)));
   }
 
@@ -94,7 +95,10 @@ class ObservedFaultsTests {
       }
     }
     assertThat(disagreements).isEmpty();
-    assumeTrue(canSetClocks(environment), "no C compiler, so clock:wall was left out");
+    Needs.that(
+        Prerequisite.LANGUAGES,
+        canSetClocks(environment),
+        "no C compiler, so clock:wall was left out");
   }
 
   /** Returns those of the chosen faults that the environment supports. */

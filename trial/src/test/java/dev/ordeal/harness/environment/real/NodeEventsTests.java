@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.testing.Needs;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,7 +109,7 @@ class NodeEventsTests implements NodeEvents.Listener {
 
   @Test
   void a_node_of_another_user_has_events_too() throws Exception {
-    Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    Needs.root();
     try (NodeEvents events =
         NodeEvents.open(List.of("n1"), EnumSet.of(ProgramEvent.Kind.LOG), this)) {
       ProcessBuilder node =

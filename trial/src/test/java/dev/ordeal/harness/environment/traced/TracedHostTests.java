@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -25,7 +26,7 @@ class TracedHostTests {
 
   @BeforeEach
   void needs_linux() {
-    Needs.check(EnvironmentException.class, TracedHost::check);
+    Needs.check(Prerequisite.TRACING, EnvironmentException.class, TracedHost::check);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.ordeal.harness.environment.traced;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -9,6 +8,7 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.testing.Needs;
+import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ class TracedProgramTests implements NodeProgram.Listener {
 
   @BeforeEach
   void open() throws IOException {
-    Needs.check(EnvironmentException.class, TracedHost::check);
+    Needs.check(Prerequisite.TRACING, EnvironmentException.class, TracedHost::check);
     Files.createDirectory(directory.resolve(WorkDirectory.DATA));
     host = new TracedHost(loop, 1);
   }
@@ -67,7 +67,10 @@ class TracedProgramTests implements NodeProgram.Listener {
   }
 
   private void python(String script) throws IOException {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "python3 is not installed");
+    Needs.that(
+        Prerequisite.LANGUAGES,
+        Files.isExecutable(Path.of("/usr/bin/python3")),
+        "python3 is not installed");
     start("/usr/bin/python3", "-uc", script + "\ninput()");
     loop.runUntil(MINUTE);
   }

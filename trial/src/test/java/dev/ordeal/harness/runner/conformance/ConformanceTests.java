@@ -67,7 +67,7 @@ class ConformanceTests {
 
   private Path onRealJvm() throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    command.add(Needs.tool(SimulatorJvm::find).java().toString());
+    command.add(Needs.jdk25(SimulatorJvm::find).java().toString());
     command.addAll(
         FactsTarget.arguments(Files.createDirectory(folder.resolve("real")).toString(), false));
     Path log = folder.resolve("real.log");
