@@ -20,6 +20,8 @@ http:
     value: /value
     base64: true
     version: /index
+  read-local:
+    request: GET /kv/${key}?stale
   write:
     request: PUT /kv/${key}
     body: ${value}

@@ -6,3 +6,6 @@ program:
 node:
   image: store:1
   command: [store]
+nodes: 3
+form: {command: [initiate, "${host}:${port}"]}
+survives: {nodes: minority, faults: [kill, "disk:older"]}

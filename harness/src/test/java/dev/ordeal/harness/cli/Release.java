@@ -14,7 +14,8 @@ enum Release {
   FIRST("3eb57d82"),
   SECOND("e7b52026"),
   THIRD("5dab7b42"),
-  FOURTH("c6a8d1a8");
+  FOURTH("c6a8d1a8"),
+  FIFTH("4f00c230");
 
   /** The trial of {@code night.yml} that fails. */
   static final String INVALID = "small-paxos-F01-register-partition-leader-500ms-2s-sim";

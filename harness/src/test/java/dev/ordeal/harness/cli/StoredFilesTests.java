@@ -54,7 +54,8 @@ class StoredFilesTests {
     "FIRST, 14, 7240b0e1a5a27600, 673",
     "SECOND, 28, fbb9e4ad628c536d, 712",
     "THIRD, 25, fbb9e4ad628c536d, 712",
-    "FOURTH, 25, fbb9e4ad628c536d, 712"
+    "FOURTH, 25, fbb9e4ad628c536d, 712",
+    "FIFTH, 48, fbb9e4ad628c536d, 712"
   })
   void a_run_is_listed(Release release, long millis, String hash, long events) throws IOException {
     RunDirectory run = RunDirectory.open(release.run("valid"));
@@ -256,7 +257,7 @@ class StoredFilesTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"FIRST, 2", "SECOND, 3", "THIRD, 3", "FOURTH, 3"})
+  @CsvSource({"FIRST, 2", "SECOND, 3", "THIRD, 3", "FOURTH, 3", "FIFTH, 3"})
   void an_experiment_is_planned_and_listed(Release release, int conditions) throws IOException {
     ExperimentFile file = ExperimentFile.read(release.file("experiment.yml"));
     PastExperiment past = PastExperiment.list(release.file("store")).get(0);

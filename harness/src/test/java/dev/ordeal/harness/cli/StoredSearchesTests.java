@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.nightly.PastNight;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.scenario.ScenarioReader;
@@ -15,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Opens the search that the fourth release stored, and a scenario with its new steps. */
+/** Opens the searches that the releases stored, and a scenario with the steps of the fourth. */
 class StoredSearchesTests {
   @TempDir private Path directory;
 
@@ -63,5 +64,21 @@ class StoredSearchesTests {
             ScenarioText.of(
                 ScenarioReader.read(stored, Registry.load(), new SimEnvironment()), List.of()))
         .isEqualTo(stored);
+  }
+
+  @Test
+  void a_search_of_test_commands_is_read_whole() throws IOException {
+    SearchRecord search =
+        SearchRecord.read(Release.FIFTH.run("searches/test-commands")).orElseThrow();
+
+    assertThat(search.summary()).isEqualTo("1 new in 1 trial");
+    assertThat(Release.FIFTH.run("explore").resolve("shrunk.scenario"))
+        .hasContent(search.failures().get(0).scenario());
+  }
+
+  @Test
+  void a_plan_is_read_whole() throws IOException {
+    assertThat(new SeedFile(Release.FIFTH.file("corpus/microraft.txt"), "replay").tried())
+        .hasSize(28);
   }
 }

@@ -97,7 +97,7 @@ class CommandLineTests {
   }
 
   @ParameterizedTest
-  @CsvSource({"http, 8080", "sql, 5432", "program, 27017", "built-in, 2479"})
+  @CsvSource({"http, 8080", "sql, 5432", "lists, 5432", "program, 27017", "built-in, 2479"})
   void target_files_with_every_key_of_the_release_are_read(String client, int port) {
     Path file = Release.FILES.resolve("target-" + client + ".yml");
 
