@@ -71,7 +71,10 @@ public final class SecretFiles {
           all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
         Path below = nodes.relativize(file);
         boolean isData = below.getNameCount() > 2 && below.getName(1).toString().equals("data");
-        if (!isData || isText(file)) {
+        if (below.getNameCount() > 1
+            && below.subpath(1, below.getNameCount()).startsWith("container/run/secrets")) {
+          Files.writeString(file, Secrets.MASK);
+        } else if (!isData || isText(file)) {
           mask(file);
         }
       }

@@ -25,6 +25,7 @@ public final class Secrets {
 
   private static final int SHORTEST = 6;
   private static final int LONGEST = 16_384;
+  private static final Pattern PIECE = Pattern.compile("[^\\r\\n]{1," + LONGEST + "}+");
   private static final Pattern PATH_OR_TEMPLATE = Pattern.compile("\\.?/[a-z\\d_./-]*+|.*\\$\\{.*");
   private static final Pattern SCHEME = Pattern.compile("(?i)^(bearer|basic|token|apikey) ");
   private static final NavigableSet<String> KNOWN = new TreeSet<>();
@@ -90,6 +91,12 @@ public final class Secrets {
         .forEach(Secrets::add);
   }
 
+  /** Remembers the text of a file that is secret as a whole, and the named secrets within it. */
+  public static void rememberFile(String content) {
+    PIECE.matcher(content).results().forEach(piece -> remember(piece.group()));
+    learn(content.lines().toList());
+  }
+
   private static String decoded(String text) {
     try {
       return URLDecoder.decode(text, UTF_8);
@@ -138,7 +145,15 @@ public final class Secrets {
 
   /** Returns a text without its secrets. */
   public static String masked(String text) {
-    BitSet found = SecretSyntax.find(text);
+    return withKnownMasked(text, SecretSyntax.find(text));
+  }
+
+  /** Masks only the {@link #known} values, in a name that stored scenarios may expect. */
+  public static String maskedName(String name) {
+    return withKnownMasked(name, new BitSet());
+  }
+
+  private static String withKnownMasked(String text, BitSet found) {
     markKnown(text, found);
     if (found.isEmpty()) {
       return text;

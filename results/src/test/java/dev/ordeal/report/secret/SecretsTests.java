@@ -111,8 +111,13 @@ class SecretsTests {
             Files.createDirectories(nodes.resolve("n1/data")).resolve("wal"), text, ISO_8859_1);
     Path log = Files.copy(data, nodes.resolve("n1/node.log"));
 
+    Path mounted =
+        Files.createDirectories(nodes.resolve("n1/container/run/secrets")).resolve("pin");
+    Files.writeString(mounted, "1234");
+
     SecretFiles.maskNodes(nodes);
 
+    assertThat(mounted).hasContent(Secrets.MASK);
     assertThat(log).content(ISO_8859_1).isEqualTo(text.replace("abc", Secrets.MASK));
     assertThat(data).content(ISO_8859_1).isEqualTo(text);
   }

@@ -9,17 +9,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Holds Compose files to the limits of YAML, since Compose would write out any alias. */
 public final class ComposeLimits {
   private final Set<Path> seen = new HashSet<>();
+  private final BiConsumer<Path, Value> reader;
 
-  private ComposeLimits() {}
+  private ComposeLimits(BiConsumer<Path, Value> reader) {
+    this.reader = reader;
+  }
 
-  /** Returns the limit that one of these files exceeds, or a file that they include or extend. */
-  public static Optional<String> refusal(List<Path> files) {
-    ComposeLimits limits = new ComposeLimits();
+  /**
+   * Returns the limit that one of these files exceeds, or a file that they include or extend.
+   *
+   * @param reader receives each file that is within the limits
+   */
+  public static Optional<String> refusal(List<Path> files, BiConsumer<Path, Value> reader) {
+    ComposeLimits limits = new ComposeLimits(reader);
     return files.stream().map(limits::check).flatMap(Optional::stream).findFirst();
   }
 
@@ -41,6 +49,7 @@ public final class ComposeLimits {
               .flatMap(all -> all.entries().values().stream())
               .flatMap(service -> field(service, "extends"))
               .flatMap(base -> field(base, "file"));
+      reader.accept(file, root);
       return Stream.concat(included, extended)
           .map(name -> check(file.resolveSibling(name.scalar())))
           .flatMap(Optional::stream)
@@ -55,7 +64,7 @@ public final class ComposeLimits {
   }
 
   /** Returns the value of a key, or its elements if it is a list. */
-  private static Stream<Value> field(Value parent, String key) {
+  public static Stream<Value> field(Value parent, String key) {
     return Stream.of(parent)
         .filter(Value::isMapping)
         .flatMap(each -> Stream.ofNullable(each.entries().get(key)))

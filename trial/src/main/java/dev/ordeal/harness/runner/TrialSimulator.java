@@ -17,6 +17,7 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.race.Switch;
 import java.io.IOException;
@@ -306,6 +307,7 @@ public final class TrialSimulator implements AutoCloseable {
         Portable.of(ServicesTarget.clientsOf(plan.target())),
         Portable.of(plan.workload()),
         ComposeTarget.of(plan.target()).map(ComposeTarget::snapshot).stream().toList(),
+        Secrets.known(),
         Inspection.NONE);
   }
 

@@ -64,9 +64,10 @@ final class WorkerChannel {
       Portable target,
       Portable workload,
       List<ComposeSnapshot> compose,
+      List<String> secrets,
       Inspection inspection) {
     TrialText with(Inspection other) {
-      return new TrialText(reader, text, target, workload, compose, other);
+      return new TrialText(reader, text, target, workload, compose, secrets, other);
     }
   }
 

@@ -109,6 +109,7 @@ final class WorkerMain implements TrialListener {
             .asSubclass(TrialSimulator.Reader.class)
             .getDeclaredConstructor();
     reader.setAccessible(true);
+    trial.secrets().forEach(Secrets::add);
     trial.compose().forEach(ComposeSnapshot::remember);
     Registry known = Registry.load();
     List<IllegalArgumentException> unmade = new ArrayList<>();

@@ -124,6 +124,7 @@ record Borrower(
     Stream.of(found.getConfig().getEnv(), found.getArgs())
         .filter(Objects::nonNull)
         .forEach(words -> Secrets.learn(List.of(words)));
+    ComposeSecrets.learnMounted(found);
     Loan loan =
         new Loan(engine.client(), node, found.getId(), Loan.addresses(found), ofLinks.isPresent());
     requireRunning(loan);

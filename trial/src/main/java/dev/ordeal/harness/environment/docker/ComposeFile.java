@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -72,11 +73,14 @@ public record ComposeFile(List<Path> files) {
         throw EnvironmentException.refusal("cannot read " + file + ": there is no such file");
       }
     }
-    Optional<String> tooLarge = ComposeLimits.refusal(files);
+    ComposeSecrets secrets = new ComposeSecrets(folder());
+    Optional<String> tooLarge = ComposeLimits.refusal(files, secrets::learnEnvFiles);
     if (tooLarge.isPresent()) {
       throw EnvironmentException.refusal(tooLarge.get());
     }
-    return Yaml.parse(toString(), config(command(project), ""));
+    Value config = Yaml.parse(toString(), config(command(project), ""));
+    secrets.learnContents(config);
+    return config;
   }
 
   private static List<String> profiles(Value service) {
@@ -278,8 +282,9 @@ public record ComposeFile(List<Path> files) {
         }
         try (var reader = process.errorReader(StandardCharsets.UTF_8)) {
           for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-            errors.add(line.strip());
-            progress.accept(line.strip());
+            String shown = Secrets.masked(line.strip());
+            errors.add(shown);
+            progress.accept(shown);
           }
         }
         int code = process.waitFor();

@@ -5,6 +5,7 @@ import static dev.ordeal.history.text.Json.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.Violation;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,7 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
 
   /** Adds the content of one {@code antithesis_assert}. */
   public void add(String node, JsonNode line) {
-    String message = line.path("message").asText();
+    String message = Secrets.maskedName(line.path("message").asText());
     String type = line.path("assert_type").asText();
     boolean hit = line.path("hit").asBoolean();
     boolean mustHit = line.path("must_hit").asBoolean();
@@ -75,7 +76,7 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
                       node,
                       unreachable ? "reached" : "found false",
                       message,
-                      details.isEmpty() ? "" : " with " + details)));
+                      details.isEmpty() ? "" : " with " + Secrets.masked(details.toString()))));
     } else if (mustHit) {
       reached.merge(message, hit && (holds || type.equals("reachability")), Boolean::logicalOr);
     }
