@@ -106,7 +106,7 @@ public final class Yaml {
   }
 
   /** Names what copying from a page leaves in a file. */
-  private static String hint(String text) {
+  public static String hint(String text) {
     if (text.stripLeading().startsWith("```")) {
       return "; remove the lines with ```";
     }

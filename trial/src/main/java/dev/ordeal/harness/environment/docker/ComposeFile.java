@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -105,9 +106,24 @@ public record ComposeFile(List<Path> files) {
   private String config(List<String> compose, String input) throws EnvironmentException {
     Ran ran = run(folder(), compose, List.of("config"), Map.of(), input, line -> {});
     if (ran.code != 0) {
-      throw EnvironmentException.refusal("Compose rejects %s: %s".formatted(this, ran.complaint()));
+      throw EnvironmentException.refusal(
+          "Compose rejects %s: %s%s".formatted(this, ran.rejection(), hint()));
     }
     return ran.output;
+  }
+
+  private String hint() {
+    try {
+      for (Path file : files) {
+        String hint = Yaml.hint(Files.readString(file));
+        if (!hint.isEmpty()) {
+          return hint;
+        }
+      }
+      return "";
+    } catch (IOException reportedByCompose) {
+      return "";
+    }
   }
 
   /** Returns how many containers a service of {@link #services} has. */
@@ -241,6 +257,21 @@ public record ComposeFile(List<Path> files) {
   }
 
   private record Ran(int code, String output, List<String> errors) {
+    private static final int MOST_LINES = 6;
+    private static final Pattern WARNING =
+        Pattern.compile("level=warning|^WARN|variable is not set\\. Defaulting");
+
+    /** Returns why a file is wrong. Compose 1 gives each reason and each place a line. */
+    String rejection() {
+      List<String> lines =
+          errors.stream().filter(line -> !line.isEmpty() && !WARNING.matcher(line).find()).toList();
+      return lines.isEmpty()
+          ? complaint()
+          : String.join("\n", lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size()))
+              .replaceAll("(?<=:)\n|\n(?=in \")", " ")
+              .replace("\n", "; ");
+    }
+
     /** Returns the last error line, preceded by the previous line if that ends in a colon. */
     String complaint() {
       List<String> lines =

@@ -118,4 +118,13 @@ class ResolvedComposeTests {
           .exec();
     }
   }
+
+  @Test
+  void a_refusal_keeps_the_reason_of_compose() throws Exception {
+    compose("services: {a: {image: x}}");
+    assertThatThrownBy(() -> compose("services:\n\ta: {image: x}\n"))
+        .hasMessageMatching("Compose rejects .*cannot start any token.*");
+    assertThatThrownBy(() -> compose("services:\n  a:\n\u00a0   image: x\n    user: y\n"))
+        .hasMessageMatching(".*mapping values are not allowed.*no-break spaces.*");
+  }
 }
