@@ -44,11 +44,11 @@ class ComposeSecretsTests {
   @CsvSource({
     "test --on=docker --nemesis=none --time-limit=2s, deny always; exit 1, report.md",
     "explore --nemesis=pause --seeds=3 --threads=1 --stop-after=1, deny always, binary",
-    "explore --nemesis=pause --seeds=3 --threads=1 --stop-after=1, touch /tmp/crash; sleep 9, binary"
+    "test --on=sim --nemesis=none --time-limit=20s --json, touch /tmp/crash; sleep 9, report.md"
   })
   void no_output_shows_them(String command, String failure, String stored) throws Exception {
     TestEngine.engine();
-    Needs.tool(SimulatorJvm::find);
+    Needs.jdk25(SimulatorJvm::find);
     Path runs = folder.resolve("runs");
     String line = "%s --seed=1 --compose=%s --store=%s".formatted(command, project(failure), runs);
 
@@ -75,7 +75,7 @@ class ComposeSecretsTests {
         "helper_up",
         """
         sdk '{"antithesis_setup": {"status": "complete"}}'
-        until test -e /tmp/crash; do sleep 1; done; exit 3
+        until test -e /tmp/crash; do sleep 1; done; echo "panic: $told" >&2; exit 2
         """);
     script("singleton_driver_check", "deny sometimes; " + failure);
     Files.writeString(folder.resolve("login"), "MADEUP-of-file\n");

@@ -9,6 +9,7 @@ import dev.ordeal.harness.runner.LostWrites;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.History;
+import dev.ordeal.report.secret.Secrets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,6 +50,12 @@ public record Failure(String kind, String words, String cause) {
   /** The kinds whose sentence quotes the program. */
   private static final List<String> QUOTING =
       List.of(LivenessFailure.CANNOT_START, "assert", "deadlock", "spin", CRASH);
+
+  /** Masks the secrets that a program's words may hold. */
+  public Failure {
+    words = Secrets.maskedName(words);
+    cause = Secrets.maskedName(cause);
+  }
 
   /** Creates a failure that only its kind tells from others. */
   public Failure(String kind, String words) {
@@ -139,7 +146,7 @@ public record Failure(String kind, String words, String cause) {
 
   /** Leaves out paths and numbers, also hexadecimal ones. */
   public static String withoutNumbers(String message) {
-    return message
+    return Secrets.maskedName(message)
         .replaceAll("\\S*[\\d/]\\S*|\\b[a-f]+\\b\\S*", "")
         .replaceAll("\\s+", " ")
         .strip();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,7 +33,8 @@ public record EventKind(boolean after, ProgramEvent.Kind action, String pattern)
    * log line without a message, such as a frame of a stack trace.
    */
   public static Optional<EventKind> of(ProgramEvent event) {
-    String subject = event.subject();
+    // A part of a secret could not be recognized later.
+    String subject = Secrets.maskedName(event.subject()).replace(Secrets.MASK, "*");
     String pattern =
         switch (event.kind()) {
           case CONNECT -> "*";

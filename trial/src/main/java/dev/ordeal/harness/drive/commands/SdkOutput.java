@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.ordeal.harness.environment.jvm.SdkAssertions;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.report.secret.Secrets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class SdkOutput {
 
   private static String doubt(String container, String text) {
     return "An assertion may be lost, since the SDK output of %s is not JSON: %.120s"
-        .formatted(container, text.replaceAll("\\p{Cntrl}+", " "));
+        .formatted(container, Secrets.masked(text).replaceAll("\\p{Cntrl}+", " "));
   }
 
   /** Returns why an assertion may have been missed. */
