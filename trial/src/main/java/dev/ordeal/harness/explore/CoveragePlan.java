@@ -108,16 +108,16 @@ public final class CoveragePlan {
   /** Goes on after earlier searches, as one of several shards; the first has the number 1. */
   public synchronized void resume(Collection<String> earlier, int shard, int shards) {
     tried.addAll(earlier);
-    isOwn = item -> Math.floorMod(item.words().hashCode(), shards) == shard - 1;
+    isOwn = item -> Math.floorMod(item.key().hashCode(), shards) == shard - 1;
   }
 
-  /** Returns the tried items, which a later search passes to {@link #resume}. */
+  /** Returns the keys of the tried items, which a later search passes to {@link #resume}. */
   public synchronized Set<String> tried() {
     return Set.copyOf(tried);
   }
 
   private boolean isTried(PlanItem item) {
-    return tried.contains(item.words());
+    return tried.contains(item.key());
   }
 
   public synchronized Status status() {
@@ -291,7 +291,7 @@ public final class CoveragePlan {
     hasRunSingleNode |= plan.nodes() == 1;
     List<PlanItem> pairs = events.learn(run.course().events());
     if (run.verdict().status() != Verdict.Status.UNKNOWN) {
-      Stream.concat(done.stream(), pairs.stream()).map(PlanItem::words).forEach(tried::add);
+      Stream.concat(done.stream(), pairs.stream()).map(PlanItem::key).forEach(tried::add);
     }
     failures.add(Failure.of(run), done, run.course().struckKinds());
   }

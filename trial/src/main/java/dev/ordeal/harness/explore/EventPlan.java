@@ -7,7 +7,6 @@ import dev.ordeal.harness.walk.Aims;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.RoleEvent;
 import dev.ordeal.harness.walk.WalkStep.Way;
-import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -48,11 +47,9 @@ final class EventPlan {
 
     Known(RoleEvent event, List<Way> ways) {
       this.event = event;
-      String words = Secrets.masked(event.words());
       ways.stream()
           .filter(way -> Aims.fits(way, event))
-          .forEach(
-              way -> pairs.put(way, new PlanItem(PlanItem.Sort.EVENT, way.fault() + " " + words)));
+          .forEach(way -> pairs.put(way, PlanItem.atEvent(way, event)));
     }
 
     int urgency() {

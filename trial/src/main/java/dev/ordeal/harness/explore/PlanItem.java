@@ -4,16 +4,24 @@ import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.RoleEvent;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.report.secret.Secrets;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
-/** Something that a search is to try at least once. */
-record PlanItem(Sort sort, String words) {
+/**
+ * Something that a search is to try at least once.
+ *
+ * @param key identifies it in a stored plan and decides its shard, so it must never change
+ * @param words describe it to the user
+ */
+record PlanItem(Sort sort, String key, String words) {
   /** The sorts, from the most urgent. */
   enum Sort {
     TRIAL(12),
@@ -28,16 +36,39 @@ record PlanItem(Sort sort, String words) {
   }
 
   static final PlanItem SINGLE_NODE = nodes(1);
-  static final PlanItem TIMED = new PlanItem(Sort.TRIAL, "timed faults under steady load");
-  static final PlanItem SWITCHES = new PlanItem(Sort.SETTING, "preempted threads");
+  static final PlanItem TIMED =
+      new PlanItem(Sort.TRIAL, "trial/timed", "timed faults under steady load");
+  static final PlanItem SWITCHES =
+      new PlanItem(Sort.SETTING, "trial/switches", "preempted threads");
   static final PlanItem LARGE_LOAD = load(WalkParameters.LARGE_LOAD);
 
-  private static PlanItem nodes(int count) {
-    return new PlanItem(Sort.TRIAL, "a walk of " + Phrases.count(count, "node"));
+  static PlanItem nodes(int count) {
+    return new PlanItem(
+        Sort.TRIAL, "trial/nodes/" + count, "a walk of " + Phrases.count(count, "node"));
   }
 
-  private static PlanItem load(int writes) {
-    return new PlanItem(Sort.TRIAL, "a burst of " + Phrases.count(writes, "write"));
+  static PlanItem load(int writes) {
+    return new PlanItem(
+        Sort.TRIAL, "trial/load/" + writes, "a burst of " + Phrases.count(writes, "write"));
+  }
+
+  static PlanItem atEvent(WalkStep.Way way, RoleEvent event) {
+    EventKind kind = event.kind();
+    String key =
+        String.join(
+            "/",
+            "event",
+            way.fault(),
+            event.atLeader() ? "leader" : "follower",
+            kind.after() ? "after" : "before",
+            kind.action().name().toLowerCase(Locale.ROOT),
+            Secrets.masked(kind.pattern()));
+    return new PlanItem(Sort.EVENT, key, way.fault() + " " + Secrets.masked(event.words()));
+  }
+
+  /** The key of a fault or a setting is its form on the command line. */
+  private static PlanItem named(Sort sort, String name) {
+    return new PlanItem(sort, name, name);
   }
 
   /** Returns all that a trial has drawn. */
@@ -46,7 +77,7 @@ record PlanItem(Sort sort, String words) {
     if (path.walks()) {
       WalkText walk = NemesisText.walk(plan).orElseThrow();
       items.add(nodes(plan.nodes()));
-      walk.faults().forEach(fault -> items.add(new PlanItem(Sort.FAULT, fault)));
+      walk.faults().forEach(fault -> items.add(named(Sort.FAULT, fault)));
       if (walk.load() > 0) {
         items.add(load(walk.load()));
       }
@@ -58,7 +89,7 @@ record PlanItem(Sort sort, String words) {
     }
     space.drawnSettings(plan).stream()
         .filter(each -> !each.startsWith(Races.LOOKING + "="))
-        .forEach(each -> items.add(new PlanItem(Sort.SETTING, Secrets.masked(each))));
+        .forEach(each -> items.add(named(Sort.SETTING, Secrets.masked(each))));
     return items;
   }
 
@@ -71,14 +102,14 @@ record PlanItem(Sort sort, String words) {
       return true;
     }
     // A scenario does not keep the shape of a partition.
-    return words.startsWith("partition:")
+    return key.startsWith("partition:")
         ? steps.stream()
             .anyMatch(
                 step ->
                     step instanceof WalkStep.Inject any
-                        && words.startsWith(any.injection().family() + ":"))
+                        && key.startsWith(any.injection().family() + ":"))
         : steps.stream()
             .flatMap(step -> step.fault().stream())
-            .anyMatch(fault -> (fault + ":").startsWith(words + ":"));
+            .anyMatch(fault -> (fault + ":").startsWith(key + ":"));
   }
 }

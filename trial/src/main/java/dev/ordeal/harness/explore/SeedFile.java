@@ -60,11 +60,11 @@ public record SeedFile(Path path, String command) {
     return List.copyOf(paths);
   }
 
-  /** Returns what earlier searches of programs have tried. */
+  /** Returns the keys of what earlier searches of programs have tried. */
   public List<String> tried() throws IOException {
     return lines().stream()
         .filter(line -> line.startsWith(TRIED))
-        .map(line -> line.substring(TRIED.length()))
+        .map(line -> ReleasedPlanItems.key(line.substring(TRIED.length())))
         .toList();
   }
 

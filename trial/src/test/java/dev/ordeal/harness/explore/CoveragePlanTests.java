@@ -13,6 +13,7 @@ import dev.ordeal.harness.walk.RoleEvent;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -43,11 +44,13 @@ class CoveragePlanTests {
   }
 
   private List<String> items(CoveragePlan plan, int trials) {
+    return drawn(plan, trials).map(PlanItem::words).toList();
+  }
+
+  private Stream<PlanItem> drawn(CoveragePlan plan, int trials) {
     return Stream.generate(() -> plan.next(BOUNDS))
         .limit(trials)
-        .flatMap(path -> PlanItem.of(path, path.plan(space), space).stream())
-        .map(PlanItem::words)
-        .toList();
+        .flatMap(path -> PlanItem.of(path, path.plan(space), space).stream());
   }
 
   @ParameterizedTest
@@ -69,7 +72,10 @@ class CoveragePlanTests {
     SeedFile file = SeedFile.in(folder, space);
     file.write(
         List.of(),
-        items(plan(1), 100).stream().filter(each -> !each.equals("partition:bridge")).toList());
+        drawn(plan(1), 100)
+            .map(PlanItem::key)
+            .filter(each -> !each.equals("partition:bridge"))
+            .toList());
     CoveragePlan later = plan(9_001);
 
     later.resume(file.tried(), 1, 1);
@@ -191,5 +197,45 @@ class CoveragePlanTests {
 
     IntStream.range(0, 12).forEach(i -> failures.add(Optional.empty(), Set.of(), List.of()));
     assertThat(failures.need(cause)).isFalse();
+  }
+
+  @Test
+  void keys_are_fixed_and_the_sentences_of_a_release_mean_the_same_items(@TempDir Path folder)
+      throws IOException {
+    SeedFile file = SeedFile.in(folder, space);
+    Files.writeString(
+        file.path(),
+        """
+        # tried: a walk of 1 node
+        # tried: a burst of 10,000 writes
+        # tried: timed faults under steady load
+        # tried: preempted threads
+        # tried: disk:eio after fsync "file0" at the leader
+        # tried: kill before log "*a $1 line*" at a follower
+        """);
+    RoleEvent logged =
+        new RoleEvent(new EventKind(false, ProgramEvent.Kind.LOG, "*a $1 line*"), false);
+    List<String> keys =
+        Stream.of(
+                PlanItem.SINGLE_NODE,
+                PlanItem.load(10_000),
+                PlanItem.TIMED,
+                PlanItem.SWITCHES,
+                PlanItem.atEvent(Way.EIO, EVENTS.get(0)),
+                PlanItem.atEvent(Way.KILL, logged))
+            .map(PlanItem::key)
+            .toList();
+
+    assertThat(file.tried())
+        .isEqualTo(keys)
+        .containsExactly(
+            "trial/nodes/1",
+            "trial/load/10000",
+            "trial/timed",
+            "trial/switches",
+            "event/disk:eio/leader/after/fsync/file0",
+            "event/kill/follower/before/log/*a $1 line*");
+    file.write(List.of(), keys);
+    assertThat(file.tried()).containsExactlyInAnyOrderElementsOf(keys);
   }
 }
