@@ -10,6 +10,7 @@ import dev.ordeal.harness.target.Server;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
 import dev.ordeal.target.kafka.Kafka;
+import dev.ordeal.target.postgres.Postgres;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import dev.ordeal.testing.Rounds;
@@ -167,6 +168,9 @@ class ApplicationsTests {
   }
 
   private static void needServer(String program) {
-    Needs.that(Prerequisite.SERVERS, Server.isInstalled(program), program + " is not installed");
+    Needs.that(
+        Prerequisite.SERVERS,
+        program.equals("postgres") ? Postgres.isInstalled() : Server.isInstalled(program),
+        program + " is not installed");
   }
 }
