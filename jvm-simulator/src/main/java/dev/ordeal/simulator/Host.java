@@ -421,6 +421,13 @@ public final class Host {
     return process == null ? Optional.empty() : process.lastException().inWords();
   }
 
+  /** Returns the {@link #lastException last exception} and its root cause as separate lines. */
+  public List<String> lastExceptionChain() {
+    return kernel != null || process == null
+        ? lastException().stream().toList()
+        : process.lastException().chain();
+  }
+
   /** Describes the last system calls that failed in its Linux program; empty for a Java program. */
   public List<String> failedCalls() {
     return kernel == null ? List.of() : kernel.failedCalls();

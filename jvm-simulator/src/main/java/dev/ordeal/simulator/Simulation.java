@@ -202,6 +202,11 @@ public final class Simulation implements AutoCloseable {
     return notes;
   }
 
+  /** Returns those {@link #notes} that may explain why a program has failed. */
+  public List<String> suspectedGaps() {
+    return loop.suspectedGaps();
+  }
+
   /**
    * Sets the budget: after so many steps the simulation stops with a {@link #problems problem}. A
    * step that computes for long or makes many system calls counts as several.
@@ -223,6 +228,11 @@ public final class Simulation implements AutoCloseable {
   /** Returns whether the simulation has stopped since its budget of steps is used up. */
   public boolean isOverBudget() {
     return loop.budget().isSpent();
+  }
+
+  /** Returns whether it is over budget by its steps, and not by a thread that never ends one. */
+  public boolean isOutOfSteps() {
+    return loop.budget().isOutOfSteps();
   }
 
   /** Returns how many system calls the Linux programs have made. */

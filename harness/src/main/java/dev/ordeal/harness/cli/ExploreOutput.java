@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,24 +34,19 @@ final class ExploreOutput implements SearchProgress {
 
   private static final int GLANCE_EVENTS = 20;
 
-  /** What helps if the reason for a missing verdict has these words. */
-  private record Advice(String words, String text) {}
-
-  private static final List<Advice> ADVICE =
-      List.of(
-          new Advice(
-              "used up its budget",
-              "raise --set steps; if the named thread polls, let it sleep longer"),
-          new Advice(
-              "took no write",
-              "look at the client's errors in the replay's report; if the first election is slow, raise --set failover"),
-          new Advice(
-              "never gave way",
-              "that stack may show an endless loop; if the work does end, raise -Dordeal.longest-step"),
-          new Advice("late recovery", "run that command, which waits long enough"),
-          new Advice("final reads", "if only the leader answers, give --set serving=leader"),
-          new Advice("After the last fault", "if the system recovers slowly, raise --set failover"),
-          new Advice("succeeded", "look at the client's errors in the replay's report"));
+  /** What helps against each reason for a missing verdict. */
+  private static final Map<Doubt.Kind, String> ADVICE =
+      Map.of(
+          Doubt.Kind.OUT_OF_STEPS,
+              "raise --set steps; if the named thread polls, let it sleep longer",
+          Doubt.Kind.NO_FIRST_WRITE,
+              "look at the client's errors in the replay's report; if the first election is slow, raise --set failover",
+          Doubt.Kind.THREAD_HUNG,
+              "that stack may show an endless loop; if the work does end, raise -Dordeal.longest-step",
+          Doubt.Kind.STALL_NOT_AWAITED, "run that command, which waits long enough",
+          Doubt.Kind.FINAL_REQUESTS, "if only the leader answers, give --set serving=leader",
+          Doubt.Kind.NOT_RECOVERED, "if the system recovers slowly, raise --set failover",
+          Doubt.Kind.FEW_SUCCESSES, "look at the client's errors in the replay's report");
 
   private final PrintWriter out;
   private final boolean silent;
@@ -134,10 +131,8 @@ final class ExploreOutput implements SearchProgress {
       if (told.add(reason.first())) {
         say("no verdict: " + failures.command(reason.first()));
         say("  " + reason.words());
-        ADVICE.stream()
-            .filter(each -> reason.words().contains(each.words))
-            .findFirst()
-            .ifPresent(each -> say("  to do: " + each.text));
+        Optional.ofNullable(ADVICE.get(reason.kind()))
+            .ifPresent(advice -> say("  to do: " + advice));
       }
     }
     if (!silent) {

@@ -2,12 +2,12 @@ package dev.ordeal.harness.confirm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
-import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
@@ -280,10 +280,12 @@ public final class Confirming {
           .filter(replayPlan.wanted()::isShownBy)
           .map(Failure::words);
     }
-    if (LivenessFailure.tellsOfStaleCopy(replayPlan.standstill().get().observed())) {
-      return Optional.of(result.verdict().reason()).filter(LivenessFailure::tellsOfStaleCopy);
+    if (replayPlan.standstill().get().staleCopy()) {
+      return replay.sawStaleCopy() && result.verdict().status() == Verdict.Status.UNKNOWN
+          ? Optional.of(result.verdict().reason())
+          : Optional.empty();
     }
-    List<String> exceptions = LivenessFailure.exceptions(replayPlan.standstill().get());
+    List<String> exceptions = replayPlan.standstill().get().exceptions();
     Optional<RealStandstill.Seen> real = replay.standstill();
     if (real.isEmpty() || exceptions.isEmpty()) {
       return real.map(RealStandstill.Seen::words);

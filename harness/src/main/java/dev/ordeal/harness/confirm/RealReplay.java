@@ -76,7 +76,7 @@ final class RealReplay implements Director {
   private volatile boolean areMembersKnown = true;
 
   private NodeMapping mapping;
-  private Stage stage;
+  private volatile Stage stage;
   private RealClients clients;
 
   /** The real time at which the simulation's clock would have begun. It only ever grows. */
@@ -139,6 +139,11 @@ final class RealReplay implements Director {
   /** Returns how the real cluster stopped for good, if it did so as in the simulation. */
   Optional<RealStandstill.Seen> standstill() {
     return standstill;
+  }
+
+  /** Returns whether a real node got no more writes in the end. */
+  boolean sawStaleCopy() {
+    return stage != null && stage.hasStaleCopy();
   }
 
   @Override

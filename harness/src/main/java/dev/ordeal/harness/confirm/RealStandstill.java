@@ -1,9 +1,9 @@
 package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.drive.LivenessFailure;
+import dev.ordeal.harness.drive.StoppedNodes;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.scenario.NodeMapping;
-import dev.ordeal.harness.target.Violation;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -26,14 +26,15 @@ record RealStandstill(Deployment deployment, RealClients clients, NodeMapping ma
    *
    * @param unanswered the operations that the simulated nodes did not serve
    */
-  Optional<Seen> watch(Violation simulated, List<Move.Call> unanswered)
+  Optional<Seen> watch(StoppedNodes simulated, List<Move.Call> unanswered)
       throws InterruptedException {
     List<String> nodes =
-        LivenessFailure.nodes(simulated, deployment.cluster().nodes()).stream()
+        simulated.nodes().stream()
+            .filter(deployment.cluster().nodes()::contains)
             .map(mapping::map)
             .toList();
     String names = String.join(" ", nodes);
-    if (simulated.invariant().equals(LivenessFailure.CANNOT_START)) {
+    if (simulated.violation().invariant().equals(LivenessFailure.CANNOT_START)) {
       return keepsExiting(nodes)
           ? Optional.of(
               new Seen(nodes, "%s exited again at each of %d starts.".formatted(names, STARTS)))
@@ -42,7 +43,7 @@ record RealStandstill(Deployment deployment, RealClients clients, NodeMapping ma
     if (!staySilent(nodes, unanswered)) {
       return Optional.empty();
     }
-    boolean alone = simulated.invariant().equals(LivenessFailure.LEFT_BEHIND);
+    boolean alone = simulated.violation().invariant().equals(LivenessFailure.LEFT_BEHIND);
     if (alone && !anyServes(mapping.to().stream().filter(n -> !nodes.contains(n)).toList())) {
       return Optional.empty();
     }

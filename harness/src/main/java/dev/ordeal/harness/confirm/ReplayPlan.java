@@ -2,6 +2,7 @@ package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.drive.LivenessFailure;
+import dev.ordeal.harness.drive.StoppedNodes;
 import dev.ordeal.harness.runner.SimulatedState;
 import dev.ordeal.harness.runner.SimulatedState.TimedEvent;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -10,7 +11,6 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.harness.target.Violation;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Faults;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 record ReplayPlan(
     Failure wanted,
-    Optional<Violation> standstill,
+    Optional<StoppedNodes> standstill,
     Moves moves,
     List<Hold> holds,
     Map<Integer, SimulatedState> states,
@@ -46,8 +46,12 @@ record ReplayPlan(
     boolean stopped = LivenessFailure.isOne(failure.get().kind());
     long until = stopped ? run.violations().get(0).timeNanos() : Long.MAX_VALUE;
     Moves moves = Moves.of(run.history(), until, scenario.plan().clients(), faults);
-    Optional<Violation> standstill =
-        stopped ? Optional.of(run.violations().get(0).violation()) : Optional.empty();
+    Optional<StoppedNodes> standstill =
+        stopped
+            ? run.course().stoppedNodes().stream()
+                .filter(each -> each.violation().equals(run.violations().get(0).violation()))
+                .findFirst()
+            : Optional.empty();
     if (TestCommandsTarget.isIn(scenario.plan().target())) { // Real nodes take its steps.
       return Optional.of(
           new ReplayPlan(failure.get(), standstill, moves, List.of(), Map.of(), Map.of()));

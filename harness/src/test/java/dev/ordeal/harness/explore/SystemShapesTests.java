@@ -6,6 +6,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -323,6 +324,7 @@ class SystemShapesTests {
 
       assertThat(progress.coverage().undecided()).isEqualTo(2);
       assertThat(progress.coverage().reasons().get(0).words()).contains("never gave way");
+      assertThat(progress.coverage().reasons().get(0).kind()).isEqualTo(Doubt.Kind.THREAD_HUNG);
     } finally {
       System.clearProperty("ordeal.longest-step");
     }

@@ -9,6 +9,7 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.environment.sim.VirtualLoop;
 import dev.ordeal.harness.target.paxos.PaxosTarget;
@@ -317,7 +318,7 @@ class TrialRunnerTests {
     deployment.ready = false;
     scheduler.runUntil(600 * SECOND);
 
-    run.cutShort("no time was left");
+    run.cutShort(Doubt.Kind.GIVEN_UP, "no time was left");
 
     assertThat(run.course().doubts())
         .hasSize(2)

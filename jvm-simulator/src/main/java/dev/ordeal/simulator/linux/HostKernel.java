@@ -36,8 +36,7 @@ import java.util.stream.Collectors;
  */
 public final class HostKernel extends Kernel {
 
-  /** How a note begins that offers a gap of the simulation as the cause of a failure. */
-  public static final String POSSIBLE_CAUSE = "a possible cause: ";
+  private static final String POSSIBLE_CAUSE = "a possible cause: ";
 
   private static final long CALL_NANOS = 1_000;
 
@@ -382,7 +381,7 @@ public final class HostKernel extends Kernel {
     FailedCalls.Recent recent = failed.failedCalls().beforeEnd(now());
     beforeFailure = Optional.of(recent);
     if (!recent.gaps().isEmpty() && !files.hasFailed()) {
-      loop.note(
+      loop.suspectGap(
           "%sshortly before %s failed on %s, it found that %s"
               .formatted(POSSIBLE_CAUSE, failed.name(), name(), gapsOf(recent)));
     }

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.process;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,9 +99,14 @@ public final class LastException {
 
   /** Returns its first line, with that of its root cause; empty if there was none. */
   public Optional<String> inWords() {
-    return Optional.ofNullable(head)
-        .map(
-            first ->
-                cause == null || first.endsWith(cause) ? first : first + ", caused by " + cause);
+    return chain().stream().reduce((first, root) -> first + ", caused by " + root);
+  }
+
+  /** Returns the parts of {@link #inWords}. */
+  public List<String> chain() {
+    if (head == null) {
+      return List.of();
+    }
+    return cause == null || head.endsWith(cause) ? List.of(head) : List.of(head, cause);
   }
 }

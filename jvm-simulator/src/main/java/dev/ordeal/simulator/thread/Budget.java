@@ -33,6 +33,11 @@ public final class Budget {
     return exhausted || spent / Load.STEP_TICKS > steps;
   }
 
+  /** Returns whether more steps might have let the simulation go on. */
+  public boolean isOutOfSteps() {
+    return !exhausted && isSpent();
+  }
+
   public void countLinuxCall() {
     linuxCalls++;
   }

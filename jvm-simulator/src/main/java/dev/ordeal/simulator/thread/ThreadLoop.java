@@ -92,6 +92,7 @@ public final class ThreadLoop {
   private final Consumer<String> problems;
   private final Budget budget = new Budget(this::report);
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> suspectedGaps = new LinkedHashSet<>();
   private final StepTrace trace = new StepTrace();
   private Thread runner;
   private SimulatedThread current;
@@ -324,6 +325,16 @@ public final class ThreadLoop {
   /** Records a difference from a real machine that a program has run into; the run goes on. */
   public void note(String difference) {
     notes.add(difference);
+  }
+
+  /** Notes a gap of the simulation that a program met shortly before it failed. */
+  public void suspectGap(String words) {
+    note(words);
+    suspectedGaps.add(words);
+  }
+
+  public List<String> suspectedGaps() {
+    return List.copyOf(suspectedGaps);
   }
 
   /** Returns the notes, without duplicates. */

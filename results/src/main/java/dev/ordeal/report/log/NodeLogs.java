@@ -124,21 +124,24 @@ public final class NodeLogs {
     if (!more.isEmpty() && EXCEPTION.matcher(more.get(0)).matches()) {
       text += ": " + more.remove(0);
     }
+    String thread = head.group(1) == null ? "" : head.group(1);
     return new LogLine(
         nanos,
         node,
-        head.group(2) == null ? levelWithin(text) : level(head.group(2)),
-        head.group(1) == null ? "" : head.group(1),
+        head.group(2) == null ? levelWithin(thread, text) : level(head.group(2)),
+        thread,
         text,
         String.join("\n", more));
   }
 
-  private static Level levelWithin(String text) {
+  private Level levelWithin(String thread, String text) {
     Matcher level = LEVEL_WITHIN.matcher(text);
     if (level.find()) {
       return level(level.group(1) == null ? level.group(2) : level.group(1));
     }
-    return text.contains("Exception") || text.contains("by itself") ? Level.WARN : Level.INFO;
+    boolean ended =
+        ProcessMark.of(node, thread, text).filter(mark -> mark != ProcessMark.STARTED).isPresent();
+    return ended || text.contains("Exception") ? Level.WARN : Level.INFO;
   }
 
   private static Level level(String word) {

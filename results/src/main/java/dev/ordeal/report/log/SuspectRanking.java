@@ -26,9 +26,6 @@ public final class SuspectRanking {
   /** What an error gains if all failing runs have it, and some passing run does not. */
   private static final int ERROR_SCORE = 2;
 
-  /** The simulation's line for a program of a test that an exception has ended. */
-  private static final Pattern CRASH = Pattern.compile("exits by itself with code \\d+, after ");
-
   private static final int CRASH_SCORE = 10;
 
   /** How closely two lines of different runs must match to count as the same. */
@@ -191,7 +188,7 @@ public final class SuspectRanking {
         && passes(Likeness.MESSAGE, line, message) < passing) {
       score += ERROR_SCORE;
     }
-    if (CRASH.matcher(line.text()).lookingAt()) {
+    if (ProcessMark.of(line).filter(ProcessMark.CRASHED::equals).isPresent()) {
       score += CRASH_SCORE;
     }
     return line.warns() ? score * 1.1 : score;

@@ -6,6 +6,7 @@ import dev.ordeal.report.FaultWindow;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.log.LogLine;
+import dev.ordeal.report.log.ProcessMark;
 import dev.ordeal.report.log.SuspectRanking;
 import dev.ordeal.report.page.Story.Kind;
 import java.util.ArrayList;
@@ -258,16 +259,19 @@ final class StoryWriter {
 
   /** Adds a step if the line is the environment's note that a node's process started or exited. */
   private void process(LogLine line) {
+    Optional<ProcessMark> mark = ProcessMark.of(line);
+    if (mark.isEmpty()) {
+      return;
+    }
     String node = line.node();
     Moment moment = Moment.after(line.nanos());
-    boolean simulated = line.thread().equals("process");
+    boolean simulated = line.thread().equals(ProcessMark.SIMULATED_THREAD);
     if (simulated && started.add(node) && line.nanos() >= -MergedLog.ROUNDING_NANOS) {
       states.exit(node); // A test starts its nodes one after the other.
     }
-    boolean local = line.text().startsWith("--- ordeal: ");
-    if ((simulated || local) && line.text().contains(" by itself ")) {
+    if (mark.get() != ProcessMark.STARTED) {
       change(moment, Kind.FAULT, List.of(node), node + " exits by itself", () -> states.exit(node));
-    } else if (simulated || (local && line.text().contains(": start of " + node + " "))) {
+    } else {
       steps.add(
           new Step(
               moment, Kind.HEAL, List.of(node), "Start " + node, "", () -> states.restart(node)));

@@ -50,11 +50,13 @@ class SuspectRankingTests {
   @Test
   void the_exception_that_ended_a_program_comes_before_its_errors() {
     LogLine crash =
-        line(
+        new LogLine(
             1,
             "app",
             LogLine.Level.WARN,
-            "exits by itself with code 1, after a.Exception: table exists");
+            "process",
+            "exits by itself with code 1, after a.Exception: table exists",
+            "");
     SuspectRanking ranking =
         new SuspectRanking(List.of(line(1, "app", LogLine.Level.ERROR, "cannot roll back"), crash));
 

@@ -20,7 +20,7 @@ public final class FinalPhase {
   private final Consumer<String> notice;
   private final Runnable done;
   private final List<String> remarks = new ArrayList<>();
-  private final List<String> doubts = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
   private String phase = "healing";
 
   /**
@@ -57,7 +57,7 @@ public final class FinalPhase {
   }
 
   /** Returns the same as reasons why the verdict cannot be valid. */
-  public List<String> doubts() {
+  public List<Doubt> doubts() {
     return List.copyOf(doubts);
   }
 
@@ -99,7 +99,7 @@ public final class FinalPhase {
 
   private void notReady(String remark) {
     remarks.add(remark);
-    doubts.add("The cluster did not recover; " + remark + ".");
+    doubts.add(Doubt.of("The cluster did not recover; " + remark + "."));
     notice.accept(remark + "; the final phase continues with the others");
   }
 
@@ -128,7 +128,8 @@ public final class FinalPhase {
         trial,
         undecided -> {
           undecided.ifPresent(
-              why -> doubts.add("It is not known whether all nodes catch up: " + why + "."));
+              why ->
+                  doubts.add(Doubt.of("It is not known whether all nodes catch up: " + why + ".")));
           comeToRest(healed);
         });
   }
@@ -143,7 +144,8 @@ public final class FinalPhase {
               + String.join(", ", unanswered.subList(0, Math.min(3, unanswered.size())))
               + (unanswered.size() > 3 ? ", …" : "");
       remarks.add(remark);
-      doubts.add("The cluster did not recover: " + remark + ".");
+      doubts.add(
+          new Doubt(Doubt.Kind.FINAL_REQUESTS, "The cluster did not recover: " + remark + "."));
     }
     trial
         .deployment()

@@ -38,19 +38,33 @@ public class LivenessFailure {
     return kind.equals(NO_ANSWER) || kind.equals(LEFT_BEHIND);
   }
 
-  /** Returns whether a text tells of a node that gets no more writes, although it may serve. */
+  /**
+   * Returns whether a text tells of a node that gets no more writes, although it may serve.
+   *
+   * @deprecated it depends on the wording of a message
+   */
+  @Deprecated
   public static boolean tellsOfStaleCopy(String words) {
     return words.contains(STALE_COPY);
   }
 
   /**
    * Returns the nodes that have stopped. The sentence of each liveness failure begins with them.
+   *
+   * @deprecated it depends on the wording of a message
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static List<String> nodes(Violation failure, List<String> all) {
     return Arrays.stream(failure.observed().split(" ", -1)).takeWhile(all::contains).toList();
   }
 
-  /** Returns the exception that keeps a node from starting, and its causes; empty if unknown. */
+  /**
+   * Returns the exception that keeps a node from starting, and its causes; empty if unknown.
+   *
+   * @deprecated it depends on the wording of a message
+   */
+  @Deprecated
   public static List<String> exceptions(Violation failure) {
     int colon = failure.observed().indexOf(": ");
     return failure.invariant().equals(CANNOT_START) && colon >= 0
@@ -58,28 +72,34 @@ public class LivenessFailure {
         : List.of();
   }
 
-  static Violation noAnswer(List<String> in, String what, long nanos) {
-    return new Violation(
-        NO_ANSWER,
-        "a majority that runs and is connected serves its clients",
-        "%s, but served no %s for %s s"
-            .formatted(ranConnected(in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  static StoppedNodes noAnswer(List<String> in, String what, long nanos) {
+    Violation violation =
+        new Violation(
+            NO_ANSWER,
+            "a majority that runs and is connected serves its clients",
+            "%s, but served no %s for %s s"
+                .formatted(ranConnected(in), what, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+    return new StoppedNodes(violation, in, false, List.of());
   }
 
-  static Violation leftBehind(List<String> nodes, long nanos) {
-    return new Violation(
-        LEFT_BEHIND,
-        CATCHES_UP,
-        "%s, but did not serve for %s s, while other nodes did"
-            .formatted(ranConnected(nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  static StoppedNodes leftBehind(List<String> nodes, long nanos) {
+    Violation violation =
+        new Violation(
+            LEFT_BEHIND,
+            CATCHES_UP,
+            "%s, but did not serve for %s s, while other nodes did"
+                .formatted(ranConnected(nodes), TimeUnit.NANOSECONDS.toSeconds(nanos)));
+    return new StoppedNodes(violation, nodes, false, List.of());
   }
 
-  static Violation staleCopy(List<String> nodes, long nanos) {
-    return new Violation(
-        LEFT_BEHIND,
-        CATCHES_UP,
-        "%s, but %s for %s s, while those of other nodes did"
-            .formatted(ranConnected(nodes), STALE_COPY, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+  static StoppedNodes staleCopy(List<String> nodes, long nanos) {
+    Violation violation =
+        new Violation(
+            LEFT_BEHIND,
+            CATCHES_UP,
+            "%s, but %s for %s s, while those of other nodes did"
+                .formatted(ranConnected(nodes), STALE_COPY, TimeUnit.NANOSECONDS.toSeconds(nanos)));
+    return new StoppedNodes(violation, nodes, true, List.of());
   }
 
   private static String ranConnected(List<String> nodes) {
@@ -89,14 +109,22 @@ public class LivenessFailure {
         + " connected";
   }
 
-  static Violation cannotStart(String node, Deployment deployment) {
+  static StoppedNodes cannotStart(String node, Deployment deployment) {
     String why =
         deployment instanceof SimulatedPrograms programs
             ? programs.lastException(node).map(line -> ": " + line).orElse("")
             : "";
-    return new Violation(
-        CANNOT_START,
-        "a node starts from its own files",
-        "%s exited again at each of %s starts%s".formatted(node, RESTARTS, why));
+    Violation violation =
+        new Violation(
+            CANNOT_START,
+            "a node starts from its own files",
+            "%s exited again at each of %s starts%s".formatted(node, RESTARTS, why));
+    return new StoppedNodes(
+        violation,
+        List.of(node),
+        false,
+        deployment instanceof SimulatedPrograms programs
+            ? programs.lastExceptionChain(node)
+            : List.of());
   }
 }

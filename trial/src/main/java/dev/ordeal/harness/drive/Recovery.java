@@ -1,6 +1,5 @@
 package dev.ordeal.harness.drive;
 
-import dev.ordeal.harness.target.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,9 +23,9 @@ final class Recovery {
   }
 
   /** Waits, and passes on the liveness failure; empty if the cluster has recovered. */
-  void await(Consumer<Optional<Violation>> then) {
+  void await(Consumer<Optional<StoppedNodes>> then) {
     List<String> exited = supervisor.exited(healed);
-    Optional<Violation> hopeless = supervisor.hopeless(exited);
+    Optional<StoppedNodes> hopeless = supervisor.hopeless(exited);
     if (hopeless.isPresent()) {
       then.accept(hopeless);
       return;

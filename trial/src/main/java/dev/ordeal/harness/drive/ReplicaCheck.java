@@ -1,7 +1,6 @@
 package dev.ordeal.harness.drive;
 
 import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
@@ -144,7 +143,7 @@ final class ReplicaCheck {
 
   private void restartAndWrite() {
     List<String> exited = supervisor.exited(nodes);
-    Optional<Violation> hopeless = supervisor.hopeless(exited);
+    Optional<StoppedNodes> hopeless = supervisor.hopeless(exited);
     if (hopeless.isPresent()) {
       fail(hopeless.get());
     } else {
@@ -165,7 +164,7 @@ final class ReplicaCheck {
     }
   }
 
-  private void fail(Violation how) {
+  private void fail(StoppedNodes how) {
     trial.stalls().stoppedForGood(how);
     then.accept(Optional.empty());
   }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.target.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** Decides whether a cluster that is silent for long has stopped, or only recovers late. */
@@ -22,6 +23,7 @@ public final class Stalls {
   private final List<String> lateRecoveries = new ArrayList<>();
   private Optional<String> unpromised = Optional.empty();
   private final List<String> doubts = new ArrayList<>();
+  private final List<StoppedNodes> stoppedNodes = new CopyOnWriteArrayList<>();
   private Optional<ObservedViolation> failure = Optional.empty();
 
   public Stalls(Liveness liveness, Deployment deployment) {
@@ -58,7 +60,7 @@ public final class Stalls {
   }
 
   /** Returns the failure of nodes that never served again, while the others did or did not. */
-  public Violation stopped(List<String> silent, boolean othersServe, String what) {
+  public StoppedNodes stopped(List<String> silent, boolean othersServe, String what) {
     long nanos = liveness.stoppedAfterNanos();
     return othersServe
         ? LivenessFailure.leftBehind(silent, nanos)
@@ -69,7 +71,9 @@ public final class Stalls {
    * Notes that the cluster has stopped. In real time that cannot be told from a slow machine, so it
    * only leaves the verdict unknown.
    */
-  public void stoppedForGood(Violation how) {
+  public void stoppedForGood(StoppedNodes nodes) {
+    stoppedNodes.add(nodes);
+    Violation how = nodes.violation();
     Optional<Trace> trace = deployment.trace();
     if (trace.isEmpty()) {
       doubts.add("The cluster did not recover: " + how.observed() + ".");
@@ -119,5 +123,10 @@ public final class Stalls {
   /** Returns a sentence for each time that real or damaged nodes did not recover. */
   public List<String> doubts() {
     return List.copyOf(doubts);
+  }
+
+  /** Returns all that {@link #stoppedForGood} was told. Any thread may ask. */
+  public List<StoppedNodes> stoppedNodes() {
+    return List.copyOf(stoppedNodes);
   }
 }

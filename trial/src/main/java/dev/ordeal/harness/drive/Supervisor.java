@@ -1,7 +1,6 @@
 package dev.ordeal.harness.drive;
 
 import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.target.Violation;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +26,7 @@ public final class Supervisor {
   }
 
   /** Returns the failure of a node that has exited again after its last allowed restart. */
-  public Optional<Violation> hopeless(List<String> exited) {
+  public Optional<StoppedNodes> hopeless(List<String> exited) {
     return exited.stream()
         .filter(node -> restarts.getOrDefault(node, 0) >= LivenessFailure.RESTARTS)
         .findFirst()

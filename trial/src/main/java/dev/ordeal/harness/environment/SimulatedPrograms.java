@@ -29,6 +29,11 @@ public interface SimulatedPrograms {
   /** Returns whether the {@link Deployment#failure} is only that the budget of steps is used up. */
   boolean isOverBudget();
 
+  /** Returns whether it is over budget by its steps, and not by a thread that never ends one. */
+  default boolean isOutOfSteps() {
+    return isOverBudget();
+  }
+
   /** Returns how many system calls the Linux programs have made. */
   default long linuxCalls() {
     return 0;
@@ -64,6 +69,16 @@ public interface SimulatedPrograms {
 
   /** Returns the last exception of a node's last process, in one line. */
   Optional<String> lastException(String node);
+
+  /** Returns that exception and its root cause as separate lines. */
+  default List<String> lastExceptionChain(String node) {
+    return lastException(node).stream().toList();
+  }
+
+  /** Returns the notes that name a gap of the simulation as a possible cause of a program's end. */
+  default List<String> suspectedGaps() {
+    return List.of();
+  }
 
   /** Says which service of a Compose file has yet to start, to listen or to end; empty if none. */
   default Optional<String> pendingStart() {

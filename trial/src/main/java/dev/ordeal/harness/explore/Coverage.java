@@ -1,6 +1,8 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Failure;
 import java.util.Collections;
@@ -35,7 +37,7 @@ public record Coverage(
       new Coverage(0, 0, List.of(), Collections.emptySortedSet(), Collections.emptySortedSet());
 
   /** Why some trials had no verdict, in the words of the first of them. */
-  public record Reason(String words, SeedPath first, long trials) {
+  public record Reason(Doubt.Kind kind, String words, SeedPath first, long trials) {
     private boolean covers(String other) {
       return beginning(words).equals(beginning(other));
     }
@@ -57,7 +59,7 @@ public record Coverage(
   }
 
   /** Returns the coverage with one more trial. */
-  Coverage with(SeedPath path, SimulatedTrial run) {
+  Coverage with(SeedPath path, TrialPlan plan, SimulatedTrial run) {
     SortedSet<String> nowStruck = new TreeSet<>(struck);
     nowStruck.addAll(run.course().struckKinds());
     SortedSet<String> nowSpared = new TreeSet<>(spared);
@@ -72,20 +74,23 @@ public record Coverage(
             : firstUndecided,
         nowStruck,
         nowSpared,
-        isUndecided ? reasonsWith(path, run.verdict().reason()) : reasons,
+        isUndecided ? reasonsWith(path, run.whyUnknown(plan), run.verdict().reason()) : reasons,
         Stream.concat(
                 lateRecoveries.stream(),
                 run.course().lateRecoveries().stream().map(words -> path + ": " + words))
             .toList());
   }
 
-  private List<Reason> reasonsWith(SeedPath path, String words) {
+  private List<Reason> reasonsWith(SeedPath path, Doubt.Kind kind, String words) {
     if (reasons.stream().noneMatch(each -> each.covers(words))) {
-      return Stream.concat(reasons.stream(), Stream.of(new Reason(words, path, 1))).toList();
+      return Stream.concat(reasons.stream(), Stream.of(new Reason(kind, words, path, 1))).toList();
     }
     return reasons.stream()
         .map(
-            each -> each.covers(words) ? new Reason(each.words, each.first, each.trials + 1) : each)
+            each ->
+                each.covers(words)
+                    ? new Reason(each.kind, each.words, each.first, each.trials + 1)
+                    : each)
         .toList();
   }
 }

@@ -352,7 +352,7 @@ public final class Explorer {
               strategy.learn(path, run);
               events += run.trace().events();
               simulatedNanos += run.endedAtNanos();
-              coverage = coverage.with(path, run);
+              coverage = coverage.with(path, outcome.plan(), run);
             });
 
     if (outcome.failure().isPresent()) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -146,6 +147,7 @@ final class SearchRunner {
       }
       return doubted(
           seen,
+          Doubt.Kind.STALL_NOT_AWAITED,
           "The cluster stalled, and the search ended before a late recovery was ruled out. "
               + seen.run().orElseThrow().violations().get(0).violation().observed()
               + ".");
@@ -167,6 +169,7 @@ final class SearchRunner {
           .isPresent()) {
         return doubted(
             seen,
+            Doubt.Kind.OTHER,
             "The cluster stalled with the drawn TCP window, but not with the usual one. With --set window="
                 + window
                 + " that counts as a failure.");
@@ -187,8 +190,7 @@ final class SearchRunner {
         : waited;
   }
 
-  private static RunOutcome doubted(RunOutcome stalled, String why) {
-    return RunOutcome.of(
-        stalled.plan(), stalled.run().orElseThrow().judged(new Verdict.Unknown(why)));
+  private static RunOutcome doubted(RunOutcome stalled, Doubt.Kind kind, String why) {
+    return RunOutcome.of(stalled.plan(), stalled.run().orElseThrow().doubted(new Doubt(kind, why)));
   }
 }

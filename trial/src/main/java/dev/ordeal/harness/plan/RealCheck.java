@@ -21,7 +21,6 @@ import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Heal;
 import dev.ordeal.report.RecordedHistory;
 import dev.ordeal.report.RunDirectory;
-import dev.ordeal.simulator.linux.HostKernel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +40,6 @@ public final class RealCheck {
   private static final Duration OF_WALK = Duration.ofSeconds(20);
 
   private RealCheck() {}
-
-  /** Returns whether a remark of a trial suspects the simulation. */
-  public static boolean doubtsSimulation(String remark) {
-    return remark.startsWith(ADVICE) || remark.startsWith(HostKernel.POSSIBLE_CAUSE);
-  }
 
   /** Returns the advice for a trial that has not begun; empty unless programs were simulated. */
   public static Optional<String> ofStart(TrialPlan plan) {

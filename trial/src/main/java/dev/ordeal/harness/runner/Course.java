@@ -1,6 +1,8 @@
 package dev.ordeal.harness.runner;
 
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.LivenessFailure;
+import dev.ordeal.harness.drive.StoppedNodes;
 import dev.ordeal.harness.drive.walk.TakenStep;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
@@ -15,7 +17,7 @@ import java.util.List;
  * comes from another JVM.
  *
  * @param violations the first violation of each invariant, in the trial's time
- * @param doubts why a history without a wrong answer proves nothing, each in a sentence
+ * @param typedDoubts why a history without a wrong answer proves nothing
  * @param steps the steps of a walk; traps only if they have sprung
  * @param eventKinds the kinds of events that the nodes of a walk had, in words
  * @param struckKinds those at which a fault landed
@@ -24,10 +26,12 @@ import java.util.List;
  * @param warnings what a user should know although it is no failure, such as a stall that broke no
  *     promise
  * @param events what the nodes of a walk did in each role, and the faults there
+ * @param stoppedNodes the details of each liveness failure
+ * @param suspectedGaps gaps of the simulation that may have made a program fail, in words
  */
 public record Course(
     List<ObservedViolation> violations,
-    List<String> doubts,
+    List<Doubt> typedDoubts,
     List<Taken> steps,
     List<String> eventKinds,
     List<String> struckKinds,
@@ -35,7 +39,9 @@ public record Course(
     Liveness.Serving serving,
     RaceReport races,
     List<String> warnings,
-    List<RoleEvent.Seen> events) {
+    List<RoleEvent.Seen> events,
+    List<StoppedNodes> stoppedNodes,
+    List<String> suspectedGaps) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -45,13 +51,15 @@ public record Course(
       List<String> struckKinds) {
     this(
         violations,
-        doubts,
+        doubts.stream().map(Doubt::of).toList(),
         steps,
         eventKinds,
         struckKinds,
         List.of(),
         Liveness.Serving.ALL,
         RaceReport.NONE,
+        List.of(),
+        List.of(),
         List.of(),
         List.of());
   }
@@ -72,6 +80,51 @@ public record Course(
   Course with(List<RoleEvent.Seen> seen) {
     return new Course(
         violations,
+        typedDoubts,
+        steps,
+        eventKinds,
+        struckKinds,
+        lateRecoveries,
+        serving,
+        races,
+        warnings,
+        seen,
+        stoppedNodes,
+        suspectedGaps);
+  }
+
+  /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
+  Course withConfirmedStalls(Liveness liveness) {
+    List<ObservedViolation> confirmed = new ArrayList<>();
+    List<Doubt> more = new ArrayList<>(typedDoubts);
+    for (ObservedViolation each : violations) {
+      if (liveness.onStall() != Liveness.OnStall.DOUBT
+          || !LivenessFailure.isStall(each.violation().invariant())) {
+        confirmed.add(each);
+      } else {
+        more.add(
+            0,
+            Doubt.of(
+                "The cluster stalled, and with onStall=doubt the trial did not wait: "
+                    + each.violation().observed()
+                    + "."));
+      }
+    }
+    return with(confirmed, more);
+  }
+
+  /** Returns the sentence of each doubt. */
+  public List<String> doubts() {
+    return typedDoubts.stream().map(Doubt::words).toList();
+  }
+
+  Course withDoubts(List<Doubt> all) {
+    return with(violations, all);
+  }
+
+  private Course with(List<ObservedViolation> confirmed, List<Doubt> doubts) {
+    return new Course(
+        confirmed,
         doubts,
         steps,
         eventKinds,
@@ -80,35 +133,8 @@ public record Course(
         serving,
         races,
         warnings,
-        seen);
-  }
-
-  /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
-  Course withConfirmedStalls(Liveness liveness) {
-    List<ObservedViolation> confirmed = new ArrayList<>();
-    List<String> more = new ArrayList<>(doubts);
-    for (ObservedViolation each : violations) {
-      if (liveness.onStall() != Liveness.OnStall.DOUBT
-          || !LivenessFailure.isStall(each.violation().invariant())) {
-        confirmed.add(each);
-      } else {
-        more.add(
-            0,
-            "The cluster stalled, and with onStall=doubt the trial did not wait: "
-                + each.violation().observed()
-                + ".");
-      }
-    }
-    return new Course(
-        confirmed,
-        more,
-        steps,
-        eventKinds,
-        struckKinds,
-        lateRecoveries,
-        serving,
-        races,
-        warnings,
-        events);
+        events,
+        stoppedNodes,
+        suspectedGaps);
   }
 }

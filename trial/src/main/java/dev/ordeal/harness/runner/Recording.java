@@ -4,6 +4,7 @@ import dev.ordeal.check.Budget;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Trace;
@@ -76,10 +77,8 @@ record Recording(
   }
 
   /** Returns a trial of which nothing is left but the reason. */
-  static Recording lost(String why) {
-    Course course =
-        new Course(
-            List.of(), List.of(TrialVerdicts.GIVEN_UP + why), List.of(), List.of(), List.of());
+  static Recording lost(Doubt.Kind kind, String why) {
+    Course course = Course.of(List.of()).withDoubts(List.of(Doubt.givenUp(kind, why)));
     return new Recording(
         new History(List.of()), course, new Trace("0".repeat(16), 0), new BitSet(), 0, 0);
   }

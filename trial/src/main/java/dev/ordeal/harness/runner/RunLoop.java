@@ -3,6 +3,7 @@ package dev.ordeal.harness.runner;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.TrialLoop;
@@ -62,7 +63,9 @@ final class RunLoop {
     }
     Optional<String> failure = deployment.failure();
     if (deployment instanceof SimulatedPrograms programs && programs.isOverBudget()) {
-      run.cutShort(failure.orElseThrow());
+      run.cutShort(
+          programs.isOutOfSteps() ? Doubt.Kind.OUT_OF_STEPS : Doubt.Kind.GIVEN_UP,
+          failure.orElseThrow());
     } else if (failure.isPresent()) {
       throw new TrialException(TrialException.Kind.FAILED, failure.get());
     }

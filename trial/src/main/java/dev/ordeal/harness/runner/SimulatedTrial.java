@@ -5,6 +5,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.ObservedViolation;
@@ -14,6 +15,7 @@ import dev.ordeal.history.History;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A simulated trial without a directory or report: only its history and verdict. The same plan
@@ -63,6 +65,30 @@ public record SimulatedTrial(
   public SimulatedTrial judged(Verdict other) {
     return new SimulatedTrial(
         history, List.of(), trace, footprint, begunAtNanos, endedAtNanos, other, course);
+  }
+
+  /** Returns the same run without a verdict, and without its violations. */
+  public SimulatedTrial doubted(Doubt why) {
+    List<Doubt> all = Stream.concat(Stream.of(why), course.typedDoubts().stream()).toList();
+    return new SimulatedTrial(
+        history,
+        List.of(),
+        trace,
+        footprint,
+        begunAtNanos,
+        endedAtNanos,
+        new Verdict.Unknown(why.words()),
+        course.withDoubts(all));
+  }
+
+  /** Returns the main reason why this run of a plan has no verdict. */
+  public Doubt.Kind whyUnknown(TrialPlan plan) {
+    Doubt.Kind first =
+        course.typedDoubts().stream().map(Doubt::kind).findFirst().orElse(Doubt.Kind.OTHER);
+    boolean leadsVerdict = first.endsTrial() || first == Doubt.Kind.STALL_NOT_AWAITED;
+    return !leadsVerdict && TrialVerdicts.hasFewSuccesses(TrialScript.of(plan).workload(), history)
+        ? Doubt.Kind.FEW_SUCCESSES
+        : first;
   }
 
   /** Returns the verdict on the history alone, without violated invariants. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.StoppedNodes;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
@@ -108,5 +109,10 @@ public final class Stage {
   /** Says in a sentence why the verdict cannot be valid. */
   public void doubt(String why) {
     inTrial(() -> doubts.accept(why));
+  }
+
+  /** Returns whether the final phase has found a node that gets no more writes. */
+  public boolean hasStaleCopy() {
+    return trial.stalls().stoppedNodes().stream().anyMatch(StoppedNodes::staleCopy);
   }
 }

@@ -381,7 +381,8 @@ public final class TrialLifecycle {
       listener.said("checking");
     }
     Verdict clients = seen.clients().isPresent() ? seen.clients().get() : checkClients(run);
-    Verdict verdict = TrialVerdicts.of(script.workload(), clients, violations, course.doubts());
+    Verdict verdict =
+        TrialVerdicts.of(script.workload(), clients, violations, course.typedDoubts());
     run.write(run.verdict(), VerdictJson.of(verdict));
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();

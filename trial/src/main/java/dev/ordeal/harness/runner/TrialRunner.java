@@ -7,6 +7,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.ClientThreads;
 import dev.ordeal.harness.drive.ClusterStartup;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.FileJournal;
 import dev.ordeal.harness.drive.FinalPhase;
 import dev.ordeal.harness.drive.NemesisProcess;
@@ -53,7 +54,7 @@ final class TrialRunner {
   private final FileJournal journal = new FileJournal();
 
   private final List<String> remarks = new ArrayList<>();
-  private final List<String> doubts = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
   private Optional<RunningTrial> running = Optional.empty();
   private Optional<FinalPhase> finalPhase = Optional.empty();
   private Map<String, String> leaders = Map.of();
@@ -182,8 +183,8 @@ final class TrialRunner {
   }
 
   /** Notes that the loop has ended early. What was seen until then still counts. */
-  void cutShort(String why) {
-    doubts.add(0, TrialVerdicts.GIVEN_UP + why + ".");
+  void cutShort(Doubt.Kind kind, String why) {
+    doubts.add(0, Doubt.givenUp(kind, why + "."));
   }
 
   /** Ends the trial as it is, with all faults in force, because its history is invalid already. */
@@ -198,7 +199,7 @@ final class TrialRunner {
     if (!over) {
       String when = Phrases.seconds(script.inspection().untilNanos());
       remarks.add("stopped at " + when + " with all faults in force; nodes/ has the files of then");
-      doubts.add(0, "The trial was stopped at " + when + ".");
+      doubts.add(0, Doubt.of("The trial was stopped at " + when + "."));
       finish(null);
     }
   }
@@ -261,13 +262,15 @@ final class TrialRunner {
   /** Returns what was seen besides the history; call it when the trial is over. */
   Course course() {
     Driver.Result driven = driver.result();
-    List<String> all = new ArrayList<>(doubts);
-    all.addAll(stalls.doubts());
+    List<Doubt> all = new ArrayList<>(doubts);
+    stalls.doubts().stream().map(Doubt::of).forEach(all::add);
     finalPhase.map(FinalPhase::doubts).ifPresent(all::addAll);
-    all.addAll(driven.course().doubts());
+    all.addAll(driven.course().typedDoubts());
     RaceReport races = RaceReport.NONE;
+    List<String> gaps = List.of();
     if (deployment instanceof SimulatedPrograms programs) {
-      all.addAll(programs.missedSwitches());
+      programs.missedSwitches().stream().map(Doubt::of).forEach(all::add);
+      gaps = programs.suspectedGaps();
       races = programs.races();
     }
     return new Course(
@@ -282,7 +285,9 @@ final class TrialRunner {
         driven.serving().orElse(Liveness.of(plan.environment()).serving()),
         races,
         Stream.concat(deployment.warnings().stream(), stalls.unpromised().stream()).toList(),
-        driven.course().events());
+        driven.course().events(),
+        stalls.stoppedNodes(),
+        gaps);
   }
 
   /** Returns observations that weaken the verdict, in words. */

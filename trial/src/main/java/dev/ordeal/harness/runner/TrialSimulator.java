@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.WorkDirectory;
@@ -230,10 +231,11 @@ public final class TrialSimulator implements AutoCloseable {
           answer.endedAtNanos());
     } catch (TrialException e) {
       if (worker.isStuckAfterSwitch()) {
-        return Recording.lost(Switch.STUCK + ".");
+        return Recording.lost(Doubt.Kind.GIVEN_UP, Switch.STUCK + ".");
       }
       if (worker.hasHung()) {
         return Recording.lost(
+            Doubt.Kind.THREAD_HUNG,
             "a thread never gave way, and the simulator could not interrupt it. Its stack is on standard error.");
       }
       throw e;

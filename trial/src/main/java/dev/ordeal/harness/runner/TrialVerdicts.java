@@ -7,6 +7,7 @@ import dev.ordeal.check.SucceededOperations;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.FaultEffects;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.history.History;
@@ -27,9 +28,6 @@ import java.util.Optional;
 final class TrialVerdicts {
   /** The heap for each event of a group of keys; half of it is for the search. */
   private static final long BYTES_PER_EVENT = 200;
-
-  /** Begins the doubt that also explains why a history is too short for a verdict. */
-  static final String GIVEN_UP = "The trial was given up: ";
 
   private TrialVerdicts() {}
 
@@ -52,7 +50,7 @@ final class TrialVerdicts {
         workload,
         proven(seen, succeeded, writes, faults, workload),
         course.violations(),
-        course.doubts());
+        course.typedDoubts());
   }
 
   /**
@@ -93,6 +91,15 @@ final class TrialVerdicts {
     }
   }
 
+  /** Returns whether too few operations have succeeded for a history to prove anything. */
+  static boolean hasFewSuccesses(Workload workload, History history) {
+    SucceededOperations succeeded = new SucceededOperations();
+    Writes writes = new Writes(workload);
+    history.events().forEach(succeeded::accept);
+    history.events().forEach(writes::accept);
+    return succeeded.missing(workload.evidence()).or(writes::missing).isPresent();
+  }
+
   private static int eventsMax() {
     return (int) Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / BYTES_PER_EVENT);
   }
@@ -101,18 +108,18 @@ final class TrialVerdicts {
    * Adds the violations seen inside, and the runner's doubts, to the verdict on what clients saw.
    */
   static Verdict of(
-      Workload workload, Verdict seen, List<ObservedViolation> violations, List<String> doubts) {
+      Workload workload, Verdict seen, List<ObservedViolation> violations, List<Doubt> doubts) {
     if (!violations.isEmpty()) {
       return with(violations.get(0), seen, workload);
     }
     if (seen.status() == Verdict.Status.UNKNOWN
         && !doubts.isEmpty()
-        && doubts.get(0).startsWith(GIVEN_UP)) {
-      return new Verdict.Unknown(Secrets.masked(doubts.get(0)) + " " + seen.reason());
+        && doubts.get(0).kind().endsTrial()) {
+      return new Verdict.Unknown(Secrets.masked(doubts.get(0).words()) + " " + seen.reason());
     }
     return seen.status() == Verdict.Status.VALID && !doubts.isEmpty()
         ? new Verdict.Unknown(
-            Secrets.masked(doubts.get(0)) + " Clients saw nothing wrong: " + seen.reason())
+            Secrets.masked(doubts.get(0).words()) + " Clients saw nothing wrong: " + seen.reason())
         : seen;
   }
 

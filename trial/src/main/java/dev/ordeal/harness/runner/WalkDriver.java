@@ -59,15 +59,16 @@ final class WalkDriver implements Driver {
     List<TakenStep> steps = walker.steps();
     Course course =
         new Course(
-            List.of(),
-            walker.doubts(),
-            steps.stream().map(Course.Taken::of).toList(),
-            walker.eventKinds().stream().map(EventKind::words).toList(),
-            steps.stream()
-                .map(TakenStep::step)
-                .filter(WalkStep.AtEvent.class::isInstance)
-                .map(trap -> ((WalkStep.AtEvent) trap).kind().words())
-                .toList());
+                List.of(),
+                List.of(),
+                steps.stream().map(Course.Taken::of).toList(),
+                walker.eventKinds().stream().map(EventKind::words).toList(),
+                steps.stream()
+                    .map(TakenStep::step)
+                    .filter(WalkStep.AtEvent.class::isInstance)
+                    .map(trap -> ((WalkStep.AtEvent) trap).kind().words())
+                    .toList())
+            .withDoubts(walker.doubts());
     return new Result(course.with(traps.seen()), walker.remarks(), Optional.of(walker.serving()));
   }
 

@@ -19,8 +19,10 @@ import dev.ordeal.harness.scenario.ScenarioNeeds;
 import dev.ordeal.harness.scenario.ScenarioVariants;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Shrinks the failures of a search, and decides which of them are new. */
 final class Triage implements SearchListener {
@@ -117,10 +120,21 @@ final class Triage implements SearchListener {
                   store.command(path));
             });
     result.stream()
-        .flatMap(stored -> stored.remarks().stream())
-        .filter(RealCheck::doubtsSimulation)
+        .flatMap(stored -> suspicionsOfSimulator(stored, failed))
         .forEach(remark -> notes.accept("seed " + path + ": " + remark));
     return result;
+  }
+
+  private static Stream<String> suspicionsOfSimulator(TrialResult stored, RunOutcome failed) {
+    try {
+      return Stream.concat(
+              failed.run().stream().flatMap(run -> run.course().suspectedGaps().stream()),
+              RealCheck.ofFailure(stored.plan(), stored.run(), stored.violations()).stream())
+          .map(Secrets::masked)
+          .filter(stored.remarks()::contains);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void forget(SeedPath path) {

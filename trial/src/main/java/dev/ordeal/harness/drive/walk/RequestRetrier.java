@@ -1,11 +1,11 @@
 package dev.ordeal.harness.drive.walk;
 
 import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.drive.StoppedNodes;
 import dev.ordeal.harness.drive.Supervisor;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
-import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.List;
@@ -34,7 +34,7 @@ final class RequestRetrier {
   private final Scheduler scheduler;
   private final FaultInjector faults;
   private final WalkClients clients;
-  private final Consumer<Violation> stopped;
+  private final Consumer<StoppedNodes> stopped;
 
   /** The number of the current wait; earlier ones were cancelled. */
   private int current;
@@ -45,7 +45,10 @@ final class RequestRetrier {
    * @param stopped told of a node that cannot start; the wait does not end then
    */
   RequestRetrier(
-      RunningTrial trial, FaultInjector faults, WalkClients clients, Consumer<Violation> stopped) {
+      RunningTrial trial,
+      FaultInjector faults,
+      WalkClients clients,
+      Consumer<StoppedNodes> stopped) {
     this.trial = trial;
     this.scheduler = trial.scheduler();
     this.faults = faults;
@@ -79,7 +82,7 @@ final class RequestRetrier {
    * @param then told how the cluster has stopped for good; empty if it has served
    */
   void demand(
-      List<String> nodes, Request request, String what, Consumer<Optional<Violation>> then) {
+      List<String> nodes, Request request, String what, Consumer<Optional<StoppedNodes>> then) {
     await(
         new Demand(nodes, request, what, scheduler.now(), then), trial.liveness().patienceNanos());
   }
@@ -89,7 +92,7 @@ final class RequestRetrier {
       Request request,
       String what,
       long began,
-      Consumer<Optional<Violation>> then) {}
+      Consumer<Optional<StoppedNodes>> then) {}
 
   private void await(Demand demand, long nanos) {
     Consumer<Boolean> then =
@@ -239,7 +242,7 @@ final class RequestRetrier {
         return true;
       }
       faults.fast(() -> {});
-      Optional<Violation> hopeless = supervisor.hopeless(exited);
+      Optional<StoppedNodes> hopeless = supervisor.hopeless(exited);
       if (isPromised && hopeless.isPresent()) {
         stopped.accept(hopeless.get());
         return false;

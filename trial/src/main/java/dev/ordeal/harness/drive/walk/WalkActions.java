@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.ActionFault;
@@ -163,13 +164,15 @@ final class WalkActions {
   }
 
   /** Returns a sentence for each action that the walk was to test, and did not. */
-  List<String> doubts() {
-    List<String> doubts = new ArrayList<>(members.doubts());
+  List<Doubt> doubts() {
+    List<Doubt> doubts = new ArrayList<>(members.doubts());
     failures.forEach(
         (kind, reason) -> {
           if (!succeeded.contains(kind)) {
             doubts.add(
-                "The action '%s' never succeeded: %s.".formatted(kind, Secrets.masked(reason)));
+                Doubt.of(
+                    "The action '%s' never succeeded: %s."
+                        .formatted(kind, Secrets.masked(reason))));
           }
         });
     return doubts;

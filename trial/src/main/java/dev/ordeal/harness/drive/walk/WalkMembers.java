@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.walk.WalkActions.Pending;
 import dev.ordeal.harness.drive.walk.WalkActions.Turn;
@@ -46,7 +47,7 @@ final class WalkMembers {
   private final Pending setup;
   private final Pending request;
   private final BiConsumer<String, Runnable> beforeStart;
-  private final List<String> doubts = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
   private Optional<Change> change = Optional.empty();
   private String lastAnswer = "";
 
@@ -98,8 +99,9 @@ final class WalkMembers {
     if (change.isPresent() && !is(node, Phase.LEAVING)) {
       if (!is(node, Phase.REMOVED)) {
         doubts.add(
-            "%s was not removed: 'add %s' must end first, with all nodes in."
-                .formatted(node, change.get().node));
+            Doubt.of(
+                "%s was not removed: 'add %s' must end first, with all nodes in."
+                    .formatted(node, change.get().node)));
       }
       then.run();
       return;
@@ -123,7 +125,7 @@ final class WalkMembers {
   /** Takes a node through its remaining phases, until one does not end. */
   void add(String node, Turn turn, Runnable then) {
     if (!changing().equals(Optional.of(node))) {
-      doubts.add(node + " was not added: no step has removed it.");
+      doubts.add(Doubt.of(node + " was not added: no step has removed it."));
       then.run();
       return;
     }
@@ -234,8 +236,10 @@ final class WalkMembers {
             add(node, turn, () -> finish(tries - 1, turn, then));
           } else {
             doubts.add(
-                "After the last fault, %s did not become a member again: %s."
-                    .formatted(node, Secrets.masked(lastAnswer)));
+                new Doubt(
+                    Doubt.Kind.NOT_RECOVERED,
+                    "After the last fault, %s did not become a member again: %s."
+                        .formatted(node, Secrets.masked(lastAnswer))));
             then.run();
           }
         });
@@ -245,7 +249,7 @@ final class WalkMembers {
     return nodes.stream().allMatch(faults::isMember);
   }
 
-  List<String> doubts() {
+  List<Doubt> doubts() {
     return List.copyOf(doubts);
   }
 }

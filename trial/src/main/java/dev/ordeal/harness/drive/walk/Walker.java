@@ -1,5 +1,6 @@
 package dev.ordeal.harness.drive.walk;
 
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
@@ -58,7 +59,7 @@ public final class Walker implements Walk.Position {
   private final RecoveringNodes recovering = new RecoveringNodes();
   private final List<Taken> taken = new ArrayList<>();
   private final List<String> remarks = new ArrayList<>();
-  private final List<String> doubts = new ArrayList<>();
+  private final List<Doubt> doubts = new ArrayList<>();
   private Runnable done = () -> {};
   private long untilNanos;
 
@@ -117,7 +118,10 @@ public final class Walker implements Walk.Position {
             each(
                 trial.withClients(), (node, rest) -> routing.tryOut(node, retrier, rest), nextStep);
           } else {
-            doubts.add("The cluster took no write even before the first fault.");
+            doubts.add(
+                new Doubt(
+                    Doubt.Kind.NO_FIRST_WRITE,
+                    "The cluster took no write even before the first fault."));
             done.run();
           }
         });
@@ -408,7 +412,9 @@ public final class Walker implements Walk.Position {
     }
     if (ending) {
       doubts.add(
-          "After the last fault, %s served no %s.".formatted(String.join(" ", silent), what));
+          new Doubt(
+              Doubt.Kind.NOT_RECOVERED,
+              "After the last fault, %s served no %s.".formatted(String.join(" ", silent), what)));
     }
   }
 
@@ -566,22 +572,23 @@ public final class Walker implements Walk.Position {
   }
 
   /** Returns why the walk proves nothing even without a wrong answer, each in a sentence. */
-  public List<String> doubts() {
-    List<String> doubts = new ArrayList<>(this.doubts);
+  public List<Doubt> doubts() {
+    List<Doubt> doubts = new ArrayList<>(this.doubts);
     doubts.addAll(actions.doubts());
     if (!walk.guesses()) {
       taken.stream()
           .flatMap(each -> each.trap().stream())
           .filter(trap -> !trap.hasSprung())
-          .forEach(trap -> doubts.add(trap.neverSprung()));
+          .forEach(trap -> doubts.add(Doubt.of(trap.neverSprung())));
     }
-    doubts.addAll(
-        scheduled.missed(
+    scheduled
+        .missed(
             taken.stream()
                 .map(Taken::step)
                 .filter(WalkStep.Scheduled.class::isInstance)
                 .map(WalkStep.Scheduled.class::cast)
-                .toList()));
+                .toList())
+        .forEach(why -> doubts.add(Doubt.of(why)));
     return doubts;
   }
 

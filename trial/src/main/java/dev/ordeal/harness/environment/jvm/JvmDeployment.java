@@ -400,6 +400,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public boolean isOutOfSteps() {
+    return simulation.isOutOfSteps();
+  }
+
+  @Override
   public boolean hasConnections(String node) {
     return cluster.hasConnections(node);
   }
@@ -443,6 +448,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public Optional<String> lastException(String node) {
     return machines.get(node).lastException();
+  }
+
+  @Override
+  public List<String> lastExceptionChain(String node) {
+    return machines.get(node).lastExceptionChain();
+  }
+
+  @Override
+  public List<String> suspectedGaps() {
+    return simulation.suspectedGaps();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.machine.MachineDisk;
 import dev.ordeal.harness.target.DeletedData;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Port;
+import dev.ordeal.report.log.ProcessMark;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import dev.ordeal.simulator.linux.ContainerFiles;
@@ -167,8 +168,15 @@ final class JvmMachine implements Machine {
 
   /** Returns the last exception of the present or last process, in one line. */
   Optional<String> lastException() {
-    String temporary = directory.getParent() + "/";
-    return host.lastException().map(line -> line.replace(temporary, ""));
+    return host.lastException().map(this::withoutWorkFolder);
+  }
+
+  List<String> lastExceptionChain() {
+    return host.lastExceptionChain().stream().map(this::withoutWorkFolder).toList();
+  }
+
+  private String withoutWorkFolder(String line) {
+    return line.replace(directory.getParent() + "/", "");
   }
 
   /** Describes how the node fails to serve. Whose fault that is, only real processes can tell. */
@@ -260,7 +268,7 @@ final class JvmMachine implements Machine {
     damage.repair(loop.now()).forEach(this::noteLife);
     keptDown = false;
     int number = ++starts;
-    noteLife("starts");
+    noteLife(ProcessMark.SIMULATED_START);
     restarts.started();
     if (needsNewContainer) {
       needsNewContainer = false;
@@ -313,7 +321,9 @@ final class JvmMachine implements Machine {
   }
 
   private void noteLife(String what) {
-    lives.append(String.format(Locale.ROOT, "%.6f [process] %s\n", loop.now() / 1e9, what));
+    lives.append(
+        String.format(
+            Locale.ROOT, "%.6f [%s] %s\n", loop.now() / 1e9, ProcessMark.SIMULATED_THREAD, what));
   }
 
   private void ended(int number, int code) {
@@ -323,7 +333,7 @@ final class JvmMachine implements Machine {
       return;
     }
     Optional<String> cause = logsLastExceptions && code != 0 ? lastException() : Optional.empty();
-    noteLife("exits by itself with code " + code + cause.map(", after "::concat).orElse(""));
+    noteLife(ProcessMark.simulatedExit(code, cause));
     lastWords = "exit code " + code;
     damage.exited();
     command.container().ifPresent(container -> restarts.ended(container.restart(), code));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.real.LastLine;
 import dev.ordeal.harness.log.Log;
+import dev.ordeal.report.log.ProcessMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
@@ -20,10 +21,10 @@ final class NodeLog {
   private static final Log LOG = Log.of(NodeLog.class);
 
   /** The prefix of lines that the harness writes. */
-  private static final String MARK = "--- ordeal: ";
+  private static final String MARK = ProcessMark.LOCAL_PREFIX;
 
   /** The prefix of the line that marks a start; lines before it belong to an earlier process. */
-  private static final String START = "start of ";
+  private static final String START = ProcessMark.LOCAL_START;
 
   /** Enough for the last stack trace of most logs. */
   private static final int TAIL_BYTES = 16 * 1024;

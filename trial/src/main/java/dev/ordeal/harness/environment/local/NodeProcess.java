@@ -14,6 +14,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.ProgramScript;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.report.log.ProcessMark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -189,7 +190,7 @@ final class NodeProcess {
         String ending = node + " exited by itself with " + exit();
         LOG.warn(ending);
         endings.add(ending);
-        log.mark(node + " exited by itself with exit code " + which.exitValue());
+        log.mark(ProcessMark.localExit(node, which.exitValue()));
       }
     }
     whenEnded.accept(this);

@@ -7,6 +7,7 @@ import dev.ordeal.harness.environment.stdio.NodeProgram;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.nemesis.Evidence.Effect;
 import dev.ordeal.nemesis.Evidence.Status;
+import dev.ordeal.report.log.ProcessMark;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -125,7 +126,7 @@ final class PipeProgram implements NodeProgram {
       int code = from.waitFor();
       if (!isKilled.get()) {
         String how = "exit code " + code + ": " + log.lastLine();
-        log.mark(node + " exited by itself with exit code " + code);
+        log.mark(ProcessMark.localExit(node, code));
         loop.execute(() -> listener.ended(how));
       }
     } catch (InterruptedException e) {
