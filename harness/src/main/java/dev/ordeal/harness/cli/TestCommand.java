@@ -9,13 +9,18 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.docker.BaseImage;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.docker.ResolvedCompose;
 import dev.ordeal.harness.environment.docker.TestServices;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.ChosenImage;
+import dev.ordeal.harness.target.ImageTarget;
+import dev.ordeal.harness.target.NodeView;
 import dev.ordeal.harness.target.Target;
+import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -239,12 +244,25 @@ final class TestCommand implements Callable<Integer> {
     Environment docker = registry.environment("docker");
     try {
       docker.check(system);
+      if (isSameWithoutContainers(system)) {
+        BaseImage.require((phase, detail) -> notes.println(phase));
+      }
       notes.println("on docker, since it is running");
       return docker;
     } catch (EnvironmentException e) {
       notes.println("on local: " + e.getMessage());
       return registry.environment("local");
     }
+  }
+
+  /** Local processes must not stand in for an image that the user has named. */
+  private static boolean isSameWithoutContainers(Target system) {
+    return system.worlds().contains(NodeView.World.LOCAL)
+        && ChosenImage.name(system.settings()).isEmpty()
+        && TargetAbilities.of(system)
+            .find(ImageTarget.class)
+            .flatMap(ImageTarget::nodeImage)
+            .isEmpty();
   }
 
   /** A simulated trial is quick and can be repeated exactly, but not every machine can run it. */

@@ -80,7 +80,13 @@ public final class ImageFinder {
     if (present.isPresent()) {
       return present.get();
     }
-    DockerClient client = engineFor("image " + name).client();
+    pull(engineFor("image " + name).client(), name, progress);
+    return ofEngine(name, name)
+        .orElseThrow(() -> new EnvironmentException("the engine has not pulled image " + name));
+  }
+
+  static void pull(DockerClient client, String name, LaunchProgress progress)
+      throws EnvironmentException {
     progress.at("pulling image " + name, "");
     try {
       client
@@ -94,8 +100,6 @@ public final class ImageFinder {
       throw new EnvironmentException(
           "cannot pull image %s: %s".formatted(name, EngineError.of(e)), e);
     }
-    return ofEngine(name, name)
-        .orElseThrow(() -> new EnvironmentException("the engine has not pulled image " + name));
   }
 
   /** Returns the image with a name or digest, if it is on this machine. */
