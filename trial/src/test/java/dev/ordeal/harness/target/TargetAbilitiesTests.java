@@ -2,19 +2,30 @@ package dev.ordeal.harness.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.environment.compose.ComposeSnapshot;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.image.ImageCache;
+import dev.ordeal.harness.environment.image.SavedArchives;
+import dev.ordeal.harness.environment.image.TestTar;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +34,33 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TargetAbilitiesTests {
   private static final Fault POWER = Faults.BUILT_IN.family("power");
   private static final Fault KILL = Faults.BUILT_IN.family("kill");
+  private static final String COMPOSE_FILE = "abilities.yml";
+
+  /** The methods of {@link Target} that describe its own nodes, which a Compose file replaces. */
+  private static final Set<String> OF_OWN_NODES =
+      Set.of(
+          "changeMembers",
+          "changesMembers",
+          "description",
+          "examine",
+          "findings",
+          "groups",
+          "image",
+          "launch",
+          "members",
+          "messageProgram",
+          "metricsPort",
+          "nodeNames",
+          "planted",
+          "plants",
+          "ports",
+          "programs",
+          "simpler",
+          "simulated",
+          "upgraded",
+          "version",
+          "with",
+          "worlds");
 
   @TempDir private static Path directory;
 
@@ -50,6 +88,11 @@ class TargetAbilitiesTests {
     ROLE,
     SERVER;
 
+    /** A Compose file refuses a system of roles as its clients. */
+    boolean accepts(Target inner) {
+      return this != COMPOSE || !TargetAbilities.of(inner).has(RoleTarget.class);
+    }
+
     Target around(Target inner) throws IOException {
       return switch (this) {
         case FILE ->
@@ -64,19 +107,28 @@ class TargetAbilitiesTests {
     }
   }
 
-  /** Stands for the target of a Compose file, which needs an engine. */
+  /** Remembers what Compose would say of a file, as a worker does, so that no engine is needed. */
+  @BeforeAll
+  static void knowComposeFile() throws Exception {
+    Path archive =
+        Files.write(
+            directory.resolve("app.tar"),
+            TestTar.saved("app:latest", "amd64", new TestTar().file("server", "").bytes()));
+    String digest =
+        new SavedArchives(ImageCache.ofThisUser(), List.of(archive))
+            .find("app")
+            .orElseThrow()
+            .digest();
+    String config =
+        """
+        {"services": {"app": {"image": "app", "command": ["/server"], "scale": 2}}}
+        """;
+    new ComposeSnapshot(COMPOSE_FILE, config, Map.of("app", digest), Map.of(), "", List.of())
+        .remember();
+  }
+
   private static Target servicesFor(Target clients) {
-    InvocationHandler answers =
-        (proxy, method, arguments) ->
-            switch (method.getName()) {
-              case "clients" -> clients;
-              case "nodesOfRoles" -> List.of(List.of("n1"));
-              case "clientPorts" -> clients.ports();
-              default -> method.invoke(clients, arguments);
-            };
-    return (Target)
-        Proxy.newProxyInstance(
-            Promising.class.getClassLoader(), new Class<?>[] {ServicesTarget.class}, answers);
+    return ComposeTarget.configured(clients, Map.of("compose", COMPOSE_FILE));
   }
 
   private record OneRole(Role role) implements RoleTarget {
@@ -106,6 +158,7 @@ class TargetAbilitiesTests {
               case "ports" -> List.of(new Port("client", 1, Port.Role.CLIENT));
               case "roles" -> List.of(new Role("part", 1, having(Promising.class)));
               case "borrowedClients", "survivedLoss", "survivedFaults" -> Optional.empty();
+              case "joining" -> proxy;
               case "valueBytes" -> 7;
               case "clients" -> having(Promising.class);
               default -> InvocationHandler.invokeDefault(proxy, method, arguments);
@@ -133,6 +186,9 @@ class TargetAbilitiesTests {
     assertThat(abilities()).contains(CheckedTarget.class).containsAll(TargetAbilities.OF_LAUNCH);
     for (Class<? extends Target> ability : abilities()) {
       for (Wrapper inner : Wrapper.values()) {
+        if (!inner.accepts(having(ability)) || !outer.accepts(inner.around(having(ability)))) {
+          continue;
+        }
         Target wrapped = outer.around(inner.around(having(ability)));
 
         assertThat(TargetAbilities.of(wrapped).has(ability))
@@ -146,7 +202,11 @@ class TargetAbilitiesTests {
   @EnumSource
   void a_wrapper_keeps_the_promises_and_the_size_of_values(Wrapper outer) throws IOException {
     for (Wrapper inner : Wrapper.values()) {
-      Target wrapped = outer.around(inner.around(having(LargeValueTarget.class)));
+      Target once = inner.around(having(LargeValueTarget.class));
+      if (!outer.accepts(once)) {
+        continue;
+      }
+      Target wrapped = outer.around(once);
       TargetAbilities abilities = TargetAbilities.of(wrapped);
 
       assertThat(abilities.unpromised(POWER)).as("%s", inner).contains("no fsync");
@@ -154,6 +214,42 @@ class TargetAbilitiesTests {
       assertThat(LargeValueTarget.valueBytes(wrapped)).isEqualTo(7);
       assertThat(abilities.promisesMajority())
           .isEqualTo(outer != Wrapper.ROLE && inner != Wrapper.ROLE);
+    }
+  }
+
+  @Test
+  void a_compose_file_leaves_all_but_its_nodes_to_the_target_of_its_clients() throws Exception {
+    List<Method> asked = new ArrayList<>();
+    Target plain = having(Promising.class);
+    InvocationHandler recording =
+        (proxy, method, arguments) -> {
+          asked.add(method);
+          return Set.of("client", "leaders", "ready").contains(method.getName())
+              ? null
+              : method.invoke(plain, arguments);
+        };
+    Target compose =
+        servicesFor(
+            (Target)
+                Proxy.newProxyInstance(
+                    Target.class.getClassLoader(), new Class<?>[] {Target.class}, recording));
+    Map<Class<?>, Object> samples =
+        Map.of(
+            int.class,
+            0,
+            String.class,
+            "register",
+            Fault.class,
+            KILL,
+            ClientView.class,
+            new ClientView("n1", "register", Map.of("n1", Map.of())));
+
+    for (Method method : Target.class.getDeclaredMethods()) {
+      if (Modifier.isPublic(method.getModifiers()) && !OF_OWN_NODES.contains(method.getName())) {
+        asked.clear();
+        method.invoke(compose, Stream.of(method.getParameterTypes()).map(samples::get).toArray());
+        assertThat(asked).contains(method);
+      }
     }
   }
 }
