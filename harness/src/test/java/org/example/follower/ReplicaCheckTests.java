@@ -3,17 +3,23 @@ package org.example.follower;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.confirm.Confirming;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.report.RunDirectory;
+import dev.ordeal.report.confirmed.Confirmation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,13 +43,16 @@ class ReplicaCheckTests {
 
   private SimulatedTrial run(TrialSimulator simulator, String key, int staleSeconds)
       throws Exception {
+    return ScenarioTrial.run(scenario(key, staleSeconds), simulator);
+  }
+
+  private Scenario scenario(String key, int staleSeconds) throws Exception {
     Path file =
         Files.writeString(
             Files.createTempFile(folder, "target", ".yml"),
             FILE.formatted(key, Path.of("target/test-classes").toAbsolutePath(), staleSeconds));
     String text = "target " + file + "\nnodes 3\nkill n2\nwrite n1\nback n2";
-    return ScenarioTrial.run(
-        ScenarioReader.read(text, Registry.load(), new SimEnvironment()), simulator);
+    return ScenarioReader.read(text, Registry.load(), new SimEnvironment());
   }
 
   @Test
@@ -64,6 +73,30 @@ class ReplicaCheckTests {
       assertThat(never.verdict().reason()).contains(": n2 ran and was connected, but its own copy");
       assertThat(mistaken.status()).isEqualTo(Verdict.Status.UNKNOWN);
       assertThat(mistaken.reason()).contains("at no node");
+    }
+  }
+
+  @Test
+  void real_processes_confirm_a_stale_copy() throws Exception {
+    Needs.jdk25(SimulatorJvm::find);
+    Registry registry = Registry.load();
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      Confirmation.Try tried =
+          Confirming.of(
+                  scenario("${key}", 9_999),
+                  registry.environment("local"),
+                  registry.faults(),
+                  simulator)
+              .orElseThrow()
+              .attempt(
+                  new RunDirectory(
+                      Files.createDirectories(folder.resolve("runs/stale/failure")),
+                      "stale",
+                      Instant.EPOCH),
+                  TrialListener.NONE)
+              .outcome();
+
+      assertThat(tried.seen()).as("%s", tried).isTrue();
     }
   }
 }
