@@ -1,5 +1,6 @@
 # New trials every night, on several machines that share them without speaking to one another.
-# Copy this file and .github/nightly.yml, and change the matrix in the latter.
+# For your own system, copy the jobs night and whole, and .github/nightly.yml with its matrix.
+# The other jobs test Ordeal itself.
 name: nightly
 
 on:
