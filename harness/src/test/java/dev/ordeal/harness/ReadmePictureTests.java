@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.example.DemoTrial;
@@ -27,6 +28,6 @@ class ReadmePictureTests {
     if (Boolean.getBoolean("docs.rewrite")) {
       Files.writeString(PICTURE, picture);
     }
-    assertThat(PICTURE).hasContent(picture);
+    assertThat(PICTURE).usingCharset(UTF_8).hasContent(picture);
   }
 }

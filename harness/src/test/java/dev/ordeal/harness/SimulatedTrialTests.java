@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -127,7 +128,7 @@ class SimulatedTrialTests {
     }
     // The report looks for these words.
     assertThat(first.run().nodes().resolve("n3").resolve("node.log"))
-        .content()
+        .content(UTF_8)
         .containsPattern("p\\d leads at \\d+\\.n3");
     assertThat(other.trace()).isNotEqualTo(first.trace());
     assertThat(Files.readString(first.run().harnessLog()))

@@ -2,6 +2,7 @@ package dev.ordeal.harness;
 
 import static dev.ordeal.harness.Environments.sim;
 import static dev.ordeal.workload.Workloads.register;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -139,7 +140,7 @@ class TrialChoicesTests {
     assertThat(result.plan().seed()).isEqualTo(7);
     assertThat(result.plan().command()).isEqualTo("the same program, with -Dordeal.seed=7");
     assertThat(result.run().trial())
-        .content()
+        .content(UTF_8)
         .contains("\"command\" : \"the same program, with -Dordeal.seed=7\"");
     assertThat(heard).containsExactly("planned", "planned", "judged valid", "judged valid");
     assertThat(result.account())
@@ -176,7 +177,7 @@ class TrialChoicesTests {
         .allSatisfy(call -> assertThat(call.operation().f()).isEqualTo("write"));
     String json = Files.readString(result.run().trial());
     assertThat(json).contains("\"name\" : \"writes-only\"").doesNotContain("\"keys\"");
-    assertThat(result.run().report()).content().contains("writes-only");
+    assertThat(result.run().report()).content(UTF_8).contains("writes-only");
     assertThatThrownBy(() -> TrialJson.read(json, Registry.load()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(

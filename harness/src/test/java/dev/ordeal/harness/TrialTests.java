@@ -1,5 +1,6 @@
 package dev.ordeal.harness;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,13 +61,13 @@ class TrialTests {
         .isEqualTo(Verdict.Status.VALID);
     Path run = result.run().path();
     assertThat(run.resolve("trial.json"))
-        .content()
+        .content(UTF_8)
         .contains("\"seed\" : 11", "./ordeal test --on local");
-    assertThat(run.resolve("verdict.json")).content().contains("\"verdict\"", "\"valid\"");
-    assertThat(run.resolve("report.html")).content().startsWith("<!DOCTYPE html>");
+    assertThat(run.resolve("verdict.json")).content(UTF_8).contains("\"verdict\"", "\"valid\"");
+    assertThat(run.resolve("report.html")).content(UTF_8).startsWith("<!DOCTYPE html>");
     assertThat(run.resolve("harness.log")).exists();
     assertThat(run.resolve("moments.jsonl"))
-        .content()
+        .content(UTF_8)
         .startsWith("{\"begunAt\":\"20")
         .containsPattern("\"leaders\":\\{\"p\\d\":\"n\\d");
     for (String node : List.of("n1", "n2", "n3", "n4", "n5")) {
@@ -123,7 +124,7 @@ class TrialTests {
     assertThat(result.remarks().get(0)).startsWith("n2 exited by itself with exit code 137");
     assertThat(result.remarks().get(1)).isEqualTo("not running after the last heal: n2");
     assertThat(result.run().path().resolve("report.html"))
-        .content()
+        .content(UTF_8)
         .contains("<p class=\"problem\">Note: n2 exited by itself with exit code 137");
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -49,7 +50,7 @@ class DiskConformanceTests {
                 folder.toString())
             .redirectErrorStream(true)
             .start();
-    List<String> lines = process.inputReader().lines().toList();
+    List<String> lines = process.inputReader(UTF_8).lines().toList();
 
     assertThat(process.waitFor()).as("%s", lines).isZero();
 

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
@@ -45,7 +46,7 @@ class OrphanTests {
                 Starter.class.getName())
             .redirectErrorStream(true)
             .start();
-    try (BufferedReader output = starter.inputReader()) {
+    try (BufferedReader output = starter.inputReader(UTF_8)) {
       ProcessHandle worker = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
       assertThat(worker.isAlive()).isTrue();
 

@@ -1,5 +1,6 @@
 package dev.ordeal.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -186,7 +187,7 @@ class RunStoreTests {
     run.write(run.trial(), "first");
     run.write(run.trial(), "zweite Fassung ≥ 1");
 
-    assertThat(run.trial()).hasContent("zweite Fassung ≥ 1");
+    assertThat(run.trial()).usingCharset(UTF_8).hasContent("zweite Fassung ≥ 1");
     assertThat(run.path()).isDirectoryContaining("glob:**trial.json");
     try (var files = Files.list(run.path())) {
       assertThat(files).hasSize(1);

@@ -98,7 +98,9 @@ class ChosenImageTests {
     TrialResult result = trial(new ZooKeeperTarget()).on(docker()).nodes(3).run();
 
     assertThat(result).isLinearizable();
-    assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("version=3.9.3");
+    assertThat(result.run().nodes().resolve("n1/node.log"))
+        .content(StandardCharsets.UTF_8)
+        .contains("version=3.9.3");
   }
 
   @Tag("slow")
@@ -112,7 +114,9 @@ class ChosenImageTests {
     TrialResult result = trial(new HazelcastTarget()).on(docker()).nodes(3).run();
 
     assertThat(result).isLinearizable();
-    assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("5.3.7");
+    assertThat(result.run().nodes().resolve("n1/node.log"))
+        .content(StandardCharsets.UTF_8)
+        .contains("5.3.7");
   }
 
   @Tag("slow")
@@ -127,7 +131,7 @@ class ChosenImageTests {
 
     assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
     assertThat(result.run().nodes().resolve("n1/node.log"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("transaction.version=2");
   }
 

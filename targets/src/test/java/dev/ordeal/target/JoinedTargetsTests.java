@@ -2,6 +2,7 @@ package dev.ordeal.target;
 
 import static dev.ordeal.harness.Environments.docker;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -233,7 +234,7 @@ class JoinedTargetsTests {
         .hasMessageContaining("harness.log");
     try (var files = Files.walk(folder.resolve("runs"))) {
       assertThat(files.filter(file -> file.endsWith("harness.log")).findFirst().orElseThrow())
-          .content()
+          .content(UTF_8)
           .contains("FATAL CONFIG FILE ERROR");
     }
   }

@@ -8,6 +8,7 @@ import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -122,12 +123,13 @@ public final class Ordeal implements Runnable {
         && Arrays.stream(arguments).noneMatch(each -> each.startsWith("-") || each.startsWith("@"));
   }
 
-  /** Prints in the terminal's encoding, as picocli would. */
+  /** Prints in the terminal's encoding. Without a locale that is ASCII, which would lose text. */
   private static PrintWriter printer(PrintStream stream, String encoding) {
+    Charset ofTerminal = charset(System.getProperty(encoding));
+    Charset charset =
+        ofTerminal.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : ofTerminal;
     return new PrintWriter(
-        new TextOnly(
-            new OutputStreamWriter(stream, charset(System.getProperty(encoding))), Terminal.MARK),
-        true);
+        new TextOnly(new OutputStreamWriter(stream, charset), Terminal.MARK), true);
   }
 
   private static Charset charset(String name) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.simulator.SimulatorJvm;
@@ -60,7 +61,7 @@ class ActionCommandTests {
 
     assertThat(found.out() + found.err()).contains("Without the upgrade, " + withoutUpgrade);
     Path scenario = folder.resolve("explore/latest/shrunk.scenario");
-    assertThat(scenario).content().contains(step);
+    assertThat(scenario).content(UTF_8).contains(step);
     Result real = ordeal("replay --on=local " + scenario);
     assertThat(real.exitCode()).as(real.out() + real.err()).isEqualTo(1);
   }

@@ -97,8 +97,10 @@ class ActionTests {
 
     assertThat(run("", "--model register 'my history.csv'")).isEqualTo(1);
 
-    assertThat(directory.resolve("results/report.html")).content().contains("never written");
-    assertThat(directory.resolve("summary.md")).content().contains("invalid: Value never written");
+    assertThat(directory.resolve("results/report.html")).content(UTF_8).contains("never written");
+    assertThat(directory.resolve("summary.md"))
+        .content(UTF_8)
+        .contains("invalid: Value never written");
   }
 
   @Test
@@ -107,7 +109,7 @@ class ActionTests {
     assertThat(run("--on sim --time-limit 2s --seed 1 --name ci", "")).isZero();
 
     assertThat(directory.resolve("results/ci/latest/report.html")).exists();
-    assertThat(directory.resolve("summary.md")).content().contains("valid: Linearizable");
+    assertThat(directory.resolve("summary.md")).content(UTF_8).contains("valid: Linearizable");
   }
 
   @Test
@@ -118,7 +120,9 @@ class ActionTests {
 
     assertThat(run("", "", "n.yml --seed 1")).isZero();
     assertThat(directory.resolve("results/searches/latest/index.html")).exists();
-    assertThat(directory.resolve("summary.md")).content().containsOnlyOnce("no failure in 1 trial");
+    assertThat(directory.resolve("summary.md"))
+        .content(UTF_8)
+        .containsOnlyOnce("no failure in 1 trial");
   }
 
   @Test

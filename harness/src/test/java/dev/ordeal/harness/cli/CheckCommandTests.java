@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -387,7 +388,7 @@ class CheckCommandTests {
     }
 
     assertThat(Files.readString(err)).startsWith("ordeal: out of memory, no verdict");
-    assertThat(err).content().hasLineCount(1);
+    assertThat(err).content(UTF_8).hasLineCount(1);
     assertThat(folder.resolve("out")).isEmptyFile();
     assertThat(check.exitValue()).isEqualTo(ExitCode.HARNESS_FAILED);
   }

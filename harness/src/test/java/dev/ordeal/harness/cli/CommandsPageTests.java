@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -42,7 +43,7 @@ class CommandsPageTests {
       Files.writeString(PAGE, page);
     }
 
-    assertThat(PAGE).content().isEqualTo(page.toString()).doesNotContain("null)");
+    assertThat(PAGE).content(UTF_8).isEqualTo(page.toString()).doesNotContain("null)");
   }
 
   private static void add(StringBuilder page, String name, CommandLine command) {

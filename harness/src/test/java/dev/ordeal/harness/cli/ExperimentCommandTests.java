@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -61,7 +62,7 @@ class ExperimentCommandTests {
         .contains("met in 4 of 4 (Wilson 95%: 51.0% to 100.0%)")
         .contains("latency-p99 at most 1.500 s in the mean");
     Path page = directory.resolve("store/experiments/leader-loss/latest/index.html");
-    assertThat(page).content().contains(">Passed<").doesNotContain("<script");
+    assertThat(page).content(UTF_8).contains(">Passed<").doesNotContain("<script");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.report.RunDirectory;
@@ -75,11 +76,11 @@ class ExplainCommandTests {
     assertThat(suspects.neighbours()).anyMatch(each -> each.outcome() == Suspects.Outcome.PASSES);
     assertThat(result.out()).contains("suspect 1: ");
     assertThat(run.report())
-        .content()
+        .content(UTF_8)
         .containsSubsequence("What happened", "suspect 1", "The original trial");
     assertThat(run.path().resolve("at-failure/n1/node.log")).isNotEmptyFile();
     assertThat(HtmlReport.markdown(run))
-        .content()
+        .content(UTF_8)
         .contains(suspects.scenario())
         .doesNotContain(store.toString());
   }
@@ -105,7 +106,7 @@ class ExplainCommandTests {
 
     assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
     assertThat(result.out()).contains("stopped at 2.500 s");
-    assertThat(history).content().contains("start-kill").doesNotContain("stop-kill");
+    assertThat(history).content(UTF_8).contains("start-kill").doesNotContain("stop-kill");
     assertThat(whole).startsWith(Files.readString(history));
   }
 
@@ -115,7 +116,7 @@ class ExplainCommandTests {
     Path run = store.resolve("scenario/latest").toRealPath();
 
     assertThat(run.resolve("report.html"))
-        .content()
+        .content(UTF_8)
         .containsPattern("ordeal replay \\S*" + run.getFileName())
         .doesNotContain("ordeal test");
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.search.SearchPlan;
@@ -225,9 +226,9 @@ class ExploreCommandTests {
         .containsPattern("\\d lines  org.example.")
         .doesNotContain("JournalStore");
     Path page = Path.of(result.out().replaceFirst("(?s).* lines ran; see (\\S+).*", "$1"));
-    assertThat(page).content().contains("org.example.journal");
+    assertThat(page).content(UTF_8).contains("org.example.journal");
     assertThat(page.resolveSibling("jacoco.csv"))
-        .content()
+        .content(UTF_8)
         .containsPattern("JournalStore.Truncation,\\d+,0,");
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.confirm.Confirming;
@@ -83,7 +84,7 @@ class FollowUpTests {
     Confirmation.Try only = Confirmation.read(simulatedRun()).orElseThrow().tries().get(0);
     assertThat(only.seen()).isTrue();
     assertThat(simulatedRun().toRealPath().resolve(only.run()).resolve("nodes/n1/node.log"))
-        .content()
+        .content(UTF_8)
         .contains("NumberFormatException");
   }
 
@@ -101,7 +102,7 @@ class FollowUpTests {
         .contains("not seen in 1 try on local; that does not clear the system")
         .doesNotContain("did not come", "valid");
     assertThat(store.resolve("confirm/latest/verdict.json"))
-        .content()
+        .content(UTF_8)
         .contains("unknown", "clears nothing");
   }
 

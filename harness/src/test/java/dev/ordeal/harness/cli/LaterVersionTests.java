@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -160,7 +161,7 @@ class LaterVersionTests {
       }
     }
 
-    assertThat(file("~store/valid/*/trial.json")).content().doesNotContain("\"version\"");
+    assertThat(file("~store/valid/*/trial.json")).content(UTF_8).doesNotContain("\"version\"");
     assertThat(RunSummary.read(RunDirectory.open(file("~store/valid/*"))).problems()).isEmpty();
     assertThat(PastNight.list(store).get(0).counts()).hasSize(2);
     assertThat(PastExperiment.list(store).get(0).repetitions()).isEqualTo(2);

@@ -33,4 +33,18 @@ class LocaleCheckTests {
         .contains("the locale LC_ALL=C ", "bung.yml", "set LC_ALL=C.UTF-8");
     assertThat(result.exitCode()).isEqualTo(ExitCode.BAD_ARGUMENTS);
   }
+
+  @Test
+  void output_loses_no_characters_without_a_locale(@TempDir Path folder) throws Exception {
+    Path history =
+        Files.writeString(
+            folder.resolve("history.jsonl"),
+            """
+            {"process":0,"type":"invoke","f":"read","key":"tür"}
+            {"process":0,"type":"ok","f":"read","key":"tür","value":3}
+            """);
+
+    assertThat(Result.inOwnJvm(Map.of("LC_ALL", "C"), "check", "--json", history.toString()).out())
+        .contains("tür");
+  }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class MissedAimsTests {
     String remark = fault + " missed its aim: " + why;
 
     assertThat(test(nodes, "kill:all@1s+3s," + fault + "@3s+500ms")).contains("note: " + remark);
-    assertThat(store.resolve("t/latest/report.html")).content().contains(remark);
+    assertThat(store.resolve("t/latest/report.html")).content(UTF_8).contains(remark);
   }
 
   @Test

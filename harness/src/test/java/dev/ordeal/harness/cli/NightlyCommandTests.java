@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -98,9 +99,9 @@ class NightlyCommandTests {
                   .contains("./ordeal test --on sim", "--plant M09");
             });
     assertThat(latest("planted").resolve("summary.md"))
-        .content()
+        .content(UTF_8)
         .contains(tally, "Seed `1`", "--plant M09");
-    assertThat(latest("planted").resolve("index.html")).content().contains(tally);
+    assertThat(latest("planted").resolve("index.html")).content(UTF_8).contains(tally);
     String kept = Files.readString(directory.resolve("store/nights/planted/regressions.yml"));
     assertThat(kept.lines().filter(line -> line.startsWith("  - target: paxos"))).hasSize(found);
 
@@ -139,13 +140,13 @@ class NightlyCommandTests {
 
     assertThat(run(file, "--regressions", kept.toString()).exitCode()).isZero();
     assertThat(kept)
-        .content()
+        .content(UTF_8)
         .contains("passed: 1", "\"it was <b>odd</b>\"", "\"2026-11-01\"", "\"time-limit\":\"2s\"");
     Result second = run(file, "--regressions", kept.toString());
     assertThat(second.out())
         .contains("fixed regression removed: paxos register none sim, seed 7")
         .contains("2 valid of 2 trials");
-    assertThat(kept).content().contains("regressions: []");
+    assertThat(kept).content(UTF_8).contains("regressions: []");
     assertThat(run(file, "--regressions", kept.toString()).out()).contains("1 valid of 1 trial");
   }
 
@@ -204,10 +205,10 @@ class NightlyCommandTests {
     assertThat(all(xml, "skipped")).hasSize(2);
     assertThat(all(xml, "testsuite").get(0).getAttribute("skipped")).isEqualTo("2");
     assertThat(latest("nightly").resolve("summary.md"))
-        .content()
+        .content(UTF_8)
         .contains("### Trials that did not run");
     assertThat(latest("nightly").resolve("index.html"))
-        .content()
+        .content(UTF_8)
         .contains("Trials that did not run");
   }
 
@@ -283,7 +284,7 @@ class NightlyCommandTests {
     assertThat(result.exitCode()).isZero();
     assertThat(result.out())
         .contains("regression on another shard: paxos register none sim, seed 7: shard 2/2");
-    assertThat(latest("nightly").resolve("index.html")).content().doesNotContain("<script");
+    assertThat(latest("nightly").resolve("index.html")).content(UTF_8).doesNotContain("<script");
     assertThat(all(xml(latest("nightly").resolve("junit.xml")), "property"))
         .anySatisfy(each -> assertThat(each.getAttribute("value")).contains("a<script>alert(1)"));
   }
@@ -345,10 +346,12 @@ class NightlyCommandTests {
     assertThat(all(xml, "testcase")).hasSize(4);
     assertThat(all(xml, "skipped")).hasSize(3);
     assertThat(step)
-        .content()
+        .content(UTF_8)
         .startsWith("# of an earlier step\n## nightly: 1 valid, 1 interrupted");
-    assertThat(latest("nightly").resolve("index.html")).content().contains("; interrupted");
-    assertThat(latest("nightly").resolve("night.json")).content().contains("\"ended\" : false");
+    assertThat(latest("nightly").resolve("index.html")).content(UTF_8).contains("; interrupted");
+    assertThat(latest("nightly").resolve("night.json"))
+        .content(UTF_8)
+        .contains("\"ended\" : false");
   }
 
   @Tag("nightly")
@@ -460,7 +463,7 @@ class NightlyCommandTests {
     assertThat(whole.exitCode()).as(whole.out() + whole.err()).isEqualTo(1);
     assertThat(whole.out()).contains("1 invalid, 1 valid of 2 trials").doesNotContain("removed");
     assertThat(directory.resolve("store/nights/planted/regressions.yml"))
-        .content()
+        .content(UTF_8)
         .contains("kind: invalid");
 
     Files.delete(record(2).resolveSibling("regressions.yml"));
@@ -545,13 +548,13 @@ class NightlyCommandTests {
     run(file(one));
     run(file(one));
     assertThat(latest("planted").resolve("index.html"))
-        .content()
+        .content(UTF_8)
         .containsPattern("None\\. 1 of 1 configuration had enough|throughput of |recovery of ");
 
     run(file(one.replace("time-limit: 10s", "time-limit: 9s")));
 
     assertThat(latest("planted").resolve("index.html"))
-        .content()
+        .content(UTF_8)
         .contains("0 of 1 configuration had enough earlier runs to compare with (at least 2).")
         .contains("<dt>Performance regressions</dt><dd>–</dd>");
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Await;
@@ -75,13 +76,13 @@ class NightlySearchTests {
                 .resolve("report.html"))
         .exists();
     assertThat(directory.resolve("all/nights/latest/junit.xml"))
-        .content()
+        .content(UTF_8)
         .contains("<failure type=\"new\"");
     assertThat(directory.resolve("all/nights/latest/summary.md"))
-        .content()
+        .content(UTF_8)
         .contains("| **new** | I05 | no fault |");
     assertThat(directory.resolve("all/searches/latest/index.html"))
-        .content()
+        .content(UTF_8)
         .contains("expect I05", "<path d=\"M0 100H", ">partition<");
     String accept = first.out().replaceFirst("(?s).*to accept: ([^\n]*).*", "$1");
     assertThat(new ProcessBuilder("sh", "-c", accept).start().waitFor()).isZero();
@@ -90,7 +91,7 @@ class NightlySearchTests {
     assertThat(second.exitCode()).as(second.out()).isZero();
     assertThat(failures()).extracting(FailureEntry::state).containsOnly(State.KNOWN);
     assertThat(directory.resolve("all/nights/latest/junit.xml"))
-        .content()
+        .content(UTF_8)
         .contains("<skipped message=\"known: ")
         .doesNotContain("<failure");
 
@@ -182,7 +183,7 @@ class NightlySearchTests {
     assertThat(merged.exitCode()).as(merged.err()).isEqualTo(1);
     assertThat(merged.out()).contains("the search has not finished");
     assertThat(directory.resolve("all/searches/latest/new").resolve(failures().get(0).fileName()))
-        .content()
+        .content(UTF_8)
         .contains("expect I");
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -36,7 +37,9 @@ class RecheckCommandTests {
 
     assertThat(result.out()).startsWith("still fails: 10 of 10 runs fail now");
     assertThat(result.exitCode()).isEqualTo(1);
-    assertThat(directory.resolve("a.scenario")).hasContent(SCENARIO + saved(10));
+    assertThat(directory.resolve("a.scenario"))
+        .usingCharset(UTF_8)
+        .hasContent(SCENARIO + saved(10));
   }
 
   @ParameterizedTest
@@ -56,7 +59,7 @@ class RecheckCommandTests {
   void saving_says_which_failure_was_counted() throws IOException {
     run(SCENARIO.replace("expect I05\n", ""), "--runs=2", "--save");
 
-    assertThat(directory.resolve("a.scenario")).content().contains("\nexpect I05\n");
+    assertThat(directory.resolve("a.scenario")).content(UTF_8).contains("\nexpect I05\n");
   }
 
   @Test

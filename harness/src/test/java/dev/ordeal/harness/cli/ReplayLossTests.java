@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -38,7 +39,7 @@ class ReplayLossTests {
 
     assertThat(report.exitCode()).isEqualTo(ExitCode.INVALID);
     assertThat(report.out()).contains("invalid: Lost write: ", "after all faults had ended");
-    assertThat(page).content().contains("after all faults had ended");
+    assertThat(page).content(UTF_8).contains("after all faults had ended");
     assertThat(Result.of("check", "--json", run).out()).contains("\"kind\":\"lost write\"");
     assertThat(Result.of("check", "--model=cas-register", run).out())
         .contains("invalid: Stale read");

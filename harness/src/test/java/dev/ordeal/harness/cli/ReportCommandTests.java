@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -34,7 +35,7 @@ class ReportCommandTests {
 
     assertThat(report.exitCode()).isEqualTo(ExitCode.INVALID);
     assertThat(report.out()).contains("Stale read", "report: " + page);
-    assertThat(page).content().contains("<h1 id=\"verdict\">Invalid</h1>");
+    assertThat(page).content(UTF_8).contains("<h1 id=\"verdict\">Invalid</h1>");
 
     Files.delete(page);
     Result check = Result.of("check", "--report", stale.toString());
@@ -58,7 +59,7 @@ class ReportCommandTests {
         .contains("proc 1", "[✗ read → null]");
     Result.of("report", "--as", "svg", "--output", picture.toString(), stale.toString());
 
-    assertThat(picture).content().startsWith("<svg");
+    assertThat(picture).content(UTF_8).startsWith("<svg");
   }
 
   @Test

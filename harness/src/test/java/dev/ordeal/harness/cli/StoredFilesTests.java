@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -74,7 +75,9 @@ class StoredFilesTests {
                 summary.nemesis(),
                 summary.seed()))
         .containsExactly("paxos", "sim", "register", "kill:leader@500ms+1s", "1");
-    assertThat(run.figures()).hasContent(summary.figures().orElseThrow().json());
+    assertThat(run.figures())
+        .usingCharset(UTF_8)
+        .hasContent(summary.figures().orElseThrow().json());
     assertThat(TraceJson.read(run.path())).contains(new Trace(hash, events));
   }
 
@@ -121,7 +124,8 @@ class StoredFilesTests {
     String page = Files.readString(HtmlReport.write(run));
 
     assertThat(run.figures())
-        .hasSameTextualContentAs(release.run(Release.INVALID).resolve("figures.json"));
+        .usingCharset(UTF_8)
+        .hasSameTextualContentAs(release.run(Release.INVALID).resolve("figures.json"), UTF_8);
     assertThat(page)
         .contains("<h2>Counterexample", "<h2>Checkers", "<h2>Keys", "<h2>Faults")
         .contains("process 0 read 1", "leader: n1 | n2 n3", "--plant F01")
@@ -141,7 +145,7 @@ class StoredFilesTests {
 
     assertThat(result.out())
         .contains("valid: Linearizable", "failed all the same. Invariant violated (cannot-start)");
-    assertThat(page).content().contains("n3 exited again at each of 3 starts");
+    assertThat(page).content(UTF_8).contains("n3 exited again at each of 3 starts");
   }
 
   @ParameterizedTest
@@ -305,6 +309,6 @@ class StoredFilesTests {
     copy.write(seeds);
 
     assertThat(seeds).map(SeedPath::toString).containsExactly(paths.split(" ", -1));
-    assertThat(copy.path()).hasSameTextualContentAs(stored);
+    assertThat(copy.path()).usingCharset(UTF_8).hasSameTextualContentAs(stored, UTF_8);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -73,6 +74,7 @@ class StoredSearchesTests {
 
     assertThat(search.summary()).isEqualTo("1 new in 1 trial");
     assertThat(Release.FIFTH.run("explore").resolve("shrunk.scenario"))
+        .usingCharset(UTF_8)
         .hasContent(search.failures().get(0).scenario());
   }
 

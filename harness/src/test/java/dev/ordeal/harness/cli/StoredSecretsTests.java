@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -78,7 +79,7 @@ class StoredSecretsTests {
     assertThat(refused.err()).hasLineCount(1).contains("ORDEAL_SET_NODE");
     assertThat(again.exitCode()).as("%s", again).isEqualTo(ExitCode.INVALID);
     assertThat(Path.of(run, "history.jsonl"))
-        .content()
+        .content(UTF_8)
         .contains("token=kept", "refused [masked] [masked] db://u:[masked]@h");
     assertNoSecretIn("trial.json", "harness.log", "report.html", "report.md", "node.log");
   }
@@ -132,7 +133,7 @@ class StoredSecretsTests {
 
     assertThat(result.exitCode()).isGreaterThanOrEqualTo(ExitCode.BAD_ARGUMENTS);
     assertThat(folder.resolve("runs/t/latest/nodes/n1/node.log"))
-        .content()
+        .content(UTF_8)
         .contains("has [masked] [masked] [masked]");
     assertNoSecretIn("node.log", "app.conf", "harness.log");
   }

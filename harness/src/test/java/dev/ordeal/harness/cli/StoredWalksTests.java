@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -71,7 +72,7 @@ class StoredWalksTests {
         RunDirectory.open(Release.onlyRun(Release.THIRD.copyTo(directory), "scenario"));
 
     assertThat(HtmlReport.write(copy))
-        .content()
+        .content(UTF_8)
         .containsIgnoringCase("confirmed in 1 of 1 try on local")
         .containsIgnoringCase("fails from 3.9.3")
         .contains("Unable to load database on disk", "currentEpoch.tmp")

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Environments;
@@ -68,7 +69,7 @@ class TargetFileCommandTests {
     Result result = test(STORE, "--workload=set");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
-    assertThat(folder.resolve("t/latest/history.jsonl")).content().doesNotContain("check");
+    assertThat(folder.resolve("t/latest/history.jsonl")).content(UTF_8).doesNotContain("check");
     String stored = Files.readString(folder.resolve("t/latest/trial.json"));
     assertThat(TrialJson.read(stored, Registry.load()).command())
         .contains("--target '" + file(STORE) + "'");
@@ -80,7 +81,7 @@ class TargetFileCommandTests {
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
     assertThat(folder.resolve("t/latest/history.jsonl"))
-        .content()
+        .content(UTF_8)
         .contains("\"write\"")
         .doesNotContain("\"cas\"", "\"fail\"");
   }

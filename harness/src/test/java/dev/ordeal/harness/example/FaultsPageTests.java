@@ -1,5 +1,6 @@
 package dev.ordeal.harness.example;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.Environment;
@@ -43,7 +44,7 @@ class FaultsPageTests {
       Files.writeString(PAGE, expected);
     }
 
-    assertThat(PAGE).hasContent(expected);
+    assertThat(PAGE).usingCharset(UTF_8).hasContent(expected);
   }
 
   /** Faults that run in the same environments share a row. */

@@ -83,7 +83,7 @@ class ExperimentTests {
     assertThat(result.control()).isEqualTo("nemesis none");
     assertThat(result.conditions().get(2).why()).contains("; control group: mean ");
     assertThat(result.directory().path().resolve("index.html"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("Control of 3", "○ control group");
     assertThat(directory.resolve("store/compared-control/latest/report.html")).exists();
   }
@@ -130,9 +130,11 @@ class ExperimentTests {
     assertThat(Thread.interrupted()).isTrue();
     Path left = directory.resolve("store/experiments/ended/latest");
     assertThat(left.resolve("index.html"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains(">Unknown<")
         .contains("only 2 of 4 repetitions were run");
-    assertThat(left.resolve("experiment.json")).content().contains("\"outcome\" : \"unknown\"");
+    assertThat(left.resolve("experiment.json"))
+        .content(StandardCharsets.UTF_8)
+        .contains("\"outcome\" : \"unknown\"");
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ class SeedFileTests {
 
     assertThat(file.path()).hasFileName("paxos-nemesis-kill-partition.txt");
     assertThat(file.path())
+        .usingCharset(UTF_8)
         .hasContent(
             """
             # ./ordeal replay --target paxos --nemesis kill,partition SEED

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
@@ -166,7 +167,7 @@ class SystemShapesTests {
     assertThat(kept.scenario().orElseThrow().switches()).hasSize(1);
     assertThat(kept.scenario().orElseThrow().steps()).hasSizeBetween(1, 2);
     assertThat(kept.directory().resolve(FailureStore.SCENARIO))
-        .content()
+        .content(UTF_8)
         .contains("expect " + kind)
         .containsPattern("stopped at RacyStart.add:.*meanwhile .* ran RacyStart.add:")
         .doesNotContain("races=\"on");
@@ -197,7 +198,7 @@ class SystemShapesTests {
     assertThat(kept.scenario().orElseThrow().steps())
         .map(StepText::of)
         .containsExactly("kill ledger");
-    assertThat(file).content().contains("expect wrong-history: lost\n");
+    assertThat(file).content(UTF_8).contains("expect wrong-history: lost\n");
   }
 
   @Test
@@ -232,10 +233,10 @@ class SystemShapesTests {
 
     assertThat(notes).last().asString().endsWith("for 100 s");
     assertThat(kept.directory().resolve("verdict.json"))
-        .content()
+        .content(UTF_8)
         .contains("\"invalid\"", "for 10 s");
     assertThat(kept.directory().resolve(FailureStore.SCENARIO))
-        .content()
+        .content(UTF_8)
         .contains("for 100 s")
         .doesNotContain("onStall=\"");
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.junit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.target.ClassPath;
@@ -86,11 +87,11 @@ class RaceSearchTests {
             Files.readString(directory.resolve(scenario).resolveSibling("trace.json")));
 
     assertThat(directory.resolve(scenario))
-        .content()
+        .content(UTF_8)
         .contains("\nswitch at ")
         .doesNotContain("races=");
     assertThat(directory.resolve(scenario).resolveSibling("suspects.json"))
-        .content()
+        .content(UTF_8)
         .containsPattern("without 'switch at .*\\n.*PASSES")
         .doesNotContain("without 'wait");
     assertThat(directory.resolve(scenario).resolveSibling("at-failure/test/node.log")).exists();

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.junit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -82,7 +83,7 @@ class SearchExtensionTests {
     assertThat(run("fixed", Map.of())).contains("expected a folder with files named *.scenario");
     String found = run("searches", Map.of());
     assertThat(found).contains("new: I05", "mvn test -Dtest=");
-    assertThat(Path.of(after("Page: ", found))).content().doesNotContain("./ordeal");
+    assertThat(Path.of(after("Page: ", found))).content(UTF_8).doesNotContain("./ordeal");
     assertThat(run("searches", Map.of("ordeal.replay", after("-Dordeal.replay=", found))))
         .contains("still fails: ");
     assertThat(run("searches", Map.of("ordeal.replay", "w1"))).contains("I05");
@@ -91,7 +92,9 @@ class SearchExtensionTests {
         .isZero();
 
     assertThat(run("searches", Map.of())).isEmpty();
-    assertThat(Path.of(after("Report: ", run("unfixed", Map.of())))).content().contains("mvn test");
+    assertThat(Path.of(after("Report: ", run("unfixed", Map.of()))))
+        .content(UTF_8)
+        .contains("mvn test");
     assertThat(run("fixed", Map.of())).isEmpty();
   }
 

@@ -77,7 +77,7 @@ class SimulationExtensionTests {
     assertThat(
             Path.of(failure.substring(failure.indexOf("Report: ") + 8))
                 .resolveSibling("suspects.json"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("PASSES");
     assertThat(Path.of(failure.substring(failure.indexOf("Report: ") + 8)))
         .content(StandardCharsets.UTF_8)
@@ -117,7 +117,7 @@ class SimulationExtensionTests {
         .contains("Warning: Without any fault, ledger logged java.io.EOFException ");
     assertThat(
             directory.resolve("runs/TillExamples.retries_with_care/without-faults/till1/node.log"))
-        .content()
+        .content(StandardCharsets.UTF_8)
         .contains("open for business");
     assertThat(said.get("runs_out_of_time"))
         .startsWith("SUCCESSFUL Passed ")

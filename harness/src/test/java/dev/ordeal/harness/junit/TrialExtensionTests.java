@@ -1,6 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import static dev.ordeal.harness.Environments.sim;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
@@ -172,7 +173,7 @@ class TrialExtensionTests {
     try (Stream<Path> attached = Files.walk(directory.resolve("attached"))) {
       assertThat(attached.filter(file -> file.endsWith("report.html")))
           .singleElement()
-          .satisfies(file -> assertThat(file).content().contains("<!DOCTYPE html>"));
+          .satisfies(file -> assertThat(file).content(UTF_8).contains("<!DOCTYPE html>"));
     }
     assertThat(entries(results))
         .containsEntry("seed", "42")

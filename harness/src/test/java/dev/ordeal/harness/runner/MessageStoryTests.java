@@ -1,5 +1,6 @@
 package dev.ordeal.harness.runner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.TrialResult;
@@ -70,9 +71,9 @@ class MessageStoryTests {
     TrialResult result = DemoTrial.run(store);
 
     assertThat(result.run().messages())
-        .content()
+        .content(UTF_8)
         .containsSubsequence("accept write 42", "promise: write 42", "accept no-op");
-    assertThat(result.run().report()).content().contains("<h2>Messages</h2>");
+    assertThat(result.run().report()).content(UTF_8).contains("<h2>Messages</h2>");
     assertThat(result.trace()).as("recording changes nothing").isPresent();
   }
 }

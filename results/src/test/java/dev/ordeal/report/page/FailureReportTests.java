@@ -1,5 +1,6 @@
 package dev.ordeal.report.page;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.report.RunDirectory;
@@ -79,7 +80,7 @@ class FailureReportTests {
             "Invalid</h1><p>shop 1.2", "Kill app", "db: down", "db exits by itself")
         .doesNotContain("could not be rendered", "cannot be shown");
     assertThat(HtmlReport.markdown(run))
-        .content()
+        .content(UTF_8)
         .contains(
             """
                        app db
@@ -90,7 +91,7 @@ class FailureReportTests {
               3.000 s      |    Order 3 was charged twice.
             """);
     assertThat(HtmlReport.mergedLog(run))
-        .content()
+        .content(UTF_8)
         .contains("   0.500 s app INFO   charges order 3\n   1.000 s -   FAULT  Kill app\n");
   }
 
@@ -107,7 +108,7 @@ class FailureReportTests {
     HtmlReport.write(run);
 
     assertThat(HtmlReport.markdown(run))
-        .content()
+        .content(UTF_8)
         .containsSubsequence(
             "+    Start db", "exits", "+    Start db", "[suspect 1] db: a gap", "in 3 of 4")
         .doesNotContain("[suspect 2]");
@@ -126,10 +127,12 @@ class FailureReportTests {
 
     for (Path file : List.of(HtmlReport.write(run), HtmlReport.markdown(run))) {
       assertThat(file)
-          .content()
+          .content(UTF_8)
           .contains("confirmed in 1 of 1 try on local", "It lost 3.", "three seeds");
     }
-    assertThat(HtmlReport.markdown(run)).content().contains("Result: no version was seen to fail.");
+    assertThat(HtmlReport.markdown(run))
+        .content(UTF_8)
+        .contains("Result: no version was seen to fail.");
   }
 
   @Test
@@ -144,7 +147,7 @@ class FailureReportTests {
     HtmlReport.write(run);
 
     assertThat(HtmlReport.markdown(run))
-        .content()
+        .content(UTF_8)
         .contains("No file:…/c.db, (…) or …/x.txt for /locks/3 at /10.0.0.1:80.", "…/shop.jar")
         .doesNotContain(directory.getFileName().toString(), System.getProperty("user.dir"));
   }
@@ -158,7 +161,7 @@ class FailureReportTests {
     HtmlReport.write(run);
 
     assertThat(HtmlReport.markdown(run))
-        .content()
+        .content(UTF_8)
         .contains(
             "No …/c.db in it, with password=\\[masked] or secret: \\[masked] at db://u:\\[masked]@n1/x.")
         .doesNotContain("Client", "their", "abc1", "s3", "pw2");
@@ -169,7 +172,7 @@ class FailureReportTests {
     RunDirectory run = failedAssertion(directory, "Lost.");
     run.write(run.path().resolve("suspects.json"), "{\"format\":1}");
 
-    assertThat(HtmlReport.write(run)).content().contains("write it again with explain");
+    assertThat(HtmlReport.write(run)).content(UTF_8).contains("write it again with explain");
   }
 
   @Test
@@ -180,7 +183,7 @@ class FailureReportTests {
     Path page = HtmlReport.write(run);
 
     assertThat(Files.size(page)).isLessThan(5_000_000);
-    assertThat(page).content().doesNotContain("no room for");
+    assertThat(page).content(UTF_8).doesNotContain("no room for");
   }
 
   @Test
@@ -199,7 +202,7 @@ class FailureReportTests {
             """);
 
     assertThat(HtmlReport.write(run))
-        .content()
+        .content(UTF_8)
         .containsSubsequence("1 step after the failure", "Start app");
   }
 
@@ -212,7 +215,7 @@ class FailureReportTests {
     HtmlReport.write(run);
 
     assertThat(HtmlReport.markdown(run))
-        .content()
+        .content(UTF_8)
         .containsSubsequence("app is just before fsync log", "Kill app");
   }
 
@@ -222,7 +225,7 @@ class FailureReportTests {
     run.write(run.events(), Files.readString(run.events()) + "{\"tim");
 
     assertThat(HtmlReport.write(run))
-        .content()
+        .content(UTF_8)
         .contains("moments.jsonl is damaged; this page shows its beginning.", "db exits by itself");
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.file.Yaml;
@@ -58,7 +59,7 @@ class TargetDraftTests {
     assertThat(draft.nodes()).map(DraftService::name).containsExactly(nodes.split(" "));
     assertThat(Registry.load().target(file.toString()).ports().get(0).number()).isEqualTo(port);
     assertThat(draft.notes()).anyMatch(each -> each.contains(note));
-    assertThat(file).content().contains(client, note).doesNotContain("made-up");
+    assertThat(file).content(UTF_8).contains(client, note).doesNotContain("made-up");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.ordeal.target.etcd;
 import static dev.ordeal.harness.Environments.docker;
 import static dev.ordeal.harness.assertj.OrdealAssertions.assertThat;
 import static dev.ordeal.workload.Workloads.register;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
@@ -40,7 +41,7 @@ class EtcdTargetTests {
         .hasAtLeastOperations(200)
         .hasFault("kill")
         .hasFault("partition");
-    assertThat(result.run().events()).content().contains("\"version\":\"3.");
+    assertThat(result.run().events()).content(UTF_8).contains("\"version\":\"3.");
   }
 
   @Tag("nightly")

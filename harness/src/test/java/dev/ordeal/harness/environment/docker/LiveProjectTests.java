@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -263,7 +264,7 @@ class LiveProjectTests {
         .run();
 
     assertThat(folder.resolve("missing")).doesNotExist();
-    assertThat(shared.resolve("log")).content().startsWith("started");
+    assertThat(shared.resolve("log")).content(UTF_8).startsWith("started");
   }
 
   @Tag("nightly")

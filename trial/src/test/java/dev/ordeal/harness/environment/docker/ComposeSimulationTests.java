@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -227,7 +228,9 @@ class ComposeSimulationTests {
                 .timeLimit(Duration.ofMinutes(10)));
 
     assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
-    assertThat(result.run().nodes().resolve("n1/node.log")).content().contains("version second");
+    assertThat(result.run().nodes().resolve("n1/node.log"))
+        .content(UTF_8)
+        .contains("version second");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -269,7 +270,7 @@ class ComposeTests {
       List<String> said = new ArrayList<>();
       own =
           harness
-              .inputReader()
+              .inputReader(UTF_8)
               .lines()
               .filter(line -> said.add(line) && line.startsWith("started "))
               .findFirst()

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
@@ -120,8 +121,8 @@ class DockerDiskTests {
     assertThat(in("n1", "ls %s".formatted(DATA))).contains("born").doesNotContain("d", "early");
     assertThat(in("n2", "ls %s".formatted(DATA))).contains("g");
     deployment.collectLogs(logs);
-    assertThat(logs.resolve("n1/node.log")).content().contains(DeletedData.line("n1"));
-    assertThat(logs.resolve("n2/node.log")).content().doesNotContain("was deleted");
+    assertThat(logs.resolve("n1/node.log")).content(UTF_8).contains(DeletedData.line("n1"));
+    assertThat(logs.resolve("n2/node.log")).content(UTF_8).doesNotContain("was deleted");
   }
 
   /** Returns how long ten fsyncs of a program in the node's container take together. */

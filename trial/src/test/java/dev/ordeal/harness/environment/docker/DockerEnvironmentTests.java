@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -533,7 +534,7 @@ class DockerEnvironmentTests {
 
     assertThat(Files.readString(directory.resolve("n1/node.log")).split("n1 is up", -1))
         .hasSize(starts + 1);
-    assertThat(directory.resolve("n1/extra.log")).content().contains("logs to a file as well");
+    assertThat(directory.resolve("n1/extra.log")).content(UTF_8).contains("logs to a file as well");
     assertThat(directory.resolve("n3/node.log")).exists();
   }
 
@@ -603,7 +604,7 @@ class DockerEnvironmentTests {
           .hasMessageNotContaining("n2");
     }
     assertThat(directory.resolve("n1/node.log")).doesNotExist();
-    assertThat(directory.resolve("n2/node.log")).content().contains("n2 is up");
+    assertThat(directory.resolve("n2/node.log")).content(UTF_8).contains("n2 is up");
     assertThat(directory.resolve("n2/extra.log")).exists();
     assertNothingLeft(name);
   }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -107,7 +108,7 @@ class DockerLeftoversTests {
   }
 
   private static void awaitLine(Process process, String expected) throws Exception {
-    BufferedReader out = process.inputReader();
+    BufferedReader out = process.inputReader(UTF_8);
     StringBuilder seen = new StringBuilder();
     for (String line = out.readLine(); line != null; line = out.readLine()) {
       if (line.equals(expected)) {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Await;
@@ -150,7 +151,7 @@ class SeveralMachinesTests {
     String dead = "dead-" + NAME;
     Process harness = ForkedDockerHarness.start(Map.of(), dead);
     try {
-      assertThat(harness.inputReader().lines().anyMatch("launched"::equals)).isTrue();
+      assertThat(harness.inputReader(UTF_8).lines().anyMatch("launched"::equals)).isTrue();
     } finally {
       harness.destroyForcibly().waitFor();
     }

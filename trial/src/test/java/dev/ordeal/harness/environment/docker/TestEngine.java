@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.docker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
@@ -26,7 +27,7 @@ public final class TestEngine {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(DockerEngine.find().endpoint().orElseThrow().variables());
     Process compose = builder.start();
-    List<String> output = compose.inputReader().lines().toList();
+    List<String> output = compose.inputReader(UTF_8).lines().toList();
     assertThat(compose.waitFor()).as("%s", output).isZero();
   }
 

@@ -237,7 +237,7 @@ class ImageCacheTests {
     builder.environment().put("LC_ALL", "C");
     Process other = builder.start();
     try {
-      assertThat(other.inputReader().readLine()).startsWith("sha256:");
+      assertThat(other.inputReader(StandardCharsets.UTF_8).readLine()).startsWith("sha256:");
       assertThat(cache().empty()).isEqualTo(ImageCache.Emptying.IN_USE);
     } finally {
       other.destroyForcibly().waitFor();

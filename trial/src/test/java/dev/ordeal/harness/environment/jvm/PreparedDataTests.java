@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.jvm;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -40,7 +41,7 @@ class PreparedDataTests {
     assertThat(prepared(script)).isEqualTo(first);
     String drawn = Files.readString(first.resolve("file"));
     Files.delete(first.resolve("file"));
-    assertThat(prepared(script).resolve("file")).hasContent(drawn);
+    assertThat(prepared(script).resolve("file")).usingCharset(UTF_8).hasContent(drawn);
     install("echo new");
     assertThat(prepared(script).resolve("file")).hasContent("new");
   }

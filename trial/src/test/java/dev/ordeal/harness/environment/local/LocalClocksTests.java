@@ -68,7 +68,7 @@ class LocalClocksTests {
                 "-e",
                 "$| = 1; while (1) { print time, qq(\n); select undef, undef, undef, 0.1 }")
             .start();
-    try (BufferedReader output = server.inputReader()) {
+    try (BufferedReader output = server.inputReader(UTF_8)) {
       output.readLine();
       for (long ahead : List.of(3_600_000L, 0L)) {
         assertThat(clocks.get("n1").set(ahead * MILLION, true).status())
@@ -92,7 +92,7 @@ class LocalClocksTests {
   @Test
   void health_checks_do_not_show_that_the_server_reads_the_wrong_time() throws Exception {
     Process checks = ofNode("sh", "-c", "while true; do date; sleep 0.1; done").start();
-    try (BufferedReader output = checks.inputReader()) {
+    try (BufferedReader output = checks.inputReader(UTF_8)) {
       output.readLine();
       assertThat(clocks.get("n1").set(MILLION, true).status()).isEqualTo(Status.UNOBSERVED);
     } finally {

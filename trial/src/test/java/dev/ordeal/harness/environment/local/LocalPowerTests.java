@@ -182,7 +182,7 @@ class LocalPowerTests {
   void disks_of_a_killed_harness_are_removed_with_its_processes() throws Exception {
     String name = "t-power-orphan-" + ProcessHandle.current().pid();
     Process harness = ForkedLocalHarness.start(name, Capability.DISK_SLOW.name());
-    try (BufferedReader out = harness.inputReader()) {
+    try (BufferedReader out = harness.inputReader(UTF_8)) {
       assertThat(out.lines().anyMatch(line -> line.equals("launched " + name))).isTrue();
       assertThat(LoopDevices.of(name)).hasSize(2);
       assertThat(controlGroups(name)).hasSize(2);

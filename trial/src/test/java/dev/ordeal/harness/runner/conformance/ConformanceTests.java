@@ -1,6 +1,7 @@
 package dev.ordeal.harness.runner.conformance;
 
 import static dev.ordeal.harness.Environments.sim;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
@@ -61,7 +62,7 @@ class ConformanceTests {
           }
         });
     assertThat(differences).containsOnlyKeys(listed());
-    assertThat(result.run().path().resolve("trial.json")).content().contains("\"2026-01-01\"");
+    assertThat(result.run().path().resolve("trial.json")).content(UTF_8).contains("\"2026-01-01\"");
     assertThat(result.remarks()).anyMatch(remark -> remark.contains("its machine cannot run: ls"));
   }
 
