@@ -55,6 +55,8 @@
     <ordeal.slow>false</ordeal.slow>
     <ordeal.nightly>false</ordeal.nightly>
     <ordeal.skipped>${maven.multiModuleProjectDirectory}/target/skipped/${maven.build.timestamp}.txt</ordeal.skipped>
+    <!-- Tests fill and empty this cache, in place of the developer's own. -->
+    <tests.cache>${maven.multiModuleProjectDirectory}/target/cache</tests.cache>
 
     <!-- Quick tests end before the optimizing compiler has paid, and the serial collector costs least. -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
@@ -104,6 +106,7 @@
 
     <!-- Build; the last versions of Error Prone and google-java-format that run on JDK 17 -->
     <errorprone.version>2.42.0</errorprone.version>
+    <forbiddenapis.version>3.9</forbiddenapis.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <maven-antrun-plugin.version>3.2.0</maven-antrun-plugin.version>
     <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
@@ -556,6 +559,9 @@
             <include>**/*Tests.java</include>
           </includes>
           <trimStackTrace>false</trimStackTrace>
+          <environmentVariables>
+            <XDG_CACHE_HOME>${tests.cache}</XDG_CACHE_HOME>
+          </environmentVariables>
           <systemPropertyVariables>
             <ordeal.slow>${ordeal.slow}</ordeal.slow>
             <ordeal.nightly>${ordeal.nightly}</ordeal.nightly>
@@ -643,6 +649,33 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+          </plugin>
+          <plugin>
+            <groupId>de.thetaphi</groupId>
+            <artifactId>forbiddenapis</artifactId>
+            <version>${forbiddenapis.version}</version>
+            <configuration>
+              <signaturesFiles>
+                <signaturesFile>${maven.multiModuleProjectDirectory}/support/default-charset.txt</signaturesFile>
+              </signaturesFiles>
+              <!-- Main code has no AssertJ, and some libraries extend classes of optional ones. -->
+              <ignoreSignaturesOfMissingClasses>true</ignoreSignaturesOfMissingClasses>
+              <failOnMissingClasses>false</failOnMissingClasses>
+              <includes>
+                <include>dev/ordeal/**/*.class</include>
+                <include>org/example/**/*.class</include>
+              </includes>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-charset</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>check</goal>
+                  <goal>testCheck</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

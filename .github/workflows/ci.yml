@@ -32,6 +32,8 @@ jobs:
           cache: maven
       - name: Allow the namespaces of local nodes
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Pull the image that tests start
+        run: docker pull debian:bookworm-slim
       - name: Build and test
         env:
           # What a hosted runner may lack, and what only a night has time for.
