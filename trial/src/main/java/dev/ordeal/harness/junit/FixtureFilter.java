@@ -18,6 +18,11 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
  * <p>This type is internal.
  */
 public final class FixtureFilter implements PostDiscoveryFilter {
+  private static final String QUARKUS =
+      "@QuarkusTest cannot be simulated, since Quarkus builds the application and calls the test itself."
+          + " Package the application, and start it in a class without Quarkus' annotations:"
+          + " world.start(\"app\", Server.command(\"java\", \"-jar\", \"/absolute/path/quarkus-run.jar\").port(8080)).";
+
   /** Called by JUnit. */
   public FixtureFilter() {}
 
@@ -25,7 +30,9 @@ public final class FixtureFilter implements PostDiscoveryFilter {
   public FilterResult apply(TestDescriptor visited) {
     if (visited.getUniqueId().getLastSegment().getValue().equals("junit-jupiter")) {
       for (TestDescriptor each : List.copyOf(visited.getDescendants())) {
-        if (hasFixture(each)) {
+        if (isTakenByQuarkus(each)) {
+          DetachedTest.move(each, visited, Optional.of(QUARKUS));
+        } else if (hasFixture(each)) {
           detach(each, visited);
         }
       }
@@ -66,5 +73,14 @@ public final class FixtureFilter implements PostDiscoveryFilter {
         && test.getSource().orElse(null) instanceof MethodSource source
         && AnnotationSupport.isAnnotated(source.getJavaMethod(), SimulationTest.class)
         && DetachedTest.classesAround(test).stream().anyMatch(JunitFeatures::hasFixture);
+  }
+
+  private static boolean isTakenByQuarkus(TestDescriptor test) {
+    return !(test instanceof DetachedTest)
+        && test.getSource().orElse(null) instanceof MethodSource source
+        && JunitFeatures.isSimulated(source.getJavaMethod())
+        && DetachedTest.classesAround(test).stream()
+            .flatMap(JunitFeatures::extensions)
+            .anyMatch(each -> each.getName().startsWith("io.quarkus.test.junit."));
   }
 }

@@ -92,6 +92,12 @@ final class JunitFeatures {
         .flatMap(each -> Stream.of(each.value()));
   }
 
+  /** Goes by name, since Quarkus loads a test with its own copy of Ordeal. */
+  static boolean isSimulated(Method body) {
+    return extensions(body)
+        .anyMatch(each -> each.getName().equals(SimulationExtension.class.getName()));
+  }
+
   static boolean isTemplate(Method body) {
     return AnnotationSupport.isAnnotated(body, TestTemplate.class);
   }

@@ -5,21 +5,30 @@ import dev.ordeal.harness.world.run.TestMethod;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Starts the search of a {@link SimulationTest}, in place of JUnit's own call. A copy of this class
  * inside the simulation lets the test run.
  */
 final class SimulationExtension
-    implements InvocationInterceptor, ParameterResolver, ExecutionCondition {
+    implements InvocationInterceptor,
+        ParameterResolver,
+        ExecutionCondition,
+        AfterTestExecutionCallback {
+  private static final ExtensionContext.Namespace SEARCHED =
+      ExtensionContext.Namespace.create(SimulationExtension.class, "searched");
+
   private static Optional<World> inside = Optional.empty();
   private static boolean hasRunBody;
 
@@ -80,12 +89,27 @@ final class SimulationExtension
   public void interceptTestMethod(
       Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext test)
       throws Throwable {
-    onlyInside(call);
     if (inside.isPresent()) {
       hasRunBody = true;
+      call.proceed();
       TestMethod.endBody(inside.get());
     } else {
+      call.skip();
+      test.getStore(SEARCHED).put(test.getUniqueId(), true);
       search(test);
+    }
+  }
+
+  /** An interceptor that comes before this one may never pass the call on. */
+  @Override
+  public void afterTestExecution(ExtensionContext test) {
+    boolean wasCalled =
+        inside.isPresent() ? hasRunBody : test.getStore(SEARCHED).get(test.getUniqueId()) != null;
+    if (!wasCalled
+        && test.getExecutionException().filter(TestAbortedException.class::isInstance).isEmpty()) {
+      throw new ExtensionConfigurationException(
+          test.getRequiredTestMethod().getName()
+              + " was not simulated, since another extension took its call over: remove that extension, or keep this test a plain @Test.");
     }
   }
 
