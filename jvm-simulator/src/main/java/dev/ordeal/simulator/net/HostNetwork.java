@@ -426,6 +426,11 @@ public final class HostNetwork {
     return links.stream().anyMatch(link -> link != to(this) && link.hasCarriedDatagrams());
   }
 
+  /** Returns whether a program's packet was under way between two hosts after this time. */
+  public boolean hasTrafficAfter(long nanos, HostNetwork other) {
+    return to(other).wasUsedAfter(nanos) || other.to(this).wasUsedAfter(nanos);
+  }
+
   /** Sends a packet to another host; runs the task there if it arrives. */
   public void probe(HostNetwork to, Runnable arrived) {
     to(to).probe(arrived);

@@ -46,6 +46,9 @@ final class Link {
    */
   private long lastDatagram;
 
+  /** The latest arrival time of a packet of TCP; 0 before the first. */
+  private long lastPacket;
+
   Link(ThreadLoop loop, SplittableRandom random, HostNetwork from, boolean toItself) {
     this.loop = loop;
     this.random = random;
@@ -66,6 +69,7 @@ final class Link {
    */
   long send(long notBefore, Runnable arrive) {
     long at = Math.max(notBefore + 1, loop.now() + latency());
+    lastPacket = Math.max(lastPacket, at);
     int before = failures;
     loop.at(
         at,
@@ -220,6 +224,11 @@ final class Link {
     if (!lost) {
       deliver(lastDatagram, arrive);
     }
+  }
+
+  /** Returns whether a program's packet was under way after this time. */
+  boolean wasUsedAfter(long nanos) {
+    return Math.max(lastPacket, lastDatagram) > nanos;
   }
 
   boolean hasCarriedDatagrams() {

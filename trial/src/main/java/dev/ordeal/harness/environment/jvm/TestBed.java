@@ -97,8 +97,13 @@ public final class TestBed {
     }
   }
 
+  /** Returns the nodes that the test has created. */
+  public List<String> nodes() {
+    return deployment.cluster().nodes();
+  }
+
   public boolean hasHost(String name) {
-    return name.equals(HOST) || deployment.cluster().nodes().contains(name);
+    return name.equals(HOST) || nodes().contains(name);
   }
 
   /** Returns the handle of a node that runs an image, or that will. */
@@ -204,6 +209,19 @@ public final class TestBed {
   /** Returns whether a node has a connection to another host. */
   public boolean hasConnections(String node) {
     return deployment.hasConnections(node);
+  }
+
+  /** Returns whether a node had traffic with another node after this time of the loop. */
+  public boolean hasTrafficAfter(long nanos, String node) {
+    HostNetwork network = deployment.host(node).network();
+    return nodes().stream()
+        .filter(other -> !other.equals(node))
+        .anyMatch(other -> network.hasTrafficAfter(nanos, deployment.host(other).network()));
+  }
+
+  /** Returns whether any node has sent UDP. */
+  public boolean hasDatagrams() {
+    return nodes().stream().anyMatch(node -> deployment.host(node).network().hasSentDatagrams());
   }
 
   /** Sets a node's time of day ahead, or back; its monotonic clock stays. */

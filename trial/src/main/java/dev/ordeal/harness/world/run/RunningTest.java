@@ -333,11 +333,15 @@ final class RunningTest implements SimulatedEngine.Run {
     if (!stage.faults().hasHadAny()) {
       restartCrashed();
     }
-    List<String> notes = stage.deployment().notes().stream().map(Secrets::masked).toList();
-    if (!over && !notes.isEmpty()) {
-      stage.record(new Operation(TestOutcome.NOTES, null, null), Completion.ok(notes));
-    }
+    recordAny(TestOutcome.NOTES, stage.deployment().notes().stream().map(Secrets::masked).toList());
+    recordAny(TestOutcome.IDLE, incidents.idle());
     end(how);
+  }
+
+  private void recordAny(String function, List<String> texts) {
+    if (!over && !texts.isEmpty()) {
+      stage.record(new Operation(function, null, null), Completion.ok(texts));
+    }
   }
 
   private void fail(TestFailure failure) {

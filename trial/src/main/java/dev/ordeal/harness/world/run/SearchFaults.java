@@ -39,6 +39,7 @@ final class SearchFaults {
   private final FaultPhases allowed;
   private final FaultPhases starts;
   private final Set<String> starting = new HashSet<>();
+  private final List<LandedFault> landed = new ArrayList<>();
 
   /** The name of each node's thread whose event was the last trigger. */
   private final Map<String, String> triggering = new HashMap<>();
@@ -82,6 +83,7 @@ final class SearchFaults {
   }
 
   private void record(Scheduled line) {
+    landed.add(new LandedFault(line, stage.deployment().loop().now()));
     List<String> places = new ArrayList<>();
     List<String> others = new ArrayList<>(ScheduledFaults.victims(line.action()));
     if (line.trigger().orElse(null) instanceof Trigger.AtEvent at) {
@@ -177,6 +179,14 @@ final class SearchFaults {
 
   void heal(Runnable then) {
     allowed.close(then);
+  }
+
+  /** Returns the lines of the faults that could reach nothing. */
+  List<String> idle() {
+    return landed.stream()
+        .filter(each -> !each.couldReachAnything(stage.deployment().testBed()))
+        .map(each -> StepText.of(each.line()))
+        .toList();
   }
 
   Course course() {

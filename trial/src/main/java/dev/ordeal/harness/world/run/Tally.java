@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 
 /** Sums up a test's passing runs: their moments, faults and assertions. */
 final class Tally {
+  static final String WHY_IDLE =
+      "faults of the network act only on traffic between nodes, and spare the links to the test";
+
   private final List<String> calm = new ArrayList<>();
   private final List<String> troubled = new ArrayList<>();
   private final Set<String> kinds = new HashSet<>();
@@ -32,6 +35,7 @@ final class Tally {
   private int seeds;
   private int mutations;
   private int varied;
+  private int idle;
 
   void add(SeedPath path, SimulatedTrial run) {
     mutations += path.changes().isEmpty() || path.kind() == SeedPath.Kind.RACES ? 0 : 1;
@@ -53,8 +57,10 @@ final class Tally {
         moments.add(moment);
       }
     }
-    run.course()
-        .steps()
+    List<String> idleLines = TestOutcome.texts(run.history(), TestOutcome.IDLE);
+    idle += idleLines.size();
+    run.course().steps().stream()
+        .filter(step -> !idleLines.contains(step.line()))
         .forEach(
             step ->
                 faults.merge(TestFault.of(TestFault.read(step.line())).word(), 1, Integer::sum));
@@ -89,6 +95,11 @@ final class Tally {
     notes.add("Warning: " + sentence);
   }
 
+  /** Returns how many faults could reach nothing. */
+  int idle() {
+    return idle;
+  }
+
   int seeds() {
     return seeds;
   }
@@ -101,7 +112,7 @@ final class Tally {
     return List.copyOf(troubled);
   }
 
-  /** Returns whether the test has allowed faults, and none has landed. */
+  /** Returns whether the test has allowed faults, and none has reached anything. */
   boolean lacksFaults() {
     return !calm.isEmpty() && faults.isEmpty();
   }
@@ -125,6 +136,11 @@ final class Tally {
       lines.add(
           "Of these runs, %s mutated an earlier one, and %s had drawn settings."
               .formatted(mutations, varied));
+    }
+    if (idle > 0) {
+      lines.add(
+          "Note: %s more could reach nothing: %s."
+              .formatted(Phrases.count(idle, "fault"), WHY_IDLE));
     }
     lines.addAll(notes);
     lines.addAll(SdkAssertions.inWords(reached));

@@ -10,6 +10,8 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the history of a test: what it started, what its programs reached, and how it ended. */
 final class TestOutcome implements Checker {
@@ -25,6 +27,9 @@ final class TestOutcome implements Checker {
 
   /** Its key is the line of a fault that lands, and its value says where the application stands. */
   static final String FAULT = "fault";
+
+  /** Its value has the lines of the faults that could reach nothing, in a run that passed. */
+  static final String IDLE = "idle";
 
   /** Its value says for what threads wait when the test fails. */
   static final String THREADS = "threads";
@@ -80,5 +85,15 @@ final class TestOutcome implements Checker {
         .flatMap(event -> ((List<?>) event.operation().value()).stream())
         .map(Object::toString)
         .toList();
+  }
+
+  /** Returns the notes on a single run that did not fail, each after a line break. */
+  static String notesInWords(History history) {
+    return Stream.concat(
+            texts(history, NOTES).stream(),
+            texts(history, IDLE).stream()
+                .map(line -> "The fault '" + line + "' could reach nothing."))
+        .map("\nNote: "::concat)
+        .collect(Collectors.joining());
   }
 }

@@ -254,7 +254,8 @@ public final class TestSearch {
         return new Outcome(
             true,
             "Passed with seed %s and the faults that were given: %s."
-                .formatted(given.seed(), faults));
+                    .formatted(given.seed(), faults)
+                + TestOutcome.notesInWords(run.history()));
       }
       return failure(store(RunOutcome.of(scenario.plan(), run)), "", List.of());
     } catch (TrialException | IOException e) {

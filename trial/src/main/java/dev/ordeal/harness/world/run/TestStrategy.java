@@ -308,6 +308,12 @@ final class TestStrategy implements Strategy {
     if (tally.seeds() == 0) {
       throw skipped.get(0);
     }
+    if (tally.lacksFaults() && tally.idle() > 0) {
+      return new TestSearch.Outcome(
+          false,
+          "No fault reached anything in %s seeds: %s. Allow pause, reset or vanish, which hit the test's own connections."
+              .formatted(tally.seeds(), Tally.WHY_IDLE));
+    }
     if (tally.lacksFaults()) {
       return new TestSearch.Outcome(
           false,

@@ -1,0 +1,47 @@
+package dev.ordeal.harness.world.run;
+
+import dev.ordeal.harness.drive.walk.ScheduledFaults;
+import dev.ordeal.harness.environment.jvm.TestBed;
+import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkStep.Scheduled;
+import dev.ordeal.nemesis.Capability;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** A fault that was injected, at a time of the simulation's loop. */
+record LandedFault(Scheduled line, long atNanos) {
+  /** TCP hides these. */
+  private static final Set<Capability> OF_DATAGRAMS =
+      EnumSet.of(Capability.DUPLICATE, Capability.REORDER);
+
+  private static final Set<Capability> OF_LINKS =
+      EnumSet.of(
+          Capability.PARTITION,
+          Capability.DELAY,
+          Capability.LOSS,
+          Capability.DUPLICATE,
+          Capability.REORDER);
+
+  /** A fault of the network spares the links to the test, so it needs traffic between nodes. */
+  boolean couldReachAnything(TestBed bed) {
+    WalkStep fault = line.action();
+    if (needsOnly(OF_DATAGRAMS) && !bed.hasDatagrams()) {
+      return false;
+    }
+    boolean isOfLinks =
+        (fault instanceof WalkStep.Out out && out.way() == WalkStep.Way.CUT)
+            || (fault instanceof WalkStep.Slow slow && slow.part() == WalkStep.Part.LINKS)
+            || needsOnly(OF_LINKS);
+    List<String> victims = ScheduledFaults.victims(fault);
+    return !isOfLinks
+        || (victims.isEmpty() ? bed.nodes() : victims)
+            .stream().anyMatch(node -> bed.hasTrafficAfter(atNanos, node));
+  }
+
+  private boolean needsOnly(Set<Capability> some) {
+    return line.action() instanceof WalkStep.Inject any
+        && !any.family().needs().isEmpty()
+        && some.containsAll(any.family().needs());
+  }
+}
