@@ -99,4 +99,9 @@ public interface SimulatedPrograms {
   default List<String> damaged() {
     return List.of();
   }
+
+  /** Returns why a test could not get what it needs, such as an image. */
+  default Optional<String> setUpError() {
+    return Optional.empty();
+  }
 }

@@ -61,6 +61,9 @@ final class RunLoop {
       Thread.currentThread().interrupt();
       throw new TrialException(TrialException.Kind.INTERRUPTED, "interrupted", e);
     }
+    if (deployment instanceof SimulatedPrograms programs && programs.setUpError().isPresent()) {
+      throw new TrialException(TrialException.Kind.REFUSED, programs.setUpError().get());
+    }
     Optional<String> failure = deployment.failure();
     if (deployment instanceof SimulatedPrograms programs && programs.isOverBudget()) {
       run.cutShort(

@@ -380,6 +380,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public Optional<String> setUpError() {
+    return testBed.flatMap(TestBed::setUpError);
+  }
+
+  @Override
   public RaceReport races() {
     return switcher.report();
   }

@@ -32,6 +32,7 @@ public final class TestBed {
   private final JvmDeployment deployment;
   private final StartedRoles roles;
   private final Host own;
+  private Optional<String> setUpError = Optional.empty();
 
   TestBed(JvmDeployment deployment, StartedRoles roles, Host own) {
     this.deployment = deployment;
@@ -109,6 +110,15 @@ public final class TestBed {
   /** Returns the handle of a node that runs an image, or that will. */
   public ContainerNode container(String node) {
     return new ContainerNode(deployment, own, node);
+  }
+
+  /** Lets the trial end without a verdict, since this machine lacks what the test needs. */
+  public void failSetUp(String why) {
+    setUpError = setUpError.or(() -> Optional.of(why));
+  }
+
+  Optional<String> setUpError() {
+    return setUpError;
   }
 
   /** Does work that must leave no trace in the simulation. */

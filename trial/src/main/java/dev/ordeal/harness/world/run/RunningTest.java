@@ -176,7 +176,12 @@ final class RunningTest implements SimulatedEngine.Run {
   @Override
   public CachedImage fetch(Host.Loading<CachedImage, EnvironmentException> work)
       throws EnvironmentException {
-    return time.excluding(() -> bed.outside(work));
+    try {
+      return time.excluding(() -> bed.outside(work));
+    } catch (EnvironmentException e) {
+      bed.failSetUp(e.getMessage());
+      throw e;
+    }
   }
 
   @Override
@@ -348,7 +353,7 @@ final class RunningTest implements SimulatedEngine.Run {
     if (!over) {
       List<String> hosts = Stream.concat(roles.keySet().stream(), Stream.of(TestBed.HOST)).toList();
       // Testcontainers reports a failed start, whose cause may be a refused system call.
-      if (failure.message().contains("ContainerLaunchException")) {
+      if (failure.isOfContainerStart()) {
         containers(roles.keySet())
             .reduce((earlier, later) -> later)
             .ifPresent(last -> bed.suspect(last.node().name()));

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.world.run;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -9,8 +10,11 @@ import java.util.stream.Stream;
  *
  * @param kind equal for two runs that fail in the same way
  * @param stack where it happened, a line for each frame
+ * @param isOfContainerStart whether Testcontainers could not start a container
  */
-record TestFailure(String kind, String message, List<String> stack) {
+record TestFailure(String kind, String message, List<String> stack, boolean isOfContainerStart) {
+  private static final String FAILED_START =
+      "org.testcontainers.containers.ContainerLaunchException";
   private static final int CAUSES_MAX = 5;
 
   /** Mockito's own advice is to use its agent, which {@link TestClassPath} has turned off. */
@@ -44,9 +48,7 @@ record TestFailure(String kind, String message, List<String> stack) {
             thrown instanceof AssertionError && thrown.getMessage() != null
                 ? thrown.getMessage().strip()
                 : thrown.toString());
-    Stream.iterate(thrown.getCause(), cause -> cause != null, Throwable::getCause)
-        .limit(CAUSES_MAX)
-        .forEach(cause -> message.append("\nCaused by: ").append(cause));
+    withCauses(thrown).skip(1).forEach(cause -> message.append("\nCaused by: ").append(cause));
     if (BEYOND_MOCKITO.matcher(message).find()) {
       message.insert(
           0,
@@ -56,7 +58,12 @@ record TestFailure(String kind, String message, List<String> stack) {
         thrown.getClass().getName() + line,
         // The address in the name of a lambda differs between two runs of a seed.
         message.toString().replaceAll("(?<=\\$\\$Lambda)/0x\\p{XDigit}+", ""),
-        shown.stream().map(TestFailure::words).toList());
+        shown.stream().map(TestFailure::words).toList(),
+        withCauses(thrown).anyMatch(each -> each.getClass().getName().equals(FAILED_START)));
+  }
+
+  static Stream<Throwable> withCauses(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(1 + CAUSES_MAX);
   }
 
   static List<StackTraceElement> shown(StackTraceElement[] stack) {
@@ -78,7 +85,7 @@ record TestFailure(String kind, String message, List<String> stack) {
   }
 
   static TestFailure ofNode(String what, String node) {
-    return new TestFailure(what.replaceFirst("[(:].*", ""), node + " " + what, List.of());
+    return new TestFailure(what.replaceFirst("[(:].*", ""), node + " " + what, List.of(), false);
   }
 
   /** The test has not ended in time; its own thread is the first of the dump. */
@@ -93,6 +100,7 @@ record TestFailure(String kind, String message, List<String> stack) {
             .map(line -> line.strip().replaceFirst("^at (.*/)?", ""))
             .takeWhile(frame -> !frame.startsWith("org.junit.jupiter.engine."))
             .filter(frame -> HIDDEN.stream().noneMatch(frame::startsWith))
-            .toList());
+            .toList(),
+        false);
   }
 }

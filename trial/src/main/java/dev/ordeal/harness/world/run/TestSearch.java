@@ -120,6 +120,7 @@ public final class TestSearch {
    * Searches with several runs at a time.
    *
    * @param progress gets a line now and then
+   * @throws IllegalStateException if the test cannot be set up, as when an image is missing
    */
   public Outcome run(int threads, Consumer<String> progress) {
     try {
@@ -385,6 +386,9 @@ public final class TestSearch {
   }
 
   private static Outcome notSimulated(Exception e, long seed, String command) {
+    if (e instanceof TrialException trial && trial.kind() == TrialException.Kind.REFUSED) {
+      throw new IllegalStateException("The test cannot be set up: " + e.getMessage());
+    }
     return new Outcome(
         false,
         "Seed %s could not be simulated: %s\nTo run it again: %s"
