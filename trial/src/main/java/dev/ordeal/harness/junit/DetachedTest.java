@@ -65,12 +65,12 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
   private final List<Class<?>> classes;
   private final String reportingName;
 
-  private DetachedTest(TestDescriptor original, Optional<String> refusal) {
+  private DetachedTest(TestDescriptor original, Optional<String> refusal, List<Class<?>> classes) {
     super(original.getUniqueId(), original.getDisplayName(), original.getSource().orElseThrow());
     this.original = original;
     this.refusal = refusal;
     this.method = (MethodSource) original.getSource().orElseThrow();
-    this.classes = classesAround(original);
+    this.classes = classes;
     this.locks =
         withAncestors(original)
             .flatMap(each -> ((Node<?>) each).getExclusiveResources().stream())
@@ -100,7 +100,10 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
     if (engine.findByUniqueId(id).isEmpty()) {
       engine.addChild(new OfClass(id, type));
     }
-    engine.findByUniqueId(id).orElseThrow().addChild(new DetachedTest(test, refusal));
+    engine
+        .findByUniqueId(id)
+        .orElseThrow()
+        .addChild(new DetachedTest(test, refusal, classesAround(test)));
     test.removeFromHierarchy();
   }
 
@@ -210,7 +213,7 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
   }
 
   private DetachedTest adopt(TestDescriptor invocation) {
-    DetachedTest test = new DetachedTest(invocation, Optional.empty());
+    DetachedTest test = new DetachedTest(invocation, Optional.empty(), classes);
     test.setParent(this);
     return test;
   }
@@ -228,6 +231,8 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
             switch (called.getName()) {
               case "getUniqueId" -> getUniqueId().toString();
               case "getDisplayName" -> getDisplayName();
+              case "getParent" ->
+                  Optional.of(parentContext(element, engine).orElse((ExtensionContext) root));
               case "getElement" -> Optional.of(element);
               case "getTestClass" ->
                   Optional.of(element instanceof Class<?> ? element : method.getJavaClass());
@@ -242,5 +247,11 @@ final class DetachedTest extends AbstractTestDescriptor implements Node<EngineEx
             ExtensionContext.class.getClassLoader(),
             new Class<?>[] {ExtensionContext.class},
             answers);
+  }
+
+  private Optional<ExtensionContext> parentContext(
+      AnnotatedElement element, EngineExecutionContext engine) {
+    int next = element instanceof Class<?> type ? classes.lastIndexOf(type) + 1 : 0;
+    return classes.stream().skip(next).findFirst().map(type -> context(type, engine));
   }
 }

@@ -7,11 +7,14 @@ import dev.ordeal.harness.TrialResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.MediaType;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -37,13 +40,42 @@ final class TestRun implements TrialListener {
    * parameterized test are numbered.
    */
   String trialName() {
-    String name =
+    String own =
         test.getRequiredTestClass().getSimpleName()
             + "."
             + test.getRequiredTestMethod().getName()
             + (TrialExtension.runsOnce(test) ? "" : "." + number());
-    String safe = name.replaceAll("[^A-Za-z0-9._-]", "_").replaceAll("^[.-]", "_");
-    return safe.length() <= NAME_LENGTH_MAX ? safe : safe.substring(0, NAME_LENGTH_MAX);
+    List<Class<?>> outer = outerClasses();
+    // Earlier releases left the outer classes out, and their saved failures must still run first.
+    if (outer.isEmpty() || Files.isDirectory(store().resolve(cut(safe(own), "")))) {
+      return cut(safe(own), "");
+    }
+    String name =
+        safe(
+            outer.stream().map(each -> each.getSimpleName() + ".").collect(Collectors.joining())
+                + own);
+    return cut(name, "-" + Integer.toHexString(name.hashCode()));
+  }
+
+  private static String safe(String name) {
+    return name.replaceAll("[^A-Za-z0-9._-]", "_").replaceAll("^[.-]", "_");
+  }
+
+  private static String cut(String name, String endingIfCut) {
+    return name.length() <= NAME_LENGTH_MAX
+        ? name
+        : name.substring(0, NAME_LENGTH_MAX - endingIfCut.length()) + endingIfCut;
+  }
+
+  /** Returns the classes around a {@code Nested} one, outermost first. */
+  List<Class<?>> outerClasses() {
+    List<Class<?>> classes = new ArrayList<>();
+    for (Optional<ExtensionContext> each = test.getParent();
+        each.isPresent();
+        each = each.get().getParent()) {
+      each.get().getTestClass().ifPresent(type -> classes.add(0, type));
+    }
+    return classes.stream().filter(type -> type != test.getRequiredTestClass()).distinct().toList();
   }
 
   /** Returns the run store. */
