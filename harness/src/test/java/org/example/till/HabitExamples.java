@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +40,10 @@ public class HabitExamples {
 
   @SimulationTest(seeds = 2)
   void mocks(World world) throws Exception {
-    Object mock =
-        Class.forName("org.mockito.Mockito")
-            .getMethod("mock", Class.class)
-            .invoke(null, List.class);
-    assertEquals(0, ((List<?>) mock).size());
+    assertEquals(0, mock(List.class).size());
+    mock(AtomicLong.class);
+    mock(Mailer.class);
+    new Mailer().send();
   }
 
   @SimulationTest(seeds = 1)
@@ -56,5 +56,19 @@ public class HabitExamples {
   @SimulationTest(seeds = 1)
   void mocks_what_needs_an_agent(String way, World world) throws Exception {
     Class.forName("org.mockito.Mockito").getMethod(way, Class.class).invoke(null, UUID.class);
+  }
+
+  public static class Mailer {
+    public final void send() {}
+  }
+
+  private static <T> T mock(Class<T> type) throws ReflectiveOperationException {
+    return type.cast(
+        Class.forName("org.mockito.Mockito").getMethod("mock", Class.class).invoke(null, type));
+  }
+
+  @SimulationTest(seeds = 1)
+  void calls_a_final_method_of_a_mock(World world) throws Exception {
+    mock(Mailer.class).send();
   }
 }

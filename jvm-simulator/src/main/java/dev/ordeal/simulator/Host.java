@@ -308,6 +308,7 @@ public final class Host {
   /** The same, with these environment variables. */
   public void start(Path output, Map<String, String> environment) throws IOException {
     begin(propertiesOfProgram(), environment, output, code -> {});
+    process.withholdVariables(System.getenv().keySet());
     process.outliveThreads();
   }
 

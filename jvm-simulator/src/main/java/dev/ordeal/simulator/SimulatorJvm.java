@@ -147,9 +147,16 @@ public record SimulatorJvm(Path java) {
     }
   }
 
-  /** Returns the options of this JVM that matter there too: its heap, and Ordeal's properties. */
+  /** Returns the options of this JVM that turn {@code assert} off in a package or class. */
+  public static List<String> disabledAssertions() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.startsWith("-da:") || option.startsWith("-disableassertions:"))
+        .toList();
+  }
+
+  /** Returns the options of this JVM that matter there too: heap, asserts and properties. */
   public static List<String> inheritedOptions() {
-    List<String> options = new ArrayList<>();
+    List<String> options = new ArrayList<>(disabledAssertions());
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (option.startsWith("-Xm") || option.startsWith("-D")) {
         options.add(option);

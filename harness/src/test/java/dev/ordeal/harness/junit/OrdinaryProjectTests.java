@@ -42,7 +42,7 @@ class OrdinaryProjectTests {
             .entries();
     Stream<Path> ordeal =
         ClassPath.ofThisProgram().files().stream()
-            .filter(each -> !each.toString().matches(".*/(junit|fasterxml|testing)/.*"));
+            .filter(each -> !each.toString().matches(".*/(org/junit|fasterxml|testing)/.*"));
     try (FileSystem jar =
         FileSystems.newFileSystem(
             ClassPath.maven("org.jacoco:org.jacoco.agent:0.8.13").entries().get(0))) {
@@ -57,12 +57,14 @@ class OrdinaryProjectTests {
         .contains(
             "nodes 1 SUCCESSFUL",
             "mocks(World) SUCCESSFUL",
+            "runs the final methods of java.util.concurrent.atomic.AtomicLong for real",
             "sees_the_jackson_of_its_project(World) SUCCESSFUL")
         .containsPattern("nodes 2 FAILED .*but was: <2>\n\tat .*takes_arguments.*\nSeed 1")
         .containsPattern("mock of a final class FAILED .*Mockito cannot mock final")
         .containsPattern("mockStatic of a final class FAILED .*Mockito cannot mock final")
+        .containsPattern("final_method_of_a_mock.World. FAILED .*Mailer.send was called on a mock")
         .satisfies(
-            output -> assertThat(output.lines().filter(line -> line.contains("FAILED"))).hasSize(3))
+            output -> assertThat(output.lines().filter(line -> line.contains("FAILED"))).hasSize(4))
         .doesNotContain("not repeatable");
     // JaCoCo lists only classes that ran, and this one runs only as a simulated node.
     assertThat(directory.resolve("lines.exec"))

@@ -32,7 +32,10 @@ final class ProgramRewriter {
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] exceptions) {
             MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-            return new NewObjects(new Body(next), name, reader.getSuperName());
+            return new NewObjects(
+                new Body(MockCalls.around(next, reader, access, name)),
+                name,
+                reader.getSuperName());
           }
         },
         0);

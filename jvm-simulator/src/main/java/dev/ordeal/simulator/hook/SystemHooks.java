@@ -98,7 +98,7 @@ public final class SystemHooks {
   @Replaces(type = "java/lang/System")
   public static Map<String, String> getenv() {
     SimulatedProcess process = Running.process();
-    return process == null ? System.getenv() : process.environment();
+    return process == null ? System.getenv() : WatchedVariables.of(process);
   }
 
   /** {@link System#getenv(String)}. */

@@ -57,6 +57,7 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   private ClassLoader classes;
   private JvmOptions options = new JvmOptions(List.of());
   private Agents agents = new Agents();
+  private Set<String> withheldVariables = Set.of();
   private Assertions assertions = new Assertions(List.of());
   private ProgramDefect failedAssert;
   private InputStream in = InputStream.nullInputStream();
@@ -197,6 +198,16 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   /** Deletes a file at an orderly exit. */
   public void deleteOnExit(Path file) {
     toDelete.add(file);
+  }
+
+  /** Returns the names of the environment variables that it would have outside the simulation. */
+  public Set<String> withheldVariables() {
+    return withheldVariables;
+  }
+
+  /** Sets the {@link #withheldVariables}. */
+  public void withholdVariables(Set<String> names) {
+    withheldVariables = names;
   }
 
   /** Returns its environment variables. */

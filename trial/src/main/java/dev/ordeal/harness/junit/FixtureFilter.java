@@ -32,7 +32,7 @@ public final class FixtureFilter implements PostDiscoveryFilter {
       for (TestDescriptor each : List.copyOf(visited.getDescendants())) {
         if (isTakenByQuarkus(each)) {
           DetachedTest.move(each, visited, Optional.of(QUARKUS));
-        } else if (hasFixture(each)) {
+        } else if (runsDetached(each)) {
           detach(each, visited);
         }
       }
@@ -68,11 +68,13 @@ public final class FixtureFilter implements PostDiscoveryFilter {
         .map(source -> words.formatted(source, name, "take them from another class"));
   }
 
-  private static boolean hasFixture(TestDescriptor test) {
+  private static boolean runsDetached(TestDescriptor test) {
     return !(test instanceof DetachedTest)
         && test.getSource().orElse(null) instanceof MethodSource source
         && AnnotationSupport.isAnnotated(source.getJavaMethod(), SimulationTest.class)
-        && DetachedTest.classesAround(test).stream().anyMatch(JunitFeatures::hasFixture);
+        && (DetachedTest.classesAround(test).stream().anyMatch(JunitFeatures::hasFixture)
+            || new TestTimeouts(DetachedTest.classesAround(test), source.getJavaMethod())
+                .areAnnotatedForRuns());
   }
 
   private static boolean isTakenByQuarkus(TestDescriptor test) {

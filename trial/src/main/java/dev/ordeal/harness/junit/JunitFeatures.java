@@ -81,10 +81,14 @@ final class JunitFeatures {
   /** Returns whether a source of arguments in this class may rely on its set-up, or cause it. */
   static boolean isSetUpBeforeArguments(Class<?> type) {
     return methods(type, BeforeAll.class).findAny().isPresent()
-        || AnnotationSupport.findAnnotation(type, TestInstance.class)
-            .filter(each -> each.value() == TestInstance.Lifecycle.PER_CLASS)
-            .isPresent()
+        || hasOneInstance(type)
         || withSuperclasses(type).anyMatch(ContainerUse::mayStartWhenLoaded);
+  }
+
+  static boolean hasOneInstance(Class<?> type) {
+    return AnnotationSupport.findAnnotation(type, TestInstance.class)
+        .filter(each -> each.value() == TestInstance.Lifecycle.PER_CLASS)
+        .isPresent();
   }
 
   static Stream<Class<?>> extensions(AnnotatedElement element) {
@@ -117,7 +121,7 @@ final class JunitFeatures {
             .anyMatch(JunitFeatures::takesMore);
   }
 
-  private static Stream<Method> methods(Class<?> type, Class<? extends Annotation> annotation) {
+  static Stream<Method> methods(Class<?> type, Class<? extends Annotation> annotation) {
     return AnnotationSupport.findAnnotatedMethods(type, annotation, HierarchyTraversalMode.TOP_DOWN)
         .stream();
   }

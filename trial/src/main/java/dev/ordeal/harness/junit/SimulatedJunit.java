@@ -37,9 +37,10 @@ final class SimulatedJunit implements BiFunction<String, World, Optional<Throwab
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectUniqueId(id))
                 .configurationParameters(detectingResolver())
-                // Conditions and time-outs apply outside, to the whole search.
+                // Conditions apply outside, to the whole search.
                 .configurationParameter("junit.jupiter.conditions.deactivate", "*")
-                .configurationParameter("junit.jupiter.execution.timeout.mode", "disabled")
+                .configurationParameter(
+                    TestTimeouts.MODE, System.getProperty(TestTimeouts.MODE, "disabled"))
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "false")
                 .configurationParameter("junit.platform.stacktrace.pruning.enabled", "false")
                 .build(),

@@ -11,6 +11,7 @@ import dev.ordeal.workload.settings.ValueType;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -27,7 +28,17 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
   @Override
   public void accept(ExtensionContext test) {
     TestRun run = new TestRun(test);
-    TestSearch.Request request = request(test, run);
+    List<Class<?>> classes = new ArrayList<>(run.outerClasses());
+    classes.add(test.getRequiredTestClass());
+    SharedState state = new SharedState(classes, test.getRequiredTestMethod());
+    Optional<String> refusal = state.refusal();
+    if (refusal.isPresent()) {
+      throw new ExtensionConfigurationException(refusal.get());
+    }
+    TestTimeouts timeouts = new TestTimeouts(classes, test.getRequiredTestMethod());
+    state.warning().ifPresent(words -> warn(test, run, words));
+    timeouts.warning(test).ifPresent(words -> warn(test, run, words));
+    TestSearch.Request request = request(test, run, timeouts);
     TestSearch search = new TestSearch(request, simulator(test, List.of()), run);
     Optional<String> faults = test.getConfigurationParameter(TestSearch.FAULTS_PROPERTY);
     int threads = setting(test, "threads", "" + usualThreads(), ValueType.whole(1, 1024)::parse);
@@ -38,6 +49,8 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
               ? search.repeat(faults.get())
               : search.run(threads, line -> System.out.println(run.trialName() + ": " + line));
     } catch (TestSkipped e) {
+      // Build tools do not show why a test was skipped.
+      System.out.println(run.trialName() + ": Skipped: " + e.getMessage());
       throw new TestAbortedException(e.getMessage(), e);
     }
     coverageAgent(request.test())
@@ -49,6 +62,11 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
     }
     test.publishReportEntry("simulation", outcome.words());
     System.out.println(run.trialName() + ": " + outcome.words());
+  }
+
+  private static void warn(ExtensionContext test, TestRun run, String words) {
+    test.publishReportEntry("warning", words);
+    System.out.println(run.trialName() + ": Warning: " + words);
   }
 
   /**
@@ -86,9 +104,12 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
     return store.get(options, TrialSimulator.class);
   }
 
-  private static TestSearch.Request request(ExtensionContext test, TestRun run) {
+  private static TestSearch.Request request(
+      ExtensionContext test, TestRun run, TestTimeouts timeouts) {
     Method method = test.getRequiredTestMethod();
-    TestMethod direct = TestMethod.of(test.getRequiredTestClass(), method.getName());
+    TestMethod direct =
+        TestMethod.of(test.getRequiredTestClass(), method.getName())
+            .with(timeouts.properties(test));
     // A suite puts its own segments first.
     String id = test.getUniqueId().substring(test.getUniqueId().lastIndexOf("[engine:"));
     SimulationTest given =

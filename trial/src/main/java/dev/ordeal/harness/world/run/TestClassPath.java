@@ -3,6 +3,7 @@ package dev.ordeal.harness.world.run;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.Server;
+import dev.ordeal.simulator.hook.MockHooks;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The class path of a test inside the simulation. */
 final class TestClassPath {
@@ -49,10 +51,17 @@ final class TestClassPath {
           name ->
               find(name).ifPresent(type -> all.addAll(ClassPath.of().withClassesOf(type).files())));
     }
-    if (find("org.mockito.Mockito").isPresent()) {
-      all.add(mockitoSettings(store.resolve(".mockito")));
+    if (hasMockito5()) {
+      all.add(mockitoSettings(store.resolve(MockHooks.SETTINGS)));
     }
     return texts(all);
+  }
+
+  /** Earlier versions make subclasses by default, and lack this method. */
+  private static boolean hasMockito5() {
+    return find("org.mockito.ArgumentMatcher").stream()
+        .flatMap(type -> Stream.of(type.getMethods()))
+        .anyMatch(method -> method.getName().equals("type"));
   }
 
   private static Path mockitoSettings(Path folder) {

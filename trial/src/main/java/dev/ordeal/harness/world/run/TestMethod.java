@@ -66,6 +66,13 @@ public record TestMethod(
     return new TestMethod(type, method, properties, List.of(id.split("/", -1)));
   }
 
+  /** Returns the same test, with more system properties. */
+  public TestMethod with(Map<String, String> more) {
+    SortedMap<String, String> all = new TreeMap<>(properties);
+    all.putAll(more);
+    return new TestMethod(type, method, all, junitId);
+  }
+
   /** Returns a test with the system properties of this JVM. */
   public static TestMethod of(Class<?> type, String method) {
     SortedMap<String, String> properties = new TreeMap<>();
@@ -73,15 +80,6 @@ public record TestMethod(
         .filter(OF_TOOLS.asMatchPredicate().negate())
         .forEach(name -> properties.put(name, System.getProperty(name)));
     return new TestMethod(type.getName(), method, properties);
-  }
-
-  /**
-   * Returns the options that turn {@code assert} on for the test's organisation, such as {@code
-   * org.example}, and leave it off in client libraries. Kotlin's {@code assert} checks the status
-   * of a class in {@code kotlin}.
-   */
-  List<String> assertions() {
-    return List.of("-ea:" + organisation() + "...", "-ea:kotlin...");
   }
 
   /** Returns the first two names of its package. */

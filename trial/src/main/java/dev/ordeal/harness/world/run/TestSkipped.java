@@ -31,7 +31,7 @@ public final class TestSkipped extends RuntimeException {
     return TestOutcome.completed(run.history(), TestOutcome.END).stream()
         .filter(
             end -> end.type() == EventType.INFO && run.verdict().status() != Verdict.Status.INVALID)
-        .map(end -> new TestSkipped(end.error()))
+        .map(end -> new TestSkipped(end.error() + TestOutcome.notesInWords(run.history())))
         .findFirst();
   }
 }

@@ -17,6 +17,7 @@ import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.History;
 import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
@@ -91,8 +92,8 @@ record TestTarget(
   }
 
   /**
-   * Returns the plan of a seed. The asserts of a dependency say nothing about the application, so
-   * they are off.
+   * Returns the plan of a seed. The asserts of a server say nothing about the application, so they
+   * are off.
    */
   TrialPlan plan(TestSearch.Request request, long seed) {
     Map<String, Object> fixed =
@@ -187,9 +188,10 @@ record TestTarget(
         .files();
   }
 
+  /** Build tools turn {@code assert} on in all classes, those of libraries too. */
   @Override
   public List<String> assertions() {
-    return test.assertions();
+    return Stream.concat(Stream.of("-ea"), SimulatorJvm.disabledAssertions().stream()).toList();
   }
 
   @Override
