@@ -8,6 +8,7 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -59,6 +60,9 @@ final class ClassFiles {
 
   private record Place(Path path, URL url, JarFile jar, Manifest manifest) {}
 
+  /** Larger jars take too long to search for a use of Testcontainers. */
+  private static final long SUPPORT_JAR_BYTES_MAX = 256 * 1024;
+
   /** By class path, for the life of the JVM. Only classes that were asked for take memory. */
   private static final Map<List<Path>, ClassFiles> KNOWN = new ConcurrentHashMap<>();
 
@@ -67,6 +71,7 @@ final class ClassFiles {
 
   private final DeferredInitialisers initialisers = new DeferredInitialisers(this::ofProject);
   private final boolean hasTestcontainers;
+  private final Map<Path, Boolean> projectJars = new ConcurrentHashMap<>();
 
   private ClassFiles(List<Path> classPath) {
     Set<Path> known = new HashSet<>();
@@ -171,35 +176,83 @@ final class ClassFiles {
     return new URI(null, null, "/" + name, null).toASCIIString().substring(1);
   }
 
+  DeferredInitialisers initialisers() {
+    return initialisers;
+  }
+
   private Optional<ClassFile> read(String className) {
-    String name = className.replace('.', '/') + ".class";
+    String type = className.replace('.', '/');
+    return original(type)
+        .map(
+            file ->
+                mayStartContainers(type, file.place)
+                    ? new ClassFile(initialisers.rewrite(file.bytes), file.place)
+                    : file);
+  }
+
+  private Optional<byte[]> ofProject(String type) {
+    return original(type)
+        .filter(file -> mayStartContainers(type, file.place))
+        .map(ClassFile::bytes);
+  }
+
+  private Optional<ClassFile> original(String type) {
+    String name = type + ".class";
     try {
       for (Place place : places) {
         byte[] bytes = place.jar() == null ? inFolder(place, name) : inJar(place.jar(), name);
         if (bytes != null) {
-          boolean mayStartContainers = hasTestcontainers && place.jar() == null;
-          return Optional.of(
-              new ClassFile(mayStartContainers ? initialisers.rewrite(bytes) : bytes, place));
+          return Optional.of(new ClassFile(bytes, place));
         }
       }
       return Optional.empty();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read class " + className, e);
+      throw new UncheckedIOException("cannot read class " + type.replace('/', '.'), e);
     }
   }
 
-  private Optional<byte[]> ofProject(String type) {
+  /** A jar may be another module of the project, or a team's library for tests. */
+  private boolean mayStartContainers(String type, Place place) {
+    return hasTestcontainers
+        && !type.startsWith("org/testcontainers/")
+        && !type.startsWith("dev/ordeal/")
+        && (place.jar() == null
+            || projectJars.computeIfAbsent(place.path(), any -> isOfProject(place)));
+  }
+
+  private boolean isOfProject(Place place) {
+    List<String> classes =
+        place.jar().stream()
+            .map(ZipEntry::getName)
+            .filter(name -> name.endsWith(".class"))
+            .toList();
     try {
-      for (Place place : places) {
-        byte[] bytes = place.jar() == null ? inFolder(place, type + ".class") : null;
-        if (bytes != null) {
-          return Optional.of(bytes);
+      if (Files.size(place.path()) <= SUPPORT_JAR_BYTES_MAX) {
+        for (String name : classes) {
+          if (new String(inJar(place.jar(), name), StandardCharsets.ISO_8859_1)
+              .contains("org/testcontainers/")) {
+            return true;
+          }
         }
       }
-      return Optional.empty();
+      return sharesPackageRoot(classes);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read class " + type, e);
+      throw new UncheckedIOException("cannot read " + place.path(), e);
     }
+  }
+
+  /**
+   * Returns whether a folder of the class path has the first two packages of one of these files.
+   */
+  private boolean sharesPackageRoot(List<String> classes) {
+    return classes.stream()
+        .map(name -> name.substring(0, name.indexOf('/', name.indexOf('/') + 1) + 1))
+        .filter(root -> !root.isEmpty())
+        .distinct()
+        .anyMatch(
+            root ->
+                places.stream()
+                    .anyMatch(place -> place.jar() == null && isWithin(place.path(), root)));
   }
 
   private static byte[] inFolder(Place place, String name) throws IOException {

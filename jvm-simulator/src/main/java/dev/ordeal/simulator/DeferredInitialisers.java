@@ -1,41 +1,39 @@
 package dev.ordeal.simulator;
 
-import static org.objectweb.asm.Opcodes.ACC_ENUM;
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
 import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
 import static org.objectweb.asm.Opcodes.ACC_STATIC;
-import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASM9;
-import static org.objectweb.asm.Opcodes.F_SAME;
+import static org.objectweb.asm.Opcodes.ASTORE;
+import static org.objectweb.asm.Opcodes.ATHROW;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.F_FULL;
 import static org.objectweb.asm.Opcodes.GETSTATIC;
-import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.H_INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.ICONST_1;
 import static org.objectweb.asm.Opcodes.IFNE;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.MONITORENTER;
+import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 import static org.objectweb.asm.Opcodes.RETURN;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.FieldVisitor;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Type;
 
 /**
  * Lets a static block of the project start containers, as in Testcontainers' singleton pattern. No
@@ -51,12 +49,12 @@ public final class DeferredInitialisers {
   private static final String BEGUN = "$deferred$begun";
   private static final int ADDED = ACC_STATIC | ACC_SYNTHETIC;
 
-  private final Function<String, Optional<byte[]>> project;
-  private final Map<String, Boolean> deferred = new ConcurrentHashMap<>();
+  private final ContainerStarts starts;
+  private final Set<String> deferred = ConcurrentHashMap.newKeySet();
 
   /** Takes the project's class files, by names with slashes. */
   DeferredInitialisers(Function<String, Optional<byte[]>> project) {
-    this.project = project;
+    this.starts = new ContainerStarts(project);
   }
 
   /** Runs those of a class and its ancestors, for code that reads their fields by reflection. */
@@ -72,68 +70,18 @@ public final class DeferredInitialisers {
     }
   }
 
-  private boolean isOrExtendsDeferred(String type) {
-    if (!deferred.containsKey(type)) {
-      deferred.put(
-          type,
-          project
-              .apply(type)
-              .map(ClassReader::new)
-              .filter(file -> (file.getAccess() & (ACC_INTERFACE | ACC_ENUM)) == 0)
-              .filter(
-                  file ->
-                      startsContainers(file, "<clinit>", new HashSet<>())
-                          || isOrExtendsDeferred(file.getSuperName()))
-              .isPresent());
+  /** Runs that of a class where reflection has the JVM initialise it. */
+  public static void ensure(Class<?> type) {
+    if (type.getClassLoader() instanceof ProgramClasses classes
+        && classes.initialisers().deferred.contains(type.getName())) {
+      try {
+        run(type);
+      } catch (InvocationTargetException e) {
+        throw new ExceptionInInitializerError(e.getCause());
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot initialise " + type.getName(), e);
+      }
     }
-    return deferred.get(type);
-  }
-
-  /** Follows the calls of static methods within the class. */
-  private static boolean startsContainers(ClassReader file, String method, Set<String> seen) {
-    List<Handle> calls = new ArrayList<>();
-    MethodVisitor collector =
-        new MethodVisitor(ASM9) {
-          @Override
-          public void visitMethodInsn(
-              int opcode, String owner, String name, String type, boolean isInterface) {
-            calls.add(
-                new Handle(
-                    opcode == INVOKESTATIC ? H_INVOKESTATIC : H_INVOKEVIRTUAL,
-                    owner,
-                    name,
-                    type,
-                    isInterface));
-          }
-
-          @Override
-          public void visitInvokeDynamicInsn(
-              String name, String type, Handle bootstrap, Object... arguments) {
-            Stream.of(arguments)
-                .filter(Handle.class::isInstance)
-                .map(Handle.class::cast)
-                .forEach(calls::add);
-          }
-        };
-    file.accept(
-        new ClassVisitor(ASM9) {
-          @Override
-          public MethodVisitor visitMethod(
-              int access, String name, String type, String signature, String[] thrown) {
-            return name.equals(method) ? collector : null;
-          }
-        },
-        ClassReader.SKIP_DEBUG);
-    return calls.stream()
-        .anyMatch(
-            call ->
-                ((call.getName().equals("start") || call.getName().equals("deepStart"))
-                        && (call.getOwner().startsWith("org/testcontainers/")
-                            || call.getOwner().endsWith("Container")))
-                    || (call.getTag() == H_INVOKESTATIC
-                        && call.getOwner().equals(file.getClassName())
-                        && seen.add(call.getName())
-                        && startsContainers(file, call.getName(), seen)));
   }
 
   /** Returns a class of the project, unchanged unless it has or uses such an initialiser. */
@@ -142,6 +90,9 @@ public final class DeferredInitialisers {
     ClassWriter writer = new ClassWriter(file, 0);
     Rewriter rewriter = new Rewriter(writer, file);
     file.accept(rewriter, 0);
+    if (rewriter.defers) {
+      deferred.add(file.getClassName().replace('/', '.'));
+    }
     return rewriter.hasChanged ? writer.toByteArray() : original;
   }
 
@@ -149,6 +100,8 @@ public final class DeferredInitialisers {
     private final String self;
     private final String parent;
     private final boolean defers;
+    private final boolean isInterface;
+    private final InterfaceFields finalFields;
     private boolean hasBody;
     private boolean hasChanged;
 
@@ -156,14 +109,16 @@ public final class DeferredInitialisers {
       super(ASM9, next);
       self = file.getClassName();
       parent = file.getSuperName();
-      defers = isOrExtendsDeferred(self);
+      defers = starts.inInitialiser(self);
+      isInterface = (file.getAccess() & ACC_INTERFACE) != 0;
+      finalFields = new InterfaceFields(self);
       hasChanged = defers;
     }
 
     @Override
     public FieldVisitor visitField(
         int access, String name, String type, String signature, Object constant) {
-      boolean isWritten = defers && (access & ACC_STATIC) != 0 && constant == null;
+      boolean isWritten = defers && !isInterface && (access & ACC_STATIC) != 0 && constant == null;
       return super.visitField(
           isWritten ? access & ~ACC_FINAL : access, name, type, signature, constant);
     }
@@ -194,45 +149,96 @@ public final class DeferredInitialisers {
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String field, String descriptor) {
-          if ((opcode == GETSTATIC || opcode == PUTSTATIC) && !owner.equals(self)) {
-            ensure(mv, owner);
+          if (opcode == GETSTATIC || opcode == PUTSTATIC) {
+            // A superclass may not be accessible, but its subclass passes the call on.
+            starts
+                .declaring(owner, field)
+                .map(declaring -> starts.isInterface(declaring) ? declaring : owner)
+                .filter(used -> !used.equals(self) || (isInterface && (access & ACC_STATIC) == 0))
+                .ifPresent(used -> ensure(mv, used));
           }
-          super.visitFieldInsn(opcode, owner, field, descriptor);
+          if (isBody && opcode == PUTSTATIC && owner.equals(self)) {
+            put(mv, field, descriptor);
+          } else {
+            super.visitFieldInsn(opcode, owner, field, descriptor);
+          }
+        }
+
+        @Override
+        public void visitMaxs(int stack, int locals) {
+          super.visitMaxs(isBody ? stack + InterfaceFields.STACK : stack, locals);
         }
       };
     }
 
-    private void ensure(MethodVisitor code, String type) {
-      if (isOrExtendsDeferred(type)) {
-        hasChanged = true;
-        code.visitMethodInsn(INVOKESTATIC, type, ENSURE, "()V", false);
+    private void put(MethodVisitor code, String field, String descriptor) {
+      if (isInterface) {
+        finalFields.put(code, field, descriptor);
+      } else {
+        code.visitFieldInsn(PUTSTATIC, self, field, descriptor);
       }
     }
 
-    /** The added method is synchronized, so that other threads wait as they would for the JVM. */
+    private void ensure(MethodVisitor code, String type) {
+      if (starts.inInitialiser(type)) {
+        hasChanged = true;
+        code.visitMethodInsn(INVOKESTATIC, type, ENSURE, "()V", starts.isInterface(type));
+      }
+    }
+
     @Override
     public void visitEnd() {
       if (defers) {
-        super.visitField(ACC_PRIVATE | ADDED, BEGUN, "Z", null, null).visitEnd();
-        MethodVisitor code =
-            super.visitMethod(ACC_PUBLIC | ACC_SYNCHRONIZED | ADDED, ENSURE, "()V", null, null);
-        Label end = new Label();
-        code.visitCode();
-        code.visitFieldInsn(GETSTATIC, self, BEGUN, "Z");
-        code.visitJumpInsn(IFNE, end);
-        code.visitInsn(ICONST_1);
-        code.visitFieldInsn(PUTSTATIC, self, BEGUN, "Z");
-        ensure(code, parent);
-        if (hasBody) {
-          code.visitMethodInsn(INVOKESTATIC, self, BODY, "()V", false);
+        super.visitField(
+                (isInterface ? ACC_PUBLIC | ACC_FINAL : ACC_PRIVATE) | ADDED,
+                BEGUN,
+                "Z",
+                null,
+                null)
+            .visitEnd();
+        writeEnsure(super.visitMethod(ACC_PUBLIC | ADDED, ENSURE, "()V", null, null));
+        if (isInterface) {
+          finalFields.keepVariable(cv);
         }
-        code.visitLabel(end);
-        code.visitFrame(F_SAME, 0, null, 0, null);
-        code.visitInsn(RETURN);
-        code.visitMaxs(1, 0);
-        code.visitEnd();
       }
       super.visitEnd();
+    }
+
+    /** It locks the class, so that other threads wait as they would for the JVM. */
+    private void writeEnsure(MethodVisitor code) {
+      Label start = new Label();
+      Label end = new Label();
+      Label failed = new Label();
+      Object[] lock = {"java/lang/Class"};
+      code.visitCode();
+      code.visitTryCatchBlock(start, end, failed, null);
+      code.visitLdcInsn(Type.getObjectType(self));
+      code.visitInsn(DUP);
+      code.visitVarInsn(ASTORE, 0);
+      code.visitInsn(MONITORENTER);
+      code.visitLabel(start);
+      code.visitFieldInsn(GETSTATIC, self, BEGUN, "Z");
+      code.visitJumpInsn(IFNE, end);
+      code.visitInsn(ICONST_1);
+      put(code, BEGUN, "Z");
+      ensure(code, parent);
+      if (hasBody) {
+        code.visitMethodInsn(INVOKESTATIC, self, BODY, "()V", isInterface);
+      }
+      code.visitLabel(end);
+      code.visitFrame(F_FULL, 1, lock, 0, null);
+      unlock(code, RETURN);
+      code.visitLabel(failed);
+      code.visitFrame(F_FULL, 1, lock, 1, new Object[] {"java/lang/Throwable"});
+      unlock(code, ATHROW);
+      code.visitMaxs(1 + InterfaceFields.STACK, 1);
+      code.visitEnd();
+    }
+
+    private static void unlock(MethodVisitor code, int exit) {
+      code.visitVarInsn(ALOAD, 0);
+      code.visitInsn(MONITOREXIT);
+      code.visitInsn(exit);
     }
   }
 }

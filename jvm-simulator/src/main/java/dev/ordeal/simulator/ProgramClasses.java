@@ -113,6 +113,10 @@ public final class ProgramClasses extends URLClassLoader {
     return Switcher.scope().of(host, type -> files.find(type) != null);
   }
 
+  DeferredInitialisers initialisers() {
+    return files.initialisers();
+  }
+
   /** Adds a jar at the end of the class path. */
   void append(Path jar) {
     files = files.with(jar);

@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.environment.docker.ImageFetcher;
 import dev.ordeal.harness.environment.docker.TestEngine;
 import dev.ordeal.harness.target.ClassPath;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
 import org.example.containers.ArgumentExamples;
 import org.example.containers.ContainerExamples;
+import org.example.containers.SingletonExamples;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,5 +83,26 @@ class TestcontainersTests {
     // JUnit would warn of each link in the image.
     new ProcessBuilder("rm", "-rf", directory.resolve("ordeal").toString()).start().waitFor();
     assertThat(directory.resolve("answer")).content(StandardCharsets.UTF_8).startsWith("sha256:");
+  }
+
+  @Test
+  @Tag("nightly")
+  void singletons_start_however_they_are_made_and_a_missing_image_fails_no_seed() throws Exception {
+    Path jar = directory.resolve("support.jar");
+    String file = "net/example/SharedServer.class";
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
+        InputStream in = ClassLoader.getSystemResourceAsStream(file)) {
+      out.putNextEntry(new JarEntry(file));
+      in.transferTo(out);
+    }
+    List<Path> classPath = Stream.concat(Stream.of(jar), project().classPath().stream()).toList();
+    assertThat(new UserProject(directory, classPath).test(SingletonExamples.class.getName()))
+        .contains(
+            "start_however_they_are_made() SUCCESSFUL",
+            "lacks_its_image() FAILED java.lang.IllegalStateException: The test cannot be set up: cannot build")
+        .doesNotContain("ran differently");
+    assertThat(
+            directory.resolve("target/ordeal/SingletonExamples.lacks_its_image/failure.scenario"))
+        .doesNotExist();
   }
 }

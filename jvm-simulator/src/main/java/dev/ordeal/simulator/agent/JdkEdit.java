@@ -665,6 +665,11 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               "KeptHooks.foundIn"),
           first(
               "jdk/internal/reflect/MethodHandleAccessorFactory",
+              "newFieldAccessor",
+              CALL_FIRST,
+              "ClassHooks.usesField"),
+          first(
+              "jdk/internal/reflect/MethodHandleAccessorFactory",
               "ensureClassInitialized",
               CALL_FIRST,
               "KeptHooks.initialise"),

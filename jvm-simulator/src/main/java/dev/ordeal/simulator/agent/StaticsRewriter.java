@@ -16,6 +16,7 @@ import static org.objectweb.asm.Opcodes.RETURN;
 import static org.objectweb.asm.Opcodes.V1_8;
 import static org.objectweb.asm.Opcodes.V9;
 
+import dev.ordeal.simulator.kept.Boxing;
 import dev.ordeal.simulator.kept.ClassShape;
 import dev.ordeal.simulator.kept.ClassShapes;
 import dev.ordeal.simulator.kept.ClassState;
@@ -185,7 +186,7 @@ final class StaticsRewriter extends ClassVisitor {
       if (opcode == PUTSTATIC
           && owner.equals(self.name())
           && locked.stream().anyMatch(each -> each.name().equals(name))) {
-        box(descriptor);
+        Boxing.emit(mv, descriptor);
         mv.visitFieldInsn(GETSTATIC, owner, stateField(self), STATE_TYPE);
         mv.visitLdcInsn(name);
         String put = "(Ljava/lang/Object;" + STATE_TYPE + "Ljava/lang/String;)V";
@@ -193,20 +194,6 @@ final class StaticsRewriter extends ClassVisitor {
       } else {
         super.visitFieldInsn(opcode, owner, name, descriptor);
       }
-    }
-
-    private void box(String descriptor) {
-      switch (descriptor) {
-        case "Z", "B", "C", "S", "I" -> box("I", "java/lang/Integer");
-        case "J" -> box("J", "java/lang/Long");
-        case "F" -> box("F", "java/lang/Float");
-        case "D" -> box("D", "java/lang/Double");
-        default -> {}
-      }
-    }
-
-    private void box(String primitive, String box) {
-      mv.visitMethodInsn(INVOKESTATIC, box, "valueOf", "(" + primitive + ")L" + box + ";", false);
     }
 
     @Override

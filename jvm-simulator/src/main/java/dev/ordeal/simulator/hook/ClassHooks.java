@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.hook;
 
+import dev.ordeal.simulator.DeferredInitialisers;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.kept.ClassHeaders;
 import dev.ordeal.simulator.kept.HashKind;
@@ -11,7 +12,9 @@ import dev.ordeal.simulator.thread.Preemption;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 
@@ -112,6 +115,19 @@ public final class ClassHooks {
       LateHashes.identify(object);
     }
     return System.identityHashCode(object);
+  }
+
+  /** Reflection is about to use a field for the first time. */
+  public static void usesField(Field field) {
+    if (Modifier.isStatic(field.getModifiers())) {
+      initialiseDeferred(field.getDeclaringClass());
+    }
+  }
+
+  static void initialiseDeferred(Class<?> type) {
+    if (type != null && type.getClassLoader() instanceof ProgramClasses && Running.loop() != null) {
+      DeferredInitialisers.ensure(type);
+    }
   }
 
   /** Sorts what the JVM lists in the order of addresses, which differs between runs. */

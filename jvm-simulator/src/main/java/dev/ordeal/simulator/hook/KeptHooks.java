@@ -62,6 +62,7 @@ public final class KeptHooks {
   /** The end of {@link Class#forName(String)}. */
   public static Class<?> found(Class<?> type) {
     initialise(type);
+    ClassHooks.initialiseDeferred(type);
     return type;
   }
 

@@ -110,6 +110,11 @@ public final class ClassState {
     Memory.put(state.type, slot.offset(), slot.type(), value);
   }
 
+  /** The same for a class that need not be kept. */
+  public static void put(Object value, Class<?> owner, String field, String descriptor) {
+    Memory.put(owner, Memory.offset(owner, field), descriptor.charAt(0), value);
+  }
+
   /** Makes the class uninitialised. */
   void reset() {
     if (ready || failure != null) {
