@@ -1,6 +1,5 @@
 package dev.ordeal.testing;
 
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 
