@@ -104,4 +104,14 @@ public interface SimulatedPrograms {
   default Optional<String> setUpError() {
     return Optional.empty();
   }
+
+  /** Returns a sentence that says why an assertion of an Antithesis SDK may have been missed. */
+  default Optional<String> unreadAssertions() {
+    return Optional.empty();
+  }
+
+  /** Returns whether a node has exited by itself, and its restart policy leaves it down. */
+  default boolean staysDown(String node) {
+    return false;
+  }
 }

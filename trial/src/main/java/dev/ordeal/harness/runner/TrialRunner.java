@@ -271,6 +271,7 @@ final class TrialRunner {
     if (deployment instanceof SimulatedPrograms programs) {
       programs.missedSwitches().stream().map(Doubt::of).forEach(all::add);
       gaps = programs.suspectedGaps();
+      programs.unreadAssertions().map(Doubt::of).ifPresent(all::add);
       races = programs.races();
     }
     return new Course(

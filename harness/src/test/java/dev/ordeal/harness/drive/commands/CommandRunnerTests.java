@@ -69,7 +69,7 @@ class CommandRunnerTests {
 
   private static final String CASES =
       """
-      t/anytime_pass: true
+      t/anytime_pass: echo any user may log >> $ANTITHESIS_OUTPUT_DIR/own.log
       t/anytime_exit: echo first >&2; sleep 1; echo last words; exit 3
       t/anytime_signal: kill -9 $$
       t/anytime_truncate: always false > $OUT; sleep 0.1; always true > $OUT

@@ -2,6 +2,7 @@ package dev.ordeal.harness.drive.commands;
 
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Containers.Container;
+import dev.ordeal.harness.environment.jvm.SdkParser;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.harness.walk.TestCommand;
 import java.util.ArrayList;
@@ -12,9 +13,6 @@ import java.util.TreeMap;
 /** The containers of a trial by their names in a scenario, and the test commands in them. */
 public final class TestContainers {
   private static final String HELPER = "helper_";
-
-  /** The SDKs prefer this library of Antithesis to a file, also if it is only a stub. */
-  private static final String LIBRARY = "/usr/lib/libvoidstar.so";
 
   private final Map<String, Container> byName = new TreeMap<>();
 
@@ -50,12 +48,6 @@ public final class TestContainers {
 
   /** Returns a sentence for each container whose assertions cannot be read. */
   List<String> doubts() {
-    return byName.keySet().stream()
-        .filter(name -> byName.get(name).hasFile(LIBRARY))
-        .map(
-            name ->
-                "The SDKs in %s report to %s, where Ordeal cannot see their assertions: remove that file from the image."
-                    .formatted(name, LIBRARY))
-        .toList();
+    return byName.values().stream().flatMap(each -> SdkParser.whyHidden(each).stream()).toList();
   }
 }

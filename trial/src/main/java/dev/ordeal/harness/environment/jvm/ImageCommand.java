@@ -38,13 +38,13 @@ record ImageCommand(Launch launch, String name, CachedImage image, Container set
   private static final Path SEEN_HOME = Path.of("/ordeal");
 
   static ImageCommand of(
-      Target target, SimulatedView view, CachedImage image, Volumes volumes, Mount sdk)
+      Target target, SimulatedView view, CachedImage image, Volumes volumes, List<Mount> sdk)
       throws EnvironmentException {
     ImageTarget.NodeImage named = NodeImages.named(target).orElseThrow();
     Launch launch = NodeLaunch.of(target, view.inContainer(SEEN_HOME));
     ImageConfig config = image.config();
     String folder = config.workingFolder().orElse("/");
-    List<Mount> mounts = new ArrayList<>(List.of(sdk));
+    List<Mount> mounts = new ArrayList<>(sdk);
     for (String path : config.volumes()) {
       mounts.add(new Mount.OfVolume(path, volumes.named(view.node() + path), false));
     }

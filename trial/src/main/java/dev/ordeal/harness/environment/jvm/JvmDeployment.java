@@ -270,10 +270,26 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   SdkAssertions assertions() {
-    Map<String, Path> files = new LinkedHashMap<>();
-    machines.forEach((node, machine) -> files.put(node, machine.assertions()));
-    files.putAll(ownAssertions);
-    return commands.sdk().addedTo(SdkAssertions.read(files));
+    return sdkOutput().assertions();
+  }
+
+  private SdkParser sdkOutput() {
+    SdkParser parser = new SdkParser();
+    machines.forEach((node, machine) -> parser.addFile(node, machine.assertions()));
+    ownAssertions.forEach(parser::addFile);
+    commands.sdk().passTo(parser);
+    return parser;
+  }
+
+  @Override
+  public Optional<String> unreadAssertions() {
+    return sdkOutput()
+        .doubt()
+        .or(
+            () ->
+                containers().stream()
+                    .flatMap(each -> SdkParser.whyHidden(each).stream())
+                    .findFirst());
   }
 
   /** Returns the test bed; only a target that {@link StartsItsNodes} has one. */

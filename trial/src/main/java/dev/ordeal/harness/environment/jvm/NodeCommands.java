@@ -28,7 +28,7 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, 
         () -> {
           Optional<CachedImage> named = NodeImages.chosen(target);
           if (named.isPresent()) {
-            return ImageCommand.of(target, view, named.get(), volumes, sdk.mountOf(host.name()));
+            return ImageCommand.of(target, view, named.get(), volumes, sdk.mountsOf(host.name()));
           }
           if (images.isEmpty()) {
             return NodeCommand.of(target, view, NodeLaunch.of(target, view), world);

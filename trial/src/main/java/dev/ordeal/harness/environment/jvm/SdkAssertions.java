@@ -1,19 +1,9 @@
 package dev.ordeal.harness.environment.jvm;
 
-import static dev.ordeal.history.text.Json.JSON;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.target.Violation;
 import dev.ordeal.report.secret.Secrets;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,33 +19,6 @@ public record SdkAssertions(List<Violation> violations, SortedMap<String, Boolea
 
   /** The environment variable that names the file. */
   static final String VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
-
-  /** Reads the file of each node; most programs write none. */
-  static SdkAssertions read(Map<String, Path> files) {
-    SdkAssertions all = new SdkAssertions(new ArrayList<>(), new TreeMap<>());
-    files.forEach((node, file) -> lines(file).forEach(line -> all.add(node, parsed(line))));
-    return all;
-  }
-
-  private static List<String> lines(Path file) {
-    try {
-      return Files.exists(file)
-          ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList()
-          : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** A kill can cut a long line short, and the next process appends to that line. */
-  static JsonNode parsed(String line) {
-    try {
-      String last = line.substring(Math.max(0, line.lastIndexOf("{\"antithesis_")));
-      return JSON.readTree(last).path("antithesis_assert");
-    } catch (JsonProcessingException cutShort) {
-      return JSON.missingNode();
-    }
-  }
 
   /** Adds the content of one {@code antithesis_assert}. */
   public void add(String node, JsonNode line) {

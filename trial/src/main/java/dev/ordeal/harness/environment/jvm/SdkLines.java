@@ -30,7 +30,7 @@ final class SdkLines {
   ContainerSpec addTo(ContainerSpec spec, String host) {
     Container old = spec.container();
     List<Mount> all = new ArrayList<>(old.mounts());
-    all.add(mountOf(host));
+    all.addAll(mountsOf(host));
     Map<String, String> variables = new LinkedHashMap<>(spec.environment());
     variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
     return new ContainerSpec(
@@ -51,17 +51,17 @@ final class SdkLines {
         spec.restart());
   }
 
-  Mount mountOf(String host) {
-    return mounts.computeIfAbsent(host, this::mount);
+  /** The folder is open to every user, since programs also keep their logs there. */
+  List<Mount> mountsOf(String host) {
+    return List.of(
+        new Mount.Tmpfs(Containers.SDK_FOLDER), mounts.computeIfAbsent(host, this::mount));
   }
 
   /** Adds what containers have asserted, unless the driver of test commands judges that. */
-  SdkAssertions addedTo(SdkAssertions assertions) {
+  void passTo(SdkParser parser) {
     if (!isReadByDriver) {
-      unread.forEach(
-          (host, lines) -> lines.forEach(line -> assertions.add(host, SdkAssertions.parsed(line))));
+      unread.forEach((host, lines) -> lines.forEach(line -> parser.addLine(host, line)));
     }
-    return assertions;
   }
 
   private Mount mount(String host) {

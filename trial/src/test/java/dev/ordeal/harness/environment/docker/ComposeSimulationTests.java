@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Compose file in the simulation, held against the same file on Docker. */
 @Tag("slow")
@@ -182,17 +184,20 @@ class ComposeSimulationTests {
         .set("client-services", "store");
   }
 
-  @Test
-  void a_false_assertion_in_any_container_fails_the_trial() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"false, INVALID, in stock", "maybe, UNKNOWN, An assertion may be lost"})
+  void a_false_or_unreadable_assertion_in_any_container_is_no_pass(
+      String condition, Verdict.Status status, String words) throws Exception {
     String line =
-        "{'antithesis_assert': {'assert_type': 'always', 'hit': true, 'message': 'in stock'}}"
+        "{'antithesis_assert': {'assert_type': 'always', 'hit': true, 'message': 'in stock', 'condition': %s, 'details': [NaN]}}"
+            .formatted(condition)
             .replace('\'', '"');
 
-    assertThat(
-            run(beside("echo '" + line + "' >$$ANTITHESIS_SDK_LOCAL_OUTPUT; sleep infinity"))
-                .verdict()
-                .reason())
-        .contains("found false \"in stock\"");
+    Verdict verdict =
+        run(beside("echo '" + line + "' >$$ANTITHESIS_SDK_LOCAL_OUTPUT; sleep infinity")).verdict();
+
+    assertThat(verdict.status()).isEqualTo(status);
+    assertThat(verdict.reason()).contains(words);
   }
 
   @Test
