@@ -18,6 +18,7 @@ public final class DiskTrouble {
   private long slowestNanos;
   private long refusals;
   private long failures;
+  private long affectedCalls;
 
   DiskTrouble(SplittableRandom random) {
     this.random = random;
@@ -57,7 +58,7 @@ public final class DiskTrouble {
    */
   public void checkSpace() throws IOException {
     if (full) {
-      refusals++;
+      countRefusal();
       throw new IOException("No space left on device");
     }
   }
@@ -65,12 +66,14 @@ public final class DiskTrouble {
   /** Counts a call that was refused or cut short for lack of space. */
   public void countRefusal() {
     refusals++;
+    affectedCalls++;
   }
 
   /** Returns how long the next force takes. */
   long forceNanos() {
     long nanos = FASTEST_NANOS + random.nextLong(SPREAD_NANOS);
     if (slowMax > 0) {
+      affectedCalls++;
       nanos += random.nextLong(slowMin, slowMax + 1);
     }
     fastestNanos = forces == 0 ? nanos : Math.min(fastestNanos, nanos);
@@ -84,6 +87,7 @@ public final class DiskTrouble {
     boolean fails = failing;
     failing = false;
     failures += fails ? 1 : 0;
+    affectedCalls += fails ? 1 : 0;
     return fails;
   }
 
@@ -110,5 +114,10 @@ public final class DiskTrouble {
   /** Returns how many forces failed. */
   public long failures() {
     return failures;
+  }
+
+  /** Returns how many calls have ever been refused, failed or slowed down. */
+  public long affectedCalls() {
+    return affectedCalls;
   }
 }

@@ -12,7 +12,7 @@ public class LivenessFailure {
   /** A majority runs and is connected, but does not answer. */
   public static final String NO_ANSWER = "no-answer";
 
-  /** A node exits at every start. */
+  /** A node exits at every start, or exits and has no restart policy. */
   public static final String CANNOT_START = "cannot-start";
 
   /** A node runs, but never serves or gets a write again although others do. */
@@ -110,15 +110,27 @@ public class LivenessFailure {
   }
 
   static StoppedNodes cannotStart(String node, Deployment deployment) {
+    return exited(
+        node,
+        deployment,
+        "a node starts from its own files",
+        "again at each of " + RESTARTS + " starts");
+  }
+
+  static StoppedNodes staysDown(String node, Deployment deployment) {
+    return exited(
+        node,
+        deployment,
+        "a service runs again once the faults have ended",
+        "by itself, and its restart policy leaves it down");
+  }
+
+  private static StoppedNodes exited(String node, Deployment deployment, String rule, String how) {
     String why =
         deployment instanceof SimulatedPrograms programs
             ? programs.lastException(node).map(line -> ": " + line).orElse("")
             : "";
-    Violation violation =
-        new Violation(
-            CANNOT_START,
-            "a node starts from its own files",
-            "%s exited again at each of %s starts%s".formatted(node, RESTARTS, why));
+    Violation violation = new Violation(CANNOT_START, rule, node + " exited " + how + why);
     return new StoppedNodes(
         violation,
         List.of(node),

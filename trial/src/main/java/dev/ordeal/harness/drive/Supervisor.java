@@ -1,6 +1,7 @@
 package dev.ordeal.harness.drive;
 
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Starts nodes that have exited by themselves, while a trial waits for the cluster. */
+/**
+ * Starts nodes that have exited by themselves, while a trial waits for the cluster. It leaves the
+ * services of a Compose file to their restart policy.
+ */
 public final class Supervisor {
   private final Deployment deployment;
   private final Consumer<Set<String>> start;
@@ -25,18 +29,29 @@ public final class Supervisor {
     return nodes.stream().filter(deployment.exited()::contains).toList();
   }
 
-  /** Returns the failure of a node that has exited again after its last allowed restart. */
+  /** Returns the failure of a node that has exited, and gets no further restart. */
   public Optional<StoppedNodes> hopeless(List<String> exited) {
     return exited.stream()
-        .filter(node -> restarts.getOrDefault(node, 0) >= LivenessFailure.RESTARTS)
+        .filter(
+            node -> staysDown(node) || restarts.getOrDefault(node, 0) >= LivenessFailure.RESTARTS)
         .findFirst()
-        .map(node -> LivenessFailure.cannotStart(node, deployment));
+        .map(
+            node ->
+                staysDown(node)
+                    ? LivenessFailure.staysDown(node, deployment)
+                    : LivenessFailure.cannotStart(node, deployment));
+  }
+
+  private boolean staysDown(String node) {
+    return deployment instanceof SimulatedPrograms programs && programs.staysDown(node);
   }
 
   public void restart(List<String> exited) {
-    exited.forEach(node -> restarts.merge(node, 1, Integer::sum));
-    if (!exited.isEmpty()) {
-      start.accept(new LinkedHashSet<>(exited));
+    Set<String> starting = new LinkedHashSet<>(exited);
+    starting.removeIf(this::staysDown);
+    starting.forEach(node -> restarts.merge(node, 1, Integer::sum));
+    if (!starting.isEmpty()) {
+      start.accept(starting);
     }
   }
 }

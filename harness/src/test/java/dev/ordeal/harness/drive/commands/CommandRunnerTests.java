@@ -217,6 +217,29 @@ class CommandRunnerTests {
     assertThat(passed).hasSize(8).doesNotContainValue(false);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    no         | kill n1; back n1           | INVALID .* n1 exited by itself, and its restart policy leaves it down.*
+    on-failure | kill n1; back n1           | VALID .*
+    no         | disk {"kind":"full","nodes":["n1"]}; wait 3s; fast | VALID .*
+    """)
+  void a_service_that_exits_follows_its_restart_policy_unless_its_disk_ended_it(
+      String policy, String faults, String verdict) throws Exception {
+    String server =
+        "if rmdir /lock; then exit 1; fi; mkdir /lock; while head -c 9000 /dev/zero >>/log; do sleep 1; done; rmdir /lock; exit 2";
+    Path override =
+        Files.writeString(
+            Files.createTempFile(folder, "policy", ".yml"),
+            "services: {db: {restart: '%s', command: [sh, -c, '%s']}}".formatted(policy, server));
+    Scenario scenario =
+        scenario(Path.of(cases + "," + override), faults + "; wait 1s; run client t/anytime_pass");
+
+    assertThat(words(ScenarioTrial.run(scenario, simulator).verdict())).matches(verdict);
+  }
+
   @Test
   @Tag("nightly")
   void no_command_runs_before_setup_complete() throws Exception {

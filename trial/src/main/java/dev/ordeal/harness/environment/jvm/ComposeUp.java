@@ -64,20 +64,23 @@ final class ComposeUp {
   List<String> notes() {
     Stream<String> restarted =
         replicas.keySet().stream().flatMap(host -> machines.apply(host).restartsInWords().stream());
-    return Stream.concat(target.notes().stream(), restarted).toList();
-  }
-
-  /**
-   * A trial restarts only nodes, and would blame them for a proxy or a store that has stayed down.
-   */
-  void keepOthersRunning() {
-    target.layout().others().keySet().forEach(host -> machines.apply(host).supervise());
+    Stream<String> down =
+        replicas.keySet().stream()
+            .map(machines)
+            .filter(container -> container.staysDown() && container.hasCrashed())
+            .map(
+                container ->
+                    "%s ended by itself with %s, and its restart policy leaves it down"
+                        .formatted(container.name(), container.lastWords()));
+    return Stream.of(target.notes().stream(), restarted, down)
+        .flatMap(Function.identity())
+        .toList();
   }
 
   /** Starts each container whose dependencies allow it, now and later. */
   void start() {
     List<String> ready = unstarted().filter(host -> awaitedBy(host).isEmpty()).toList();
-    ready.forEach(host -> machines.apply(host).start());
+    ready.forEach(host -> machines.apply(host).startAsService());
     if (failure.isEmpty() && unstarted().findAny().isPresent()) {
       loop.after(POLL_NANOS, this::start);
     }

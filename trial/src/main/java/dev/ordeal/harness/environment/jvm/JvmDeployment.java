@@ -551,7 +551,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private Map<String, String> settled(Map<String, String> unready) {
     if (unready.isEmpty() && firstReadyAt.isEmpty()) {
       firstReadyAt = OptionalLong.of(loop.now());
-      compose.ifPresent(ComposeUp::keepOthersRunning);
+
       if (world.settled()) {
         everyMachine.values().forEach(JvmMachine::syncDisk);
       }
@@ -597,6 +597,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public List<String> exited() {
     return machines.values().stream().filter(JvmMachine::hasHalted).map(JvmMachine::name).toList();
+  }
+
+  @Override
+  public boolean staysDown(String node) {
+    return machines.get(node).staysDown();
   }
 
   @Override

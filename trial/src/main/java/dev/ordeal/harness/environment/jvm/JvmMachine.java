@@ -50,6 +50,8 @@ final class JvmMachine implements Machine {
 
   private final NodeDamage damage = new NodeDamage();
   private boolean keptDown;
+  private boolean isService;
+  private long diskErrorsAtStart;
   private int starts;
   private int erased;
   private boolean halted;
@@ -134,8 +136,19 @@ final class JvmMachine implements Machine {
     return halted && exitCode != 0;
   }
 
-  void supervise() {
-    restarts.supervise();
+  /** Starts a service of a Compose file, which has no supervisor besides its restart policy. */
+  void startAsService() {
+    isService = true;
+    start();
+  }
+
+  /** An operator who mends a disk also starts the service that the disk has ended. */
+  @Override
+  public boolean staysDown() {
+    return isService
+        && halted
+        && !damage.hasHappened()
+        && host.disk().trouble().affectedCalls() == diskErrorsAtStart;
   }
 
   Optional<String> restartsInWords() {
@@ -270,6 +283,7 @@ final class JvmMachine implements Machine {
     int number = ++starts;
     noteLife(ProcessMark.SIMULATED_START);
     restarts.started();
+    diskErrorsAtStart = host.disk().trouble().affectedCalls();
     if (needsNewContainer) {
       needsNewContainer = false;
       command.prepare(host);

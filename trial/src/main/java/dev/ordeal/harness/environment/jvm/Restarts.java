@@ -19,7 +19,7 @@ final class Restarts {
   private long waitNanos;
   private int count;
   private int total;
-  private boolean isSupervised;
+
   private boolean hasFailed;
 
   Restarts(SimulationLoop loop, Runnable start) {
@@ -43,7 +43,7 @@ final class Restarts {
   /** Called when the container has ended by itself. */
   void ended(RestartPolicy policy, int exitCode) {
     hasFailed = exitCode != 0;
-    if (policy.restarts(exitCode, count) || (isSupervised && hasFailed)) {
+    if (policy.restarts(exitCode, count)) {
       count++;
       total++;
       boolean wasStable = loop.now() - startedAt >= STABLE_NANOS;
@@ -57,11 +57,6 @@ final class Restarts {
 
   boolean isPending() {
     return pending.isPresent();
-  }
-
-  /** From now on, restarts it after a failure whatever its policy says. */
-  void supervise() {
-    isSupervised = true;
   }
 
   /** Returns whether it was restarted after a failure, and may still be in a crash loop. */

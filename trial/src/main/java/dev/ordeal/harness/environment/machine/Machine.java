@@ -18,6 +18,11 @@ public interface Machine {
   /** Returns whether the last process exited by itself. */
   boolean hasHalted();
 
+  /** Returns whether it has halted, and its restart policy leaves it so. */
+  default boolean staysDown() {
+    return false;
+  }
+
   /** Returns why the last process ended. */
   String lastWords();
 

@@ -82,7 +82,11 @@ public final class ProcessFaults<M extends Machine> {
   /** Starts those of these nodes whose processes exited by themselves. */
   public CompletionStage<Evidence> startHalted(Set<String> nodes, String healed) {
     return start(
-        observer.chosen(nodes).stream().filter(Machine::hasHalted).toList(), nodes, healed);
+        observer.chosen(nodes).stream()
+            .filter(each -> each.hasHalted() && !each.staysDown())
+            .toList(),
+        nodes,
+        healed);
   }
 
   /** Starts processes; the other nodes are not observed. */
