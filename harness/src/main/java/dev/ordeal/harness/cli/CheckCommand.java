@@ -154,7 +154,19 @@ class CheckCommand implements Callable<Integer> {
         Budget budget = rest(whole, Duration.ofNanos(System.nanoTime() - begun));
         boolean free = chosen == null && meaning.initial() == null && engine.proves();
         CheckerOption asked = free ? checker.of(history) : checker;
-        Model<?> of = asked.needsModel() ? modelOf(history, chosen) : chosen;
+        boolean hasAppends = asked.linearizability() != checker.linearizability();
+        Model<?> of = chosen;
+        try {
+          of = asked.needsModel() ? modelOf(history, chosen) : chosen;
+        } catch (IllegalArgumentException noModel) {
+          if (!free
+              || asksAnotherQuestion()
+              || (spec != null
+                  && spec.commandLine().getParseResult().hasMatchedOption("--witness"))) {
+            throw noModel;
+          }
+          asked = CheckerOption.ofRun(recorded).orElseThrow(() -> noModel);
+        }
         Verdict verdict = verdict(history, asked, of, budget);
         witness.write(recorded, history, verdict, of, budget, err);
         VerdictStrength worth =
@@ -164,7 +176,7 @@ class CheckCommand implements Callable<Integer> {
         Remarks remarks = new Remarks(recorded, chosen, meaning, budget);
         List<String> notes =
             new ArrayList<>(remarks.on(history, of, asked.linearizability() ? verdict : null));
-        if (asked.linearizability() != checker.linearizability()) {
+        if (hasAppends) {
           notes.add(
               "transactions on lists are judged by --checker transactions; with it, --level asks for a weaker level");
         } else if (verdict instanceof Verdict.Unknown) {

@@ -9,8 +9,13 @@ import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.check.transaction.TransactionChecker;
 import dev.ordeal.check.weaker.SequentialConsistency;
 import dev.ordeal.check.weaker.Staleness;
+import dev.ordeal.harness.plan.TrialJson;
+import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.history.History;
 import dev.ordeal.model.Model;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +52,20 @@ final class CheckerOption {
       })
   private String level;
 
+  private Optional<Checker> ofWorkload = Optional.empty();
+
+  /** Returns the checker that judged a history in its trial; empty if it is not part of a run. */
+  static Optional<CheckerOption> ofRun(Path history) throws IOException {
+    Path plan = history.resolveSibling("trial.json");
+    if (!history.endsWith("history.jsonl") || !Files.isRegularFile(plan)) {
+      return Optional.empty();
+    }
+    CheckerOption own = new CheckerOption();
+    own.names = List.of();
+    own.ofWorkload = Optional.of(TrialJson.checker(Files.readString(plan), Registry.load()));
+    return Optional.of(own);
+  }
+
   /** Returns what to ask of a history: transactions, if it has appends and nothing was chosen. */
   CheckerOption of(History history) {
     if (names.equals(List.of(LINEARIZABILITY)) && FittingChecker.areAppends(history.calls())) {
@@ -60,7 +79,7 @@ final class CheckerOption {
   /** Recommends the checker that fits a history, unless there is none or it is asked already. */
   Optional<String> advice(History history) {
     return FittingChecker.of(history.calls())
-        .filter(name -> !names.contains(name))
+        .filter(name -> ofWorkload.isEmpty() && !names.contains(name))
         .map(FittingChecker::advice);
   }
 
@@ -149,6 +168,7 @@ final class CheckerOption {
    */
   Checker checker(Supplier<Checker> linearizability, Model<?> model, FailedCas failedCas) {
     List<Checker> checkers = new ArrayList<>();
+    ofWorkload.ifPresent(checkers::add);
     for (String name : names) {
       if (name.equals(LINEARIZABILITY)) {
         checkers.add(linearizability.get());

@@ -79,6 +79,17 @@ class StoredSearchesTests {
   }
 
   @Test
+  void a_run_of_test_commands_is_reported_without_its_project() throws IOException {
+    Path page = directory.resolve("again.html");
+
+    Result result =
+        Result.of("report", "--output=" + page, Release.FIFTH.run("explore").toString());
+
+    assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
+    assertThat(page).content().contains("the note is lost");
+  }
+
+  @Test
   void a_plan_is_read_whole() throws IOException {
     assertThat(new SeedFile(Release.FIFTH.file("corpus/microraft.txt"), "replay").tried())
         .hasSize(28);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.ordeal.check.Checker;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.Version;
@@ -199,6 +200,12 @@ public final class TrialJson {
     String command = json.path("command").asText();
     boolean repeats = command.isEmpty() || TrialCommand.listsOptions(command);
     return (repeats ? trial : trial.origin(command)).plan();
+  }
+
+  /** Returns the checker of a plan's workload. It needs neither the target nor its files. */
+  public static Checker checker(String text, Registry registry) {
+    JsonNode json = parsed(text);
+    return workload(json, registry).draw(field(json, "seed").asLong()).checker();
   }
 
   private static <T> Trial read(
