@@ -19,7 +19,6 @@ import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
 import dev.ordeal.workload.settings.ValueType;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -177,12 +176,7 @@ public record HazelcastTarget(Settings settings) implements SearchableTarget, Jo
 
   /** Returns the jar or folder that has the listener of the members. */
   private static Path ownClasses() {
-    try {
-      return Path.of(
-          HazelcastTarget.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the classes of target hazelcast have no path", e);
-    }
+    return ClassPath.of().withClassesOf(HazelcastTarget.class).files().get(0);
   }
 
   @Override

@@ -203,7 +203,6 @@ public record KafkaTarget(Settings settings)
     return Duration.ofMinutes(2);
   }
 
-  /** Our classes come last, because the runnable jar has other versions of Kafka's libraries. */
   private ClassPath classPath() {
     return ClassPath.of(
         Stream.concat(serverClassPath().entries().stream(), Stream.of(ownClasses()))

@@ -2,7 +2,6 @@ package dev.ordeal.harness.target;
 
 import dev.ordeal.harness.target.maven.MavenArtifacts;
 import java.io.File;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +39,15 @@ public record ClassPath(List<Path> files, List<String> artifacts, List<String> e
     return new ClassPath(List.of(), List.of(coordinates), List.of());
   }
 
-  /** Returns the class path of this program, for nodes whose code is in the same project. */
+  /**
+   * Returns the class path of this program, for nodes whose code is in the same project. The
+   * entries of {@code --classpath} come first, so that Ordeal's libraries do not shadow them.
+   */
   public static ClassPath ofThisProgram() {
     return new ClassPath(
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        Stream.of("ordeal.classpath.files", "java.class.path")
+            .flatMap(name -> Stream.of(System.getProperty(name, "").split(File.pathSeparator)))
+            .distinct()
             .filter(entry -> !entry.isEmpty())
             .map(Path::of)
             .toList(),
@@ -61,17 +65,13 @@ public record ClassPath(List<Path> files, List<String> artifacts, List<String> e
   /** Returns this class path with more jars and folders in front. */
   public ClassPath withFiles(Path... more) {
     List<Path> all = new ArrayList<>(List.of(more));
-    all.addAll(files);
+    files.stream().filter(file -> !List.of(more).contains(file)).forEach(all::add);
     return new ClassPath(all, artifacts, exclusions);
   }
 
   /** Returns this class path with the jar or folder in front that a class comes from. */
   public ClassPath withClassesOf(Class<?> type) {
-    try {
-      return withFiles(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
-    } catch (URISyntaxException e) {
-      throw new IllegalArgumentException(type + " comes from no file", e);
-    }
+    return withFiles(NodeClasses.of(type));
   }
 
   /**

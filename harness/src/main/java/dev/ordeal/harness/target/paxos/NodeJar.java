@@ -39,7 +39,7 @@ final class NodeJar {
         // In a container only the name matters: the Dockerfile puts the jar where all images have
         // their classes.
         .map(jar -> ClassPath.of(world == NodeView.World.CONTAINER ? Path.of(NAME) : jar))
-        .orElseGet(ClassPath::ofThisProgram);
+        .orElseGet(() -> ClassPath.ofThisProgram().withClassesOf(NodeJar.class));
   }
 
   /** Returns the jar; empty if there is none, but this program has the node's classes. */

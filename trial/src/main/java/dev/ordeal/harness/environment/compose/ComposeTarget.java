@@ -83,9 +83,19 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
             .with(ComposeSettings.IMAGES, images.text() + upgrade)
             .with(ComposeSettings.CONFIG, images.configHash(system, snapshot.mountedFiles()));
     ports =
-        TargetAbilities.of(clients).joining().ports().stream()
-            .filter(port -> port.role() == Port.Role.CLIENT)
-            .toList();
+        joining(clients).ports().stream().filter(port -> port.role() == Port.Role.CLIENT).toList();
+  }
+
+  /**
+   * The joining form needs the client's library, which a target fetches when asked for a refusal.
+   */
+  private static Target joining(Target clients) {
+    Optional<String> refusal = clients.refusal("register");
+    try {
+      return TargetAbilities.of(clients).joining();
+    } catch (NoClassDefFoundError e) {
+      throw new IllegalArgumentException(refusal.orElseThrow(() -> e), e);
+    }
   }
 
   private static ComposeSnapshot read(Target clients, Settings given) {

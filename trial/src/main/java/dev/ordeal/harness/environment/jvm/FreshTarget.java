@@ -2,12 +2,12 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.DescribedTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.simulator.ProgramClasses;
-import java.io.File;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -74,7 +74,8 @@ public final class FreshTarget {
         Stream.concat(Stream.of(target), borrowed.stream())
             .map(each -> each.getClass().getPackageName() + ".")
             .toList();
-    List<Path> classPath = Stream.concat(libraries.stream(), classPath().stream()).toList();
+    List<Path> classPath =
+        Stream.concat(libraries.stream(), ClassPath.ofThisProgram().entries().stream()).toList();
     ProgramClasses classes =
         ProgramClasses.of("clients", classPath, type.getClassLoader(), new Shared(own));
     try {
@@ -141,12 +142,5 @@ public final class FreshTarget {
     Constructor<?> constructor = again.getDeclaredConstructor(types);
     constructor.setAccessible(true);
     return (Target) constructor.newInstance(values);
-  }
-
-  private static List<Path> classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-        .filter(entry -> !entry.isEmpty())
-        .map(entry -> Path.of(entry).toAbsolutePath())
-        .toList();
   }
 }
