@@ -22,6 +22,7 @@ import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Faults;
 import dev.ordeal.nemesis.NemesisPlan;
+import dev.ordeal.nemesis.TimedFault;
 import dev.ordeal.nemesis.TimedSchedule;
 import dev.ordeal.simulator.race.Switch;
 import dev.ordeal.workload.TimedOperation;
@@ -172,12 +173,23 @@ public record Scenario(
   static Scenario of(TrialPlan plan, SimulatedTrial run) {
     Optional<WalkText> walk = NemesisText.walk(plan);
     if (walk.isEmpty()) {
-      return of(plan, run.history(), Optional.empty());
+      return of(withoutTimetable(plan), run.history(), Optional.empty());
     }
     Scenario steps = ofWalk(plan, run.course(), Optional.empty());
     return walk.get().kind() == WalkText.Kind.TIMED
         ? steps.with(operationsOf(plan, run.history()), List.of()).withSteps(steps.steps)
         : steps;
+  }
+
+  /** A scenario has its own times. Those of the plan would keep shrinking from shortening it. */
+  private static TrialPlan withoutTimetable(TrialPlan plan) {
+    List<String> names =
+        plan.nemesis().timetable().stream().map(TimedFault::name).distinct().toList();
+    return names.isEmpty()
+        ? plan
+        : plan.change()
+            .nemesis(NemesisPlan.random(String.join(",", names), plan.nemesis().faults()))
+            .plan();
   }
 
   private static List<TimedOperation> operationsOf(TrialPlan plan, History history) {
