@@ -266,8 +266,7 @@ public final class Trial implements Cloneable {
    * role, as in {@code kill:shop}, choose the target first.
    */
   public Trial nemesis(String text, Faults known) {
-    return nemesis(
-        NemesisText.parse(text, known, RoleTarget.aims(TrialSimulator.withRoles(target))));
+    return nemesis(NemesisText.parse(text, known, RoleTarget.aims(withRoles())));
   }
 
   /** Says what goes wrong. */
@@ -349,7 +348,7 @@ public final class Trial implements Cloneable {
           "no environment: choose one with on(local()), on(docker()) or on(sim())");
     }
     NemesisText.checkWithin(nemesis, timeLimit);
-    Target system = TrialSimulator.withRoles(target);
+    Target system = withRoles();
     long decided = seed == null ? anySeed() : seed;
     TrialPlan plan =
         new TrialPlan(
@@ -371,6 +370,11 @@ public final class Trial implements Cloneable {
             origin == null && rerun != null ? rerun.apply(decided) : origin);
     TrialOptions.check(plan);
     return plan;
+  }
+
+  private Target withRoles() {
+    return TrialSimulator.withRoles(
+        target, environment == null ? Map.of() : environment.settings());
   }
 
   private static int usualNodes(Target target) {

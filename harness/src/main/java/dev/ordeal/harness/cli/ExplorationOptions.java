@@ -59,12 +59,23 @@ final class ExplorationOptions {
       description = "Number of nodes (default: random for each trial).")
   private Integer nodes;
 
+  @Option(
+      names = "--date",
+      paramLabel = "YYYY-MM-DD",
+      description =
+          "Day on which Java and Linux programs start (default: 2026-01-01, or the day after their newest certificate; a stored trial has its own).")
+  private String date;
+
   @Mixin private SettingsOption settings;
 
   @Mixin private ClassPathOption classPath;
 
   Optional<String> compose() {
     return Optional.ofNullable(compose);
+  }
+
+  Optional<String> date() {
+    return Optional.ofNullable(date);
   }
 
   Registry registry() {
@@ -95,7 +106,7 @@ final class ExplorationOptions {
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   ExplorationSpace space(Registry registry, String bug) {
-    ExplorationSpace space = chosen(bug).space(registry, settings::apply);
+    ExplorationSpace space = chosen(bug).space(registry, date(), settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
   }
 }

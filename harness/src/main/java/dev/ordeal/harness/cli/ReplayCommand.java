@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.BinaryHashes;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.FailureStore;
@@ -38,6 +39,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -252,6 +254,10 @@ final class ReplayCommand implements Callable<Integer> {
     if (SeedPath.isOne(what)) {
       return;
     }
+    if (options.date().isPresent() && (isReal() || versions != null)) {
+      throw new IllegalArgumentException(
+          "--date cannot be combined with real nodes or --versions: set date in the scenario's line 'world'");
+    }
     if (!Files.exists(Path.of(what))) {
       throw new IOException("no such file or run, and not a seed such as 4711.3");
     }
@@ -375,7 +381,7 @@ final class ReplayCommand implements Callable<Integer> {
       throw new IOException("--compose applies only to a seed or a scenario");
     }
     TrialPlan recorded = TrialJson.read(Files.readString(file), registry);
-    TrialPlan plan = recorded.change().store(store.path()).plan();
+    TrialPlan plan = here(recorded);
     Path folder = file.toAbsolutePath().getParent();
     if (plan.environment() instanceof SimEnvironment && !isElsewhere(plan)) {
       Optional<Trace> trace = TraceJson.read(folder);
@@ -406,7 +412,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   private Repetition scenario(String text) throws ScenarioException {
     Scenario scenario = ScenarioReader.read(text, registry, new SimEnvironment());
-    TrialPlan plan = scenario.plan().change().store(store.path()).plan();
+    TrialPlan plan = here(scenario.plan());
     Scenario there = scenario.with(isElsewhere(plan) ? plan.with(elsewhere()) : plan);
     return new Repetition(
         there.plan(),
@@ -418,6 +424,15 @@ final class ReplayCommand implements Callable<Integer> {
             : Optional.of(
                 "lines after 'until': %s; only operations can still run, while faults are healed"
                     .formatted(scenario.late())));
+  }
+
+  private TrialPlan here(TrialPlan recorded) {
+    Trial trial = recorded.change().store(store.path());
+    return options
+        .date()
+        .map(date -> trial.environmentSettings(Map.of(StartDate.SETTING, date)))
+        .orElse(trial)
+        .plan();
   }
 
   private TrialSimulator stopping() {

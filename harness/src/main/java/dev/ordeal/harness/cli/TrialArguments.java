@@ -69,7 +69,10 @@ final class TrialArguments {
       case "node", "compose", "project", "share", "twice" -> "";
       case "services" -> " (default: all)";
       case "engines" -> " (default: the one of this machine)";
-      case "date" -> " (default: " + ProgramWorld.DEFAULT.date() + ")";
+      case "date" ->
+          " (default: "
+              + ProgramWorld.DEFAULT.date()
+              + ", or the day after their newest certificate)";
       case "latency" -> " (default: 0)";
       case "latency-dist" -> " (default: constant)";
       case "topology" -> " (default: grid)";

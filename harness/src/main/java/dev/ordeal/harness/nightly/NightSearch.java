@@ -25,7 +25,8 @@ record NightSearch(
     int stopAfter,
     int threads) {
   private static final List<String> WORDS =
-      List.of("target", "node", "workload", "nemesis", "plant", "known", "compose", "services");
+      List.of(
+          "target", "node", "workload", "nemesis", "plant", "known", "compose", "services", "date");
   private static final List<String> KEYS =
       Stream.concat(
               WORDS.stream(),
@@ -95,7 +96,7 @@ record NightSearch(
         .optional("workload")
         .ifPresent(value -> at(value, () -> registry.workload(value.text())));
     try {
-      ExplorationSpace space = options.space(registry, this::withSettings);
+      ExplorationSpace space = options.space(registry, word("date"), this::withSettings);
       return fields
           .optional("nodes")
           .map(value -> at(value, () -> space.withNodes(count(value))))

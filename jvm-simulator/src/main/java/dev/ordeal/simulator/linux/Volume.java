@@ -38,7 +38,8 @@ public final class Volume {
     return name;
   }
 
-  Optional<Path> source() {
+  /** Returns the real file or folder of a bind mount. */
+  public Optional<Path> source() {
     return source;
   }
 

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.LaunchCheck;
 import dev.ordeal.harness.environment.jvm.Races;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.registry.UserClassPath;
@@ -229,6 +230,11 @@ public record ExplorationSpace(
     List<String> promised = of(plan.target(), plan.workload(), known, nemesis).faults;
     return new ExplorationSpace(
         plan.target(), plan.workload(), known, nemesis, promised, nodes, world, hasActions);
+  }
+
+  /** Returns the space with a date on which its certificates are valid, unless it has a date. */
+  public ExplorationSpace dated() {
+    return withWorld(StartDate.setting(target, world));
   }
 
   ExplorationSpace withWorld(Map<String, Object> settings) {
@@ -498,6 +504,8 @@ public record ExplorationSpace(
     settings.putAll(WorkloadDraw.given(workload));
 
     world.forEach((name, value) -> settings.put(WorldSettings.PREFIX + name, value));
+    Optional.ofNullable(settings.remove(WorldSettings.PREFIX + StartDate.SETTING))
+        .ifPresent(date -> command.append(" --date ").append(date));
     if (!hasActions) {
       settings.put(WorldSettings.PREFIX + ACTIONS.name(), false);
     }

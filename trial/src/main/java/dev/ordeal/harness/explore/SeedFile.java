@@ -33,6 +33,8 @@ public record SeedFile(Path path, String command) {
     String name =
         command
             .replace(Shell.ordeal("replay", "--target") + " ", "")
+            // New certificates move the date, and must not cost the corpus.
+            .replaceFirst(" --date [\\d-]+", "")
             .replaceAll("[^A-Za-z0-9.]+", "-")
             .replaceAll("-$", "");
     return new SeedFile(directory.resolve(name + ".txt"), command);

@@ -2,9 +2,11 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.workload.settings.Nearest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,7 +27,8 @@ final class WorldSettings {
 
   /** Returns whether trials of Java programs vary a setting to provoke failures. */
   static boolean isDrawn(String name) {
-    return ProgramWorld.SETTINGS.contains(name) && !name.equals(STEPS) && !name.equals(SHORTCUTS);
+    return ProgramWorld.SETTINGS.contains(name)
+        && !List.of(STEPS, SHORTCUTS, StartDate.SETTING).contains(name);
   }
 
   /**

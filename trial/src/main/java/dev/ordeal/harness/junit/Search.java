@@ -329,6 +329,6 @@ public final class Search {
     } catch (EnvironmentException e) {
       throw e.ofTrial();
     }
-    return space;
+    return space.dated();
   }
 }

@@ -13,6 +13,7 @@ import dev.ordeal.harness.Version;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.target.Target;
@@ -110,6 +111,12 @@ public final class TrialJson {
     return settings;
   }
 
+  private static Map<String, Object> withoutUsualDate(Map<String, Object> stored) {
+    Map<String, Object> settings = new LinkedHashMap<>(stored);
+    settings.remove(StartDate.SETTING, ProgramWorld.DEFAULT.date().toString());
+    return settings;
+  }
+
   @SuppressWarnings("deprecation")
   private static Map<String, Object> workload(
       WorkloadPlan workload, UnaryOperator<Map<String, Object>> filter) {
@@ -182,7 +189,7 @@ public final class TrialJson {
     Trial trial =
         Trial.named(text(json, "name"))
             .target(target)
-            .on(environment.with(settings(json.path("environmentSettings"))))
+            .on(environment.with(withoutUsualDate(settings(json.path("environmentSettings")))))
             .workload(workload(json, registry))
             .nodes(nodes(target, field(json, "nodes")));
     for (TrialOption<?> option : TrialOptions.ALL) {

@@ -11,12 +11,14 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Leftover;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.plan.RealCheck;
@@ -40,6 +42,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -84,7 +87,13 @@ public final class TrialLifecycle {
   }
 
   /** Returns the trial of a plan, with operations and faults drawn from its seed. */
-  public static TrialLifecycle of(TrialPlan plan, TrialListener listener) {
+  public static TrialLifecycle of(TrialPlan given, TrialListener listener) {
+    Environment environment = given.environment();
+    Map<String, Object> date =
+        environment instanceof SimEnvironment
+            ? StartDate.setting(given.target(), environment.settings())
+            : Map.of();
+    TrialPlan plan = date.isEmpty() ? given : given.with(environment.with(date));
     return new TrialLifecycle(
         plan, TrialScript.of(plan), Optional.of(() -> TrialSimulator.asText(plan)), null, listener);
   }

@@ -12,6 +12,7 @@ import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.compose.ServiceState;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.registry.Registry;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -182,18 +184,28 @@ public final class TrialSimulator implements AutoCloseable {
 
   /**
    * Returns a target whose roles are known. For a Compose file with several kinds of services, that
-   * takes one simulated start.
+   * takes one simulated start, on the date of this world.
    *
    * @throws IllegalArgumentException with one line, if the file cannot be simulated
    */
-  public static Target withRoles(Target target) {
+  public static Target withRoles(Target target, Map<String, Object> world) {
     return ComposeTarget.of(target)
-        .map(compose -> ServiceRoles.decide(compose, TrialSimulator::survey))
+        .map(
+            compose ->
+                ServiceRoles.decide(
+                    compose,
+                    Optional.ofNullable(world.get(StartDate.SETTING)).map(Object::toString),
+                    each -> survey(each, world)))
         .orElse(target);
   }
 
-  private static List<ServiceState> survey(Target target) {
-    TrialPlan plan = Trial.named("survey").target(target).on(new SimEnvironment()).seed(1).plan();
+  private static List<ServiceState> survey(Target target, Map<String, Object> world) {
+    TrialPlan plan =
+        Trial.named("survey")
+            .target(target)
+            .on(new SimEnvironment().with(StartDate.setting(target, world)))
+            .seed(1)
+            .plan();
     try (TrialSimulator simulator = new TrialSimulator()) {
       return simulator
           .withWorker(

@@ -6,6 +6,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.WorkerChannel.Failed;
@@ -79,7 +80,10 @@ final class WorkerMain implements TrialListener {
       if (request instanceof WorkerChannel.Survey survey) {
         TrialPlan plan = read(survey.trial()).plan();
         return new WorkerChannel.Surveyed(
-            JvmDeployment.survey(plan.target(), plan.cluster("survey")));
+            JvmDeployment.survey(
+                plan.target(),
+                plan.cluster("survey"),
+                ProgramWorld.DEFAULT.with(plan.environment().settings())));
       }
       if (request instanceof WorkerChannel.Run run) {
         TrialSimulator.Scripted trial = read(run.trial()).with(run.trial().inspection());

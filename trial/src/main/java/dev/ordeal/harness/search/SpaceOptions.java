@@ -3,6 +3,7 @@ package dev.ordeal.harness.search;
 import dev.ordeal.check.transaction.IsolationLevel;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.FittingWorkloads;
@@ -52,7 +53,16 @@ public record SpaceOptions(
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   public ExplorationSpace space(Registry registry, UnaryOperator<ExplorationSpace> settings) {
-    Target clean = TrialSimulator.withRoles(system(registry));
+    return space(registry, Optional.empty(), settings);
+  }
+
+  /** The same, with the day on which the clocks start, if the user has chosen one. */
+  public ExplorationSpace space(
+      Registry registry, Optional<String> date, UnaryOperator<ExplorationSpace> settings) {
+    Target clean =
+        TrialSimulator.withRoles(
+            system(registry),
+            date.map(day -> Map.<String, Object>of(StartDate.SETTING, day)).orElse(Map.of()));
     String name =
         workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));
     ExplorationSpace usual =
@@ -74,6 +84,6 @@ public record SpaceOptions(
     if (refusal.isPresent()) {
       throw new IllegalArgumentException(refusal.get());
     }
-    return space;
+    return date.map(day -> space.set("world.date", day)).orElseGet(space::dated);
   }
 }

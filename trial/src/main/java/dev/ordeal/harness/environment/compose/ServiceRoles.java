@@ -7,6 +7,7 @@ import dev.ordeal.harness.target.TestCommandsTarget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,9 +25,10 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
    * Returns the target with the decision in its settings. A Compose file does not say who listens
    * on which port.
    *
-   * @param survey starts a target, and is called at most once for each system
+   * @param survey starts a target, and is called at most once for each system and given date
    */
-  public static Target decide(ComposeTarget target, Function<Target, List<ServiceState>> survey) {
+  public static Target decide(
+      ComposeTarget target, Optional<String> date, Function<Target, List<ServiceState>> survey) {
     if (TestCommandsTarget.isIn(target)
         && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()) {
       TestServices.require(
@@ -35,7 +37,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     if (!areOpen(target)) {
       return target;
     }
-    String system = target.name() + ComposeSettings.own(target.settings());
+    String system = target.name() + ComposeSettings.own(target.settings()) + date;
     return new ServiceRoles(
             target, SURVEYED.computeIfAbsent(system, any -> survey.apply(provisional(target))))
         .decided();

@@ -79,6 +79,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final boolean tracksFiles;
   private final boolean keepsVersions;
   private final Optional<String> imageNote;
+  private final Optional<NewCertificate> certificate;
   private final Optional<TestBed> testBed;
   private final Map<String, Path> ownAssertions;
   private final Set<String> suspects = new LinkedHashSet<>();
@@ -93,6 +94,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     this.directory = directory;
     this.world = world;
     this.imageNote = NodeImages.note(target);
+    this.certificate = StartDate.newestOf(target);
     this.simulation = Simulation.begin(plan.seed(), world.interleaving().draw(plan.seed()));
     simulation.limitSteps(world.steps());
     if (world.shortcuts()) {
@@ -233,8 +235,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   /** Starts a Compose file without clients or faults, and returns what its containers did. */
-  public static List<ServiceState> survey(Target target, ClusterPlan plan) throws TrialException {
-    try (JvmDeployment deployment = launch(target, plan, ProgramWorld.DEFAULT)) {
+  public static List<ServiceState> survey(Target target, ClusterPlan plan, ProgramWorld world)
+      throws TrialException {
+    try (JvmDeployment deployment = launch(target, plan, world)) {
       return deployment.compose.orElseThrow().survey();
     } catch (EnvironmentException e) {
       throw e.ofTrial();
@@ -587,6 +590,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return Stream.of(
             compose.stream().flatMap(services -> services.notes().stream()),
             imageNote.stream(),
+            certificate.flatMap(newest -> newest.note(world.date(), "--date")).stream(),
             simulation.notes().stream(),
             network.notes().stream(),
             ofSuspects)

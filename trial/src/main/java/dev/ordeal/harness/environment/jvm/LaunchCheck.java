@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Tries to build each node's command, so that a target is refused before a simulation begins. */
 public final class LaunchCheck {
-  private static final Path NOWHERE = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
+  static final Path NOWHERE = Path.of(System.getProperty("java.io.tmpdir"), "ordeal-check");
 
   private LaunchCheck() {}
 

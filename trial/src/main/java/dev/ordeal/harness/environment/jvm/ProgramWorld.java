@@ -199,11 +199,15 @@ public record ProgramWorld(
         "the setting '%s' must be true or false, not %s".formatted(name, all.get(name)));
   }
 
-  /** Returns the default world, and then this one with each setting taken back. */
+  /** Returns the default world, and then this one with each setting taken back. The date stays. */
   public List<ProgramWorld> quieter() {
-    List<ProgramWorld> quieter = new ArrayList<>(List.of(DEFAULT));
+    List<ProgramWorld> quieter =
+        new ArrayList<>(List.of(DEFAULT.with(Map.of(StartDate.SETTING, date))));
     settings().keySet().forEach(name -> quieter.add(with(Map.of(name, DEFAULT.all().get(name)))));
-    return quieter.stream().filter(world -> !world.equals(this)).distinct().toList();
+    return quieter.stream()
+        .filter(world -> world.date.equals(date) && !world.equals(this))
+        .distinct()
+        .toList();
   }
 
   /** Gives a host its date, network and disk. */

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.jvm.InterleavingKind;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.jvm.StartsItsNodes;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.environment.stdio.StdioDeployment;
@@ -48,6 +49,9 @@ public final class SimEnvironment implements Environment {
   private final Liveness liveness;
   private final boolean twice;
 
+  /** Whether the date was set, even to the usual one, so that no other is chosen. */
+  private final boolean isDated;
+
   /** Creates an environment with the default conditions. */
   public SimEnvironment() {
     this(Conditions.DEFAULT);
@@ -64,11 +68,16 @@ public final class SimEnvironment implements Environment {
   }
 
   private SimEnvironment(Conditions conditions, ProgramWorld world) {
-    this(conditions, world, Liveness.DEFAULT, false);
+    this(conditions, world, Liveness.DEFAULT, false, false);
   }
 
   private SimEnvironment(
-      Conditions conditions, ProgramWorld world, Liveness liveness, boolean twice) {
+      Conditions conditions,
+      ProgramWorld world,
+      Liveness liveness,
+      boolean twice,
+      boolean isDated) {
+    this.isDated = isDated;
     this.liveness = liveness;
     this.twice = twice;
     this.conditions = conditions;
@@ -92,6 +101,9 @@ public final class SimEnvironment implements Environment {
   public Map<String, Object> settings() {
     Map<String, Object> settings = new LinkedHashMap<>(conditions.settings());
     settings.putAll(world.settings());
+    if (isDated) {
+      settings.put(StartDate.SETTING, world.date().toString());
+    }
     settings.putAll(liveness.settings().changes());
     if (twice) {
       settings.put(TWICE, true);
@@ -109,7 +121,11 @@ public final class SimEnvironment implements Environment {
       throw new IllegalArgumentException("the setting 'twice' must be true or false, not " + again);
     }
     return new SimEnvironment(
-        conditions.with(ofModels), world.with(settings), liveness.with(settings), flag);
+        conditions.with(ofModels),
+        world.with(settings),
+        liveness.with(settings),
+        flag,
+        isDated || settings.containsKey(StartDate.SETTING));
   }
 
   /** Returns whether an environment has the setting {@link #TWICE}. */
@@ -121,11 +137,11 @@ public final class SimEnvironment implements Environment {
   public List<SimEnvironment> quieter(Target target) {
     if (target.simulated().isPresent()) {
       return conditions.quieter().stream()
-          .map(each -> new SimEnvironment(each, world, liveness, false))
+          .map(each -> new SimEnvironment(each, world, liveness, false, isDated))
           .toList();
     }
     return world.quieter().stream()
-        .map(each -> new SimEnvironment(conditions, each, liveness, false))
+        .map(each -> new SimEnvironment(conditions, each, liveness, false, isDated))
         .toList();
   }
 

@@ -1,0 +1,123 @@
+package dev.ordeal.harness.environment.jvm;
+
+import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.target.Launch;
+import dev.ordeal.harness.target.Target;
+import dev.ordeal.simulator.linux.Mount;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Chooses a day on which the certificates of Linux programs are valid. It follows from their files
+ * and not from the calendar, so that a seed gives the same trial tomorrow.
+ */
+public final class StartDate {
+  /** The setting of the world. */
+  public static final String SETTING = "date";
+
+  private static final Pattern PATH = Pattern.compile("(?<![\\w./-])/[\\w./@+-]++");
+
+  private StartDate() {}
+
+  /** Returns the date that a world has or a target needs as a setting; none for the usual one. */
+  public static Map<String, Object> setting(Target target, Map<String, Object> world) {
+    return Optional.ofNullable(world.get(SETTING))
+        .or(() -> newestOf(target).map(certificate -> certificate.firstDay().toString()))
+        .map(date -> Map.of(SETTING, date))
+        .orElse(Map.of());
+  }
+
+  static Optional<NewCertificate> newestOf(Target target) {
+    try {
+      if (ComposeTarget.of(target).isPresent()) {
+        return NewCertificate.newest(
+            versions(target)
+                .flatMap(each -> ComposeTarget.of(each).stream())
+                .flatMap(StartDate::ofServices));
+      }
+      if (FreshTarget.described(target).isEmpty() || target.messageProgram().isPresent()) {
+        return Optional.empty();
+      }
+      if (NodeImages.named(target).isPresent()) {
+        LaunchCheck.run(target);
+      }
+      return NewCertificate.newest(versions(target).flatMap(StartDate::ofTargetFile));
+    } catch (EnvironmentException | RuntimeException reportedByLaunch) {
+      return Optional.empty();
+    }
+  }
+
+  private static Stream<Target> versions(Target target) {
+    return Stream.concat(Stream.of(target), target.upgraded().stream());
+  }
+
+  private static Stream<SimulatedView> views(Target target, Collection<String> hosts) {
+    Map<String, String> addresses = new LinkedHashMap<>();
+    hosts.forEach(host -> addresses.put(host, "10.0.0.1"));
+    return hosts.stream()
+        .map(host -> new SimulatedView(host, addresses, target.ports(), LaunchCheck.NOWHERE));
+  }
+
+  private static Stream<NewCertificate> ofServices(ComposeTarget compose) {
+    return views(compose, compose.layout().all().keySet())
+        .flatMap(view -> ofContainer(compose.container(view, new Volumes())));
+  }
+
+  static Stream<NewCertificate> ofContainer(ContainerSpec spec) {
+    List<NewCertificate> found = new ArrayList<>();
+    CertificateFiles.in(spec.container().image()).ifPresent(found::add);
+    for (Mount mount : spec.container().mounts()) {
+      if (mount instanceof Mount.OfVolume bound) {
+        bound.volume().source().flatMap(CertificateFiles::at).ifPresent(found::add);
+      }
+    }
+    addInline(spec.environment(), found);
+    addInline(spec.files(), found);
+    return found.stream();
+  }
+
+  /** Java programs need no other date, since the simulator lets them accept later certificates. */
+  private static Stream<NewCertificate> ofTargetFile(Target target) {
+    List<NewCertificate> found = new ArrayList<>();
+    boolean hasImage = NodeImages.chosen(target).isPresent();
+    if (hasImage) {
+      NodeImages.chosen(target)
+          .flatMap(image -> CertificateFiles.in(image.files()))
+          .ifPresent(found::add);
+      NodeImages.named(target).stream()
+          .flatMap(image -> image.code().stream().map(image.folder()::resolve))
+          .forEach(code -> CertificateFiles.at(code).ifPresent(found::add));
+    }
+    views(target, target.nodeNames(1))
+        .map(view -> target.launch(hasImage ? view.inContainer(LaunchCheck.NOWHERE) : view))
+        .filter(launch -> hasImage || !JavaCommand.isJava(launch))
+        .forEach(launch -> addNamedBy(launch, found));
+    return found.stream();
+  }
+
+  private static void addNamedBy(Launch launch, List<NewCertificate> found) {
+    addInline(launch.environment(), found);
+    addInline(launch.files(), found);
+    Stream.of(launch.command(), launch.environment().values(), launch.files().values())
+        .flatMap(Collection::stream)
+        .flatMap(text -> PATH.matcher(text).results().map(MatchResult::group))
+        .filter(CertificateFiles::hasFittingName)
+        .forEach(path -> CertificateFiles.at(Path.of(path)).ifPresent(found::add));
+  }
+
+  private static void addInline(Map<String, String> texts, List<NewCertificate> found) {
+    texts.forEach(
+        (name, text) -> NewCertificate.in(name, text, Optional.empty()).ifPresent(found::add));
+  }
+}
