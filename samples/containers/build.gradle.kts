@@ -9,7 +9,7 @@ repositories {
 
 dependencies {
     testImplementation(platform("dev.ordeal:ordeal-bom:0.1.0-SNAPSHOT"))
-    testImplementation("dev.ordeal:harness")
+    testImplementation("dev.ordeal:systems")
     testImplementation("org.junit.jupiter:junit-jupiter:6.1.3")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher:6.1.3")
     testImplementation("org.testcontainers:testcontainers-junit-jupiter:2.0.5")

@@ -30,7 +30,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
-      <artifactId>harness</artifactId>
+      <artifactId>systems</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

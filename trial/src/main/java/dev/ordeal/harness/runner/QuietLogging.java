@@ -11,7 +11,8 @@ import org.slf4j.Logger;
 /**
  * Configures Logback if the program that runs a trial does not: nothing goes to the console, since
  * commands print their own output, and what the harness logs goes to {@code harness.log} of the
- * run. A program's own {@code logback.xml} takes precedence.
+ * run. A program's own {@code logback.xml} takes precedence, and a project that only depends on the
+ * harness keeps Logback's defaults.
  */
 @ConfiguratorRank(QuietLogging.BEHIND_FILES_BEFORE_DEBUG_TO_CONSOLE)
 public final class QuietLogging extends ContextAwareBase implements Configurator {
@@ -19,6 +20,9 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
 
   @Override
   public ExecutionStatus configure(LoggerContext context) {
+    if (isInAnotherProject()) {
+      return ExecutionStatus.INVOKE_NEXT_IF_ANY;
+    }
     context.getStatusManager().add(new NopStatusListener());
     context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.INFO);
     context.getLogger("org.testcontainers").setLevel(Level.WARN);
@@ -27,5 +31,12 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
     // Its client warns of each lost connection with a stack trace, and faults cause many.
     context.getLogger("org.apache.zookeeper").setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  /** The jar of the harness has its version in its name only in a repository. */
+  private static boolean isInAnotherProject() {
+    return !System.getProperty("sun.java.command", "").startsWith("dev.ordeal.")
+        && String.valueOf(QuietLogging.class.getResource("/dev/ordeal/harness/cli/Ordeal.class"))
+            .matches(".*/harness-\\d[^/]*\\.jar!.*");
   }
 }

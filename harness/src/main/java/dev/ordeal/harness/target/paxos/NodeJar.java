@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target.paxos;
 
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.NodeView;
 import java.net.URISyntaxException;
@@ -25,6 +26,22 @@ final class NodeJar {
 
   static final String MAIN = "dev.ordeal.node.Main";
 
+  /** What a node needs, and a project that depends on the harness does not get. */
+  static final List<String> LIBRARIES =
+      List.of(
+          "org.slf4j:slf4j-api:2.0.20",
+          "ch.qos.logback:logback-classic:1.5.38",
+          "io.netty:netty-codec-http:4.1.138.Final",
+          "io.prometheus:prometheus-metrics-core:1.10.0",
+          "io.prometheus:prometheus-metrics-exposition-textformats:1.10.0");
+
+  /** A class of each of those besides logging. */
+  private static final List<String> OF_LIBRARIES =
+      List.of(
+          "io/netty/handler/codec/http/HttpServerCodec.class",
+          "io/prometheus/metrics/core/metrics/Counter.class",
+          "io/prometheus/metrics/expositionformats/PrometheusTextFormatWriter.class");
+
   private NodeJar() {}
 
   /**
@@ -39,7 +56,20 @@ final class NodeJar {
         // In a container only the name matters: the Dockerfile puts the jar where all images have
         // their classes.
         .map(jar -> ClassPath.of(world == NodeView.World.CONTAINER ? Path.of(NAME) : jar))
-        .orElseGet(() -> ClassPath.ofThisProgram().withClassesOf(NodeJar.class));
+        .orElseGet(NodeJar::ofThisProgram);
+  }
+
+  /** Returns this program's class path, after the node's libraries if it lacks any of them. */
+  static ClassPath ofThisProgram() {
+    boolean hasAll =
+        Log.usesLogback()
+            && OF_LIBRARIES.stream()
+                .allMatch(file -> NodeJar.class.getClassLoader().getResource(file) != null);
+    return hasAll
+        ? ClassPath.ofThisProgram()
+        : ClassPath.ofThisProgram()
+            .withFiles(
+                ClassPath.maven(LIBRARIES.toArray(String[]::new)).entries().toArray(Path[]::new));
   }
 
   /** Returns the jar; empty if there is none, but this program has the node's classes. */

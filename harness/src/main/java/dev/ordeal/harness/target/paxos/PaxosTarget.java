@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.harness.Version;
-import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.ClientView;
 import dev.ordeal.harness.target.HostPort;
 import dev.ordeal.harness.target.Image;
@@ -136,7 +135,7 @@ public final class PaxosTarget implements JoiningTarget, PartitionedTarget, Sear
   @Override
   public Image image() {
     if (NodeJar.find().isEmpty()) {
-      return JavaImage.of(IMAGE, ClassPath.ofThisProgram());
+      return JavaImage.of(IMAGE, NodeJar.ofThisProgram());
     }
     Path jar = NodeJar.locate();
     try {

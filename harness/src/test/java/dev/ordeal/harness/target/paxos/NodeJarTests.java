@@ -3,6 +3,7 @@ package dev.ordeal.harness.target.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.target.ClassPath;
 import dev.ordeal.harness.target.NodeView;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,5 +58,16 @@ class NodeJarTests {
     } finally {
       System.clearProperty(NodeJar.PROPERTY);
     }
+  }
+
+  @Test
+  void the_libraries_that_a_node_fetches_are_those_of_the_build() {
+    assertThat(
+            ClassPath.ofThisProgram().files().stream().map(each -> each.getFileName().toString()))
+        .containsAll(
+            NodeJar.LIBRARIES.stream()
+                .map(each -> each.split(":", 2)[1].replace(':', '-') + ".jar")
+                .toList());
+    assertThat(NodeJar.ofThisProgram()).isEqualTo(ClassPath.ofThisProgram());
   }
 }
