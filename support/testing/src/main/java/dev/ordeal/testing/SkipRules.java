@@ -126,7 +126,10 @@ public final class SkipRules
           : new AssertionError(
               VARIABLE + " does not allow this skip: " + thrown.getMessage(), thrown);
     }
-    return thrown instanceof TestAbortedException
+    // Inside a simulation, an assumption is part of an example that another test judges.
+    boolean isSimulated =
+        SkipRules.class.getClassLoader().getClass().getName().startsWith("dev.ordeal.simulator.");
+    return thrown instanceof TestAbortedException && !isSimulated
         ? new AssertionError(
             "a test skips through Needs, which names its Prerequisite: " + thrown.getMessage(),
             thrown)
