@@ -166,7 +166,7 @@ public final class ThreadHooks {
     String name = Thread.currentThread().getName();
     if (loop != null && loop.hasSuspended()) {
       // The search has caused this, so only its trial ends.
-      loop.budget().exhaust(Switch.STUCK);
+      Switcher.giveUp();
       throw new IllegalStateException(Switch.STUCK);
     }
     throw Refusals.refused(

@@ -2,11 +2,16 @@ package dev.ordeal.simulator.race;
 
 import java.util.List;
 
-/** The switches that stopped a thread in one simulation, and the conflicts that were seen. */
-public record RaceReport(List<Landed> switches, List<Conflict> conflicts) {
+/**
+ * The switches that stopped a thread in one simulation, and the conflicts that were seen.
+ *
+ * @param stuck whether the simulation was given up, since a class initialiser waited for a stopped
+ *     thread
+ */
+public record RaceReport(List<Landed> switches, List<Conflict> conflicts, boolean stuck) {
   private static final int MOST_TOLD = 5;
 
-  public static final RaceReport NONE = new RaceReport(List.of(), List.of());
+  public static final RaceReport NONE = new RaceReport(List.of(), List.of(), false);
 
   /**
    * A switch that stopped a thread.

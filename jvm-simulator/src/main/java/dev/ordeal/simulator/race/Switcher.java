@@ -48,6 +48,7 @@ public final class Switcher {
   private PlaceState[] bySite = {};
   private Entry entry;
   private int stepsLeft;
+  private boolean stuck;
 
   private Switcher(ThreadLoop loop, Mode mode, List<Switch> given, long seed) {
     this.loop = loop;
@@ -78,11 +79,18 @@ public final class Switcher {
     return scope;
   }
 
+  /** Gives the running simulation up, since a class initialiser waits for a stopped thread. */
+  public static void giveUp() {
+    active.stuck = true;
+    active.loop.budget().exhaust(Switch.STUCK);
+  }
+
   /** Returns what has happened so far. */
   public RaceReport report() {
     return new RaceReport(
         lines.stream().flatMap(line -> stops.landed(line).stream()).toList(),
-        mode == Mode.LEARN ? sharing.conflicts() : List.of());
+        mode == Mode.LEARN ? sharing.conflicts() : List.of(),
+        stuck);
   }
 
   /**

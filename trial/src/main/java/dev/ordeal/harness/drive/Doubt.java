@@ -13,6 +13,8 @@ public record Doubt(Kind kind, String words) {
     OUT_OF_STEPS,
     /** A simulated thread never gave way. */
     THREAD_HUNG,
+    /** A class initialiser waited for a thread that a switch had stopped. */
+    SWITCH_STUCK,
     /** The simulation was given up for another reason. */
     GIVEN_UP,
     /** A walk's first write failed, before any fault. */
@@ -29,7 +31,10 @@ public record Doubt(Kind kind, String words) {
 
     /** Returns whether the trial ended early, which also explains a short history. */
     public boolean endsTrial() {
-      return this == OUT_OF_STEPS || this == THREAD_HUNG || this == GIVEN_UP;
+      return this == OUT_OF_STEPS
+          || this == THREAD_HUNG
+          || this == SWITCH_STUCK
+          || this == GIVEN_UP;
     }
   }
 

@@ -66,9 +66,9 @@ final class RunLoop {
     }
     Optional<String> failure = deployment.failure();
     if (deployment instanceof SimulatedPrograms programs && programs.isOverBudget()) {
+      Doubt.Kind other = programs.races().stuck() ? Doubt.Kind.SWITCH_STUCK : Doubt.Kind.GIVEN_UP;
       run.cutShort(
-          programs.isOutOfSteps() ? Doubt.Kind.OUT_OF_STEPS : Doubt.Kind.GIVEN_UP,
-          failure.orElseThrow());
+          programs.isOutOfSteps() ? Doubt.Kind.OUT_OF_STEPS : other, failure.orElseThrow());
     } else if (failure.isPresent()) {
       throw new TrialException(TrialException.Kind.FAILED, failure.get());
     }

@@ -243,7 +243,7 @@ public final class TrialSimulator implements AutoCloseable {
           answer.endedAtNanos());
     } catch (TrialException e) {
       if (worker.isStuckAfterSwitch()) {
-        return Recording.lost(Doubt.Kind.GIVEN_UP, Switch.STUCK + ".");
+        return Recording.lost(Doubt.Kind.SWITCH_STUCK, Switch.STUCK + ".");
       }
       if (worker.hasHung()) {
         return Recording.lost(

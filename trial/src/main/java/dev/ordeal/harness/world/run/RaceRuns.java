@@ -4,6 +4,7 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -135,7 +136,8 @@ final class RaceRuns {
   }
 
   private static boolean isStuck(SimulatedTrial run) {
-    return run.course().doubts().stream().anyMatch(each -> each.contains(Switch.STUCK));
+    return run.course().typedDoubts().stream()
+        .anyMatch(each -> each.kind() == Doubt.Kind.SWITCH_STUCK);
   }
 
   private synchronized void drop(Place place) {
