@@ -3,6 +3,10 @@ package org.example.containers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.github.dockerjava.api.exception.ConflictException;
+import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Bind;
+import com.github.dockerjava.api.model.Capability;
 import dev.ordeal.harness.junit.SimulationTest;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
@@ -139,5 +143,48 @@ public class ContainerExamples {
   @SimulationTest
   void is_not_enabled(World world) {
     throw new AssertionError();
+  }
+
+  @SimulationTest(seeds = 1)
+  void has_an_engine_that_does_what_it_acknowledges() throws Exception {
+    var docker = SERVER.getDockerClient();
+    for (int round = 0; round < 2; round++) {
+      try (GenericContainer<?> shell = new GenericContainer<>(IMAGE)) {
+        shell
+            .withCommand("bash")
+            .withCreateContainerCmdModifier(
+                create ->
+                    create
+                        .withTty(true)
+                        .getHostConfig()
+                        .withCapAdd(Capability.IPC_OWNER)
+                        .withBinds(
+                            Bind.parse("kept:/data"), Bind.parse("/absent/docker.sock:/engine")))
+            .start();
+        assertEquals(
+            0,
+            shell.execInContainer("sh", "-c", "test -S /engine && mkdir /data/once").getExitCode());
+        assertEquals(2, shell.execInContainer("getent", "hosts", "counter").getExitCode());
+        docker
+            .connectToNetworkCmd()
+            .withNetworkId(NETWORK.getId())
+            .withContainerId(shell.getContainerId())
+            .exec();
+        assertEquals(0, shell.execInContainer("getent", "hosts", "counter").getExitCode());
+        assertEquals(
+            2,
+            docker
+                .inspectNetworkCmd()
+                .withNetworkId(NETWORK.getId())
+                .exec()
+                .getContainers()
+                .size());
+        assertThrows(ConflictException.class, docker.removeVolumeCmd("kept")::exec);
+        assertThrows(
+            ConflictException.class, docker.removeContainerCmd(shell.getContainerId())::exec);
+      }
+      docker.removeVolumeCmd("kept").exec();
+    }
+    assertThrows(DockerException.class, docker.removeNetworkCmd(NETWORK.getId())::exec);
   }
 }

@@ -492,7 +492,12 @@ public final class Host {
     if (files.spareSharedVolumes()) {
       loop.note("a power failure lost nothing in a volume that several containers share");
     }
+    files.countBoot();
     return disk.losePower();
+  }
+
+  void note(String difference) {
+    loop.note(difference);
   }
 
   /** Ends the program without a word to other hosts. Unlike in a power failure, its files stay. */

@@ -5,6 +5,7 @@ import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
 import dev.ordeal.simulator.linux.OutputCopies;
+import dev.ordeal.simulator.linux.Owner;
 import dev.ordeal.simulator.linux.ThreadStall;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -68,7 +69,22 @@ public record LinuxHost(Host host) {
 
   /** Writes a durable file of root, and the folders that it needs, as {@code docker cp} does. */
   public void write(String path, byte[] content, int mode) throws IOException {
-    container().write(path, content, mode);
+    write(path, content, mode, Owner.ROOT);
+  }
+
+  /** The same for a file of any owner. */
+  public void write(String path, byte[] content, int mode, Owner owner) throws IOException {
+    container().write(path, content, mode, owner);
+  }
+
+  /** Creates a folder of root, unless it exists. */
+  public void writeFolder(String path) throws IOException {
+    container().writeFolder(path);
+  }
+
+  /** Adds a difference from the real thing to the notes of the run. */
+  public void note(String difference) {
+    host.note(difference);
   }
 
   /** Returns the content of a file. */

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.linux.Container;
+import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
 import dev.ordeal.simulator.linux.ImageFiles;
@@ -110,7 +111,8 @@ final class ContainerSteps {
         Optional.ofNullable(settings.get("name")),
         settings.getOrDefault("stop", ""),
         settings.containsKey("read-only"),
-        settings.containsKey("init"));
+        settings.containsKey("init"),
+        ContainerOptions.NONE);
   }
 
   /** Each line of the file {@code attributes} has a mode, a user, a group, a time and a path. */

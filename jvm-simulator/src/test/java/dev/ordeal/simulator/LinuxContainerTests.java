@@ -52,7 +52,10 @@ class LinuxContainerTests {
       container wrong IMAGE bind,OUTSIDE/mine,/data
       container missing IMAGE
       exec missing gcc
+      container boots IMAGE user,app bind,OUTSIDE,/bound
+      sh boots cat /proc/sys/kernel/random/boot_id
       wait 1000
+      sh boots cat /proc/sys/kernel/random/boot_id
       power-off power
       sh power cd /data; echo * /lost*; cat a b moved/d; stat -c %U:%G b
       sh keeper echo keeper >> /kept/a
@@ -71,6 +74,8 @@ class LinuxContainerTests {
       beside execs sleep 50 & sleep 50
       wait 500
       abort execs
+      power-off boots
+      sh boots cat /proc/sys/kernel/random/boot_id
       power-off keeper
       read keeper /kept/b
       wait 500
@@ -270,6 +275,19 @@ class LinuxContainerTests {
   @Test
   void lines_for_the_harness_survive_truncation_and_do_not_mix() {
     assertThat(printedBy("lines")).containsExactly("line second", "line first");
+  }
+
+  @Test
+  void only_a_power_failure_changes_the_boot_id() {
+    List<String> ids = printedBy("boots");
+    assertThat(ids.get(1)).isEqualTo(ids.get(0)).isNotEqualTo(ids.get(2));
+  }
+
+  @Test
+  void a_bind_mount_that_gets_another_owner_is_noted() {
+    assertThat(lines)
+        .contains(
+            "note: unlike on Docker for Linux, your files at /bound belong to the container's user");
   }
 
   @Test

@@ -9,7 +9,9 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.BaseImage;
+import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.docker.ResolvedCompose;
 import dev.ordeal.harness.environment.docker.TestServices;
@@ -23,7 +25,6 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -174,6 +175,12 @@ final class TestCommand implements Callable<Integer> {
       if (TrialArguments.given(spec, "on") == null && !onDocker && !onSim) {
         plan = plan.with(environment(plan.target(), registry, notes));
       }
+      // A cluster that does not start has no verdict to carry these notes.
+      ComposeTarget.of(plan.target())
+          .ifPresent(
+              compose ->
+                  compose.snapshot().notes().forEach(note -> notes.println("warning: " + note)));
+      notes.flush();
       return TrialArguments.given(spec, "name") == null
           ? plan.change().name(plan.workload().name()).plan()
           : plan;
@@ -186,10 +193,7 @@ final class TestCommand implements Callable<Integer> {
   private TrialPlan sparingTests(TrialPlan plan, PrintWriter notes) {
     try {
       ResolvedCompose compose =
-          ResolvedCompose.of(
-              Stream.of(TrialArguments.given(spec, "compose").split(" *, *", -1))
-                  .map(Path::of)
-                  .toList());
+          ResolvedCompose.of(ComposeFile.parse(TrialArguments.given(spec, "compose")));
       notes.println("looking for test commands in the images");
       notes.flush();
       List<String> nodes =

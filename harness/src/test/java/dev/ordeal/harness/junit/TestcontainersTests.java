@@ -48,6 +48,7 @@ class TestcontainersTests {
     assertThat(project().test(EXAMPLES))
         .contains(
             "works_as_on_docker() SUCCESSFUL",
+            "has_an_engine_that_does_what_it_acknowledges() SUCCESSFUL",
             "builds_its_image(World) SUCCESSFUL",
             "expected: <[1]> but was: <[2]>",
             "counter was about to answer test: POST /count\n")

@@ -3,6 +3,8 @@ package dev.ordeal.simulator.linux;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The user as whom a program starts. */
@@ -24,12 +26,7 @@ record Account(Owner owner, List<Integer> groups, String home) {
     int id = number(user, name, "user", "/etc/passwd");
     String home = user.map(row -> row.get(HOME)).orElse("/");
     if (parts.length == 2 && !parts[1].isEmpty()) {
-      int group =
-          number(
-              rows(groupFile, NUMBER).filter(row -> isOf(row, parts[1])).findFirst(),
-              parts[1],
-              "group",
-              "/etc/group");
+      int group = groupNumber(parts[1], groupFile);
       return new Account(new Owner(id, group), List.of(group), home);
     }
     int group = user.map(row -> parse(row.get(GROUP_OF_USER))).orElse(0);
@@ -44,6 +41,22 @@ record Account(Owner owner, List<Integer> groups, String home) {
         new Owner(id, group),
         Stream.concat(Stream.of(group), others).distinct().sorted().toList(),
         home);
+  }
+
+  Account alsoIn(List<String> added, String groupFile) throws IOException {
+    Set<Integer> all = new TreeSet<>(groups);
+    for (String group : added) {
+      all.add(groupNumber(group, groupFile));
+    }
+    return new Account(owner, List.copyOf(all), home);
+  }
+
+  private static int groupNumber(String name, String groupFile) throws IOException {
+    return number(
+        rows(groupFile, NUMBER).filter(row -> isOf(row, name)).findFirst(),
+        name,
+        "group",
+        "/etc/group");
   }
 
   private static Stream<List<String>> rows(String text, int lastField) {

@@ -159,6 +159,9 @@ public final class Command {
     Account user = account.orElse(new Account(usual, List.of(), HOME));
     Map<String, String> all = new TreeMap<>(environment);
     all.putIfAbsent("HOME", user.home());
+    if (call.descriptors().get(0) instanceof Terminal.End) {
+      all.putIfAbsent("TERM", "xterm");
+    }
     Stream<String> variables =
         all.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue());
     LinuxProcess process = call.process();

@@ -26,4 +26,8 @@ final class Console extends Pollable {
     output.accept(from.gather());
     return from.length();
   }
+
+  Consumer<byte[]> output() {
+    return output;
+  }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.simulator.linux;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The settings of a container, with the meanings that they have to Docker.
@@ -20,7 +21,8 @@ public record Container(
     Optional<String> hostName,
     String stopSignal,
     boolean readOnly,
-    boolean init) {
+    boolean init,
+    ContainerOptions options) {
   /**
    * Takes Docker's default for each text that is empty, as it may be in an image.
    *
@@ -36,6 +38,20 @@ public record Container(
 
   /** Has Docker's defaults. */
   public Container(ImageFiles image, List<Mount> mounts) {
-    this(image, mounts, "", "", Optional.empty(), "", false, false);
+    this(image, mounts, "", "", Optional.empty(), "", false, false, ContainerOptions.NONE);
+  }
+
+  /** Returns a copy that has these mounts too. */
+  public Container with(List<Mount> more) {
+    return new Container(
+        image,
+        Stream.concat(mounts.stream(), more.stream()).toList(),
+        user,
+        folder,
+        hostName,
+        stopSignal,
+        readOnly,
+        init,
+        options);
   }
 }

@@ -167,7 +167,10 @@ public final class ContainerFiles {
 
   /** Looks up {@code user[:group]}. */
   Account account(String user) throws IOException {
-    return using(() -> Account.of(user, text("/etc/passwd"), text("/etc/group")));
+    return using(
+        () ->
+            Account.of(user, text("/etc/passwd"), text("/etc/group"))
+                .alsoIn(settings().options().groups(), text("/etc/group")));
   }
 
   /** The same before all is mounted, when a mount may still bring the user's name. */
@@ -183,9 +186,17 @@ public final class ContainerFiles {
     return find(path).filter(Inode::isRegular).isEmpty() ? "" : Struct.decode(read(path));
   }
 
-  /** Writes a durable file of root, and the folders that it needs. */
-  public void write(String path, byte[] content, int mode) throws IOException {
-    DiskAction write = () -> using(() -> put(resolve(path), content, mode));
+  /** Writes a durable file, and the folders that it needs. */
+  public void write(String path, byte[] content, int mode, Owner owner) throws IOException {
+    keep(path, () -> using(() -> put(resolve(path), content, mode).owner = owner));
+  }
+
+  /** Creates a folder of root, unless it exists. */
+  public void writeFolder(String path) throws IOException {
+    keep(path, () -> using(() -> makeFolders(resolve(path))));
+  }
+
+  private void keep(String path, DiskAction write) throws IOException {
     write.run();
     written.put(path, write);
   }
@@ -216,6 +227,19 @@ public final class ContainerFiles {
     Inode file = table.find(name).orElseThrow();
     new Permissions(Inode.S_IFREG | (mode & Inode.PERMISSIONS), Owner.ROOT).giveTo(file);
     return file;
+  }
+
+  /** Adds the files that Docker puts on top of every image. */
+  void addEngineFiles() throws IOException {
+    put("/.dockerenv", new byte[0], 0755);
+    String etc = resolve("/etc");
+    files.copyUp(makeFolders(etc));
+    String mtab = PathResolver.child(etc, "mtab");
+    if (at(mtab).isEmpty()) {
+      // Relative, so that a copy of the node's files has no link to the real /proc.
+      Files.createSymbolicLink(
+          files.path(real(mtab)), Path.of(etc).relativize(Path.of("/proc/mounts")));
+    }
   }
 
   /** Gives a mount an entry in its folder, unless that is not on the disk. */

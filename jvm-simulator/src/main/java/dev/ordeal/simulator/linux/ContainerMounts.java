@@ -5,12 +5,15 @@ import dev.ordeal.simulator.net.NameServer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Builds the mounts of a container, and the layers behind them. */
@@ -27,13 +30,15 @@ final class ContainerMounts {
   private final Container settings;
   private final HostNetwork network;
   private final List<Layer> layers = new ArrayList<>();
-  private final List<RealPath> inMemory = new ArrayList<>();
+  private final Map<RealPath, Permissions> inMemory = new LinkedHashMap<>();
+  private final Set<RealPath> sockets = new LinkedHashSet<>();
 
   /** The single files in memory, with their contents at each start. */
   private final Map<RealPath, String> texts = new LinkedHashMap<>();
 
   private final Map<RealPath, Consumer<String>> lineReaders = new LinkedHashMap<>();
   private final Map<RealPath, Owner> hostFolders = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
   private final Layer root;
   private Mounts table;
 
@@ -57,6 +62,11 @@ final class ContainerMounts {
 
   String hostName() {
     return settings.hostName().orElse(network.name());
+  }
+
+  /** Returns how its mounts differ from Docker's. */
+  List<String> notes() {
+    return notes;
   }
 
   List<Layer> layers() {
@@ -87,7 +97,8 @@ final class ContainerMounts {
     for (String name : List.of("proc", "sys", "dev")) {
       paths.makeFolder(top, root.top().child(name));
     }
-    inMemory.add(table.addInMemory(SHARED_MEMORY));
+    paths.addEngineFiles();
+    inMemory.put(table.addInMemory(SHARED_MEMORY), Permissions.PUBLIC_FOLDER);
     Owner user = paths.accountOrRoot(settings.user());
     for (Mount mount :
         settings.mounts().stream()
@@ -101,11 +112,28 @@ final class ContainerMounts {
         "/etc/hosts",
         "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n%s%s\t%s\n"
             .formatted(
-                network.names().extraHostsText(), network.address().getHostAddress(), hostName()));
+                network.names().extraHostsText(), network.address().getHostAddress(), ownNames()));
     addNameFile(
         paths,
         "/etc/resolv.conf",
         "nameserver %s\noptions ndots:0\n".formatted(NameServer.ADDRESS));
+  }
+
+  /** Docker lists the full name first, and then its first label. */
+  private String ownNames() {
+    String full = hostName() + settings.options().domainName().map("."::concat).orElse("");
+    return full.contains(".") ? full + " " + full.substring(0, full.indexOf('.')) : full;
+  }
+
+  /** Names the gap of the simulation that may be why nobody listens on a socket's file. */
+  Optional<String> gapAt(Inode socket) {
+    if (sockets.contains(socket.name)) {
+      return Optional.of("has nothing behind " + table.seen(socket.name));
+    }
+    return socket.name.isInLayer()
+            && files.sharedVolumes().stream().anyMatch(files.path(socket.name)::startsWith)
+        ? Optional.of("connects no Unix sockets between containers")
+        : Optional.empty();
   }
 
   private void addNameFile(ContainerFiles paths, String path, String text) throws IOException {
@@ -123,6 +151,15 @@ final class ContainerMounts {
           "nothing can be mounted at " + mount.path() + "; name a path below the root");
     }
     if (mount instanceof Mount.OfVolume given) {
+      Optional<Path> unmounted =
+          given.volume().source().filter(any -> given.volume().layer().isEmpty());
+      if (!given.readOnly()
+          && unmounted.isPresent()
+          && LowerFiles.changesUser(unmounted.get(), user)) {
+        notes.add(
+            "unlike on Docker for Linux, your files at %s belong to the container's user"
+                .formatted(seen));
+      }
       attach(paths, seen, layerOf(given.volume(), seen, user), given.readOnly());
     } else if (mount instanceof Mount.HostFolder given) {
       RealPath folder = new RealPath(RealPath.Area.DISK, "./" + given.name());
@@ -134,9 +171,16 @@ final class ContainerMounts {
       RealPath name = table.addInMemory(seen);
       texts.put(name, "");
       lineReaders.put(name, given.reader());
-    } else {
+    } else if (mount instanceof Mount.Tmpfs given) {
       paths.makeMountPoint(seen, true);
-      inMemory.add(table.addInMemory(seen));
+      inMemory.put(
+          table.addInMemory(seen),
+          new Permissions(Inode.S_IFDIR | (given.mode() & Inode.PERMISSIONS), given.owner()));
+    } else {
+      paths.makeMountPoint(seen, false);
+      RealPath name = table.addInMemory(seen);
+      texts.put(name, "");
+      sockets.add(name);
     }
   }
 
@@ -179,9 +223,9 @@ final class ContainerMounts {
 
   /** Creates what is in memory, for a program that starts. */
   void start() throws IOException {
-    for (RealPath folder : inMemory) {
-      Files.createDirectories(files.path(folder));
-      files.table(folder).expect(folder, Permissions.PUBLIC_FOLDER);
+    for (Map.Entry<RealPath, Permissions> folder : inMemory.entrySet()) {
+      Files.createDirectories(files.path(folder.getKey()));
+      files.table(folder.getKey()).expect(folder.getKey(), folder.getValue());
     }
     for (Mounts.Entry mount : table.listed()) {
       RealPath folder =
@@ -200,6 +244,9 @@ final class ContainerMounts {
       Inode file = files.find(sink.getKey()).orElseThrow();
       file.lineReader = Optional.of(sink.getValue());
       file.mode = Inode.S_IFREG | 0666;
+    }
+    for (RealPath socket : sockets) {
+      files.find(socket).orElseThrow().mode = Description.S_IFSOCK | 0666;
     }
     for (Map.Entry<RealPath, Owner> folder : hostFolders.entrySet()) {
       handOver(folder.getKey(), folder.getValue());

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The files of one program, as the rest of its kernel uses them. */
 final class FileSystem {
@@ -50,6 +51,17 @@ final class FileSystem {
   void createSocketFile(Call call, String path) {
     try {
       names.makeSocket(call, PathArgument.of(path));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Names the gap of the simulation that may be why nobody listens on a container's socket. */
+  Optional<String> gapAtSocket(Call call, String path) {
+    try {
+      return files.container().isEmpty()
+          ? Optional.empty()
+          : files.container().get().mounts().gapAt(find(call, path));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -28,7 +28,7 @@ final class GeneratedFiles {
   private final HostKernel kernel;
   private final HostFiles files;
   private final Mounts mounts;
-  private final Terminals terminals = new Terminals();
+
   private final Map<String, String> written = new HashMap<>();
 
   GeneratedFiles(HostKernel kernel, HostFiles files, Mounts mounts) {
@@ -38,10 +38,10 @@ final class GeneratedFiles {
   }
 
   private Tree root(Task reader) {
-    MachineViews machine = new MachineViews(kernel);
+    MachineViews machine = new MachineViews(kernel, files.boots());
     return new Tree()
         .folder("etc", this::settings)
-        .folder("dev", () -> terminals.addTo(devices()))
+        .folder("dev", () -> kernel.terminals().addTo(devices()))
         .folder("sys", machine::sys)
         .folder(
             "proc", () -> new ProcessViews(kernel, files, mounts).addTo(machine.proc(), reader));

@@ -25,6 +25,7 @@ public final class HostFiles {
   private final ProcessIds ids = new ProcessIds(FIRST_PROCESS);
   private Optional<ContainerFiles> container = Optional.empty();
   private int layers;
+  private int boots;
 
   /** Begins without any knowledge of the files. */
   public HostFiles(HostDisk disk) {
@@ -54,6 +55,15 @@ public final class HostFiles {
   /** Returns the files of its container, if it has one. */
   public Optional<ContainerFiles> container() {
     return container;
+  }
+
+  /** Call it at a power failure. A store may trust unsynced data while the boot id is the same. */
+  public void countBoot() {
+    boots++;
+  }
+
+  int boots() {
+    return boots;
   }
 
   /** Counts the layers that lie on its disk. */

@@ -60,6 +60,7 @@ public final class HostKernel extends Kernel {
   private final ProgramOutput output;
   private final int processors;
   private final SharedMemoryCalls sharedMemory = new SharedMemoryCalls();
+  private final Terminals terminals = new Terminals();
   private final FileSystem files;
   private final List<PassedDescriptor> passedDescriptors = new ArrayList<>();
 
@@ -91,6 +92,7 @@ public final class HostKernel extends Kernel {
     launches = new Launches(this, hostFiles, command);
     this.whenEnded = whenEnded;
     this.loop = loop;
+    container.ifPresent(own -> own.notes().forEach(loop::note));
     this.owner = owner;
     output = new ProgramOutput(owner.out());
     // A second processor lets goroutines interleave, but idle ones then cost more.
@@ -111,17 +113,28 @@ public final class HostKernel extends Kernel {
 
   /** Starts the first process with the next steps. It prints to the owner's output. */
   public void start() {
-    start(Collections.nCopies(3, new Console(this, output::write)));
+    start(streams(Collections.nCopies(3, new Console(this, output::write))));
   }
 
   /** The same, with copies of what it prints. */
   public void start(OutputCopies copies) {
-    start(copies.streams(this, output));
+    start(streams(copies.streams(this, output)));
   }
 
   /** The same, with these descriptors 0, 1 and 2. */
   void start(List<Description> streams) {
     launches.startFirst(streams, output);
+  }
+
+  /** Gives a container the terminal or the open input that it asks for. */
+  private List<Description> streams(List<Console> usual) {
+    ContainerOptions options =
+        container.map(own -> own.settings().options()).orElse(ContainerOptions.NONE);
+    if (options.terminal()) {
+      return Collections.nCopies(3, terminals.createFirst(this, usual.get(1).output()));
+    }
+    return List.of(
+        options.openInput() ? new IdleInput(this) : usual.get(0), usual.get(1), usual.get(2));
   }
 
   /** Starts another process with the next steps, and tells its exit code between steps. */
@@ -308,6 +321,15 @@ public final class HostKernel extends Kernel {
   @Override
   Path programOf(LinuxProcess process) {
     return files.content(process.files().program().orElseThrow());
+  }
+
+  @Override
+  boolean isContainer() {
+    return container.isPresent();
+  }
+
+  Terminals terminals() {
+    return terminals;
   }
 
   int firstProcess() {

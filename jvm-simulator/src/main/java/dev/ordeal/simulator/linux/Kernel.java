@@ -214,4 +214,8 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     processes.forEach(LinuxProcess::destroy);
     processes.clear();
   }
+
+  boolean isContainer() {
+    return false;
+  }
 }

@@ -52,6 +52,9 @@ final class Launches {
           early.forEach(Runnable::run);
           if (files.container().isPresent()) {
             task.process().beginSession();
+            if (streams.get(0) instanceof Terminal.End end) {
+              end.terminal().offerTo(task.process());
+            }
           }
           try {
             run(task, command);
@@ -112,7 +115,11 @@ final class Launches {
   }
 
   private void run(Task task, Command what) throws IOException {
-    what.exec(kernel.files(), new Call(task, Sys.EXECVE), files.owner());
+    Call call = new Call(task, Sys.EXECVE);
+    files
+        .container()
+        .ifPresent(own -> task.process().limits().enter(call, own.settings().options()));
+    what.exec(kernel.files(), call, files.owner());
     new TaskRunner(task).run();
   }
 

@@ -28,7 +28,7 @@ final class LowerFiles {
 
   /** Tells what programs see of a real file; {@code below} is empty or begins with a slash. */
   private interface View {
-    Original of(String below, RealPath path, int mode, long size);
+    Original of(String below, RealPath path, int mode, long size, Owner real);
   }
 
   private final RealPath top;
@@ -56,7 +56,7 @@ final class LowerFiles {
       }
     }
     View view =
-        (below, path, mode, size) -> {
+        (below, path, mode, size, real) -> {
           ImageFiles.Attributes given =
               image
                   .attributes()
@@ -74,10 +74,18 @@ final class LowerFiles {
     return Optional.of(new LowerFiles(top, source, view));
   }
 
-  /** Shows a file or folder of the user at {@code top}; empty if there is none. */
+  /**
+   * Shows a file or folder of the user at {@code top}; empty if there is none.
+   *
+   * @param owner unless it is root, it gets the files of whoever runs Ordeal, as on Docker Desktop
+   */
   static Optional<LowerFiles> ofUser(RealPath top, Path source, Owner owner) throws IOException {
+    int caller = caller();
     View view =
-        (below, path, mode, size) -> {
+        (below, path, mode, size, real) -> {
+          if (real.user() != caller) {
+            return new Original(path, size, new Permissions(mode, real), OptionalLong.empty());
+          }
           // Servers insist on private keys, and users open folders for data to all.
           boolean isMeant =
               (mode & Inode.S_IFMT) == Inode.S_IFREG
@@ -86,12 +94,25 @@ final class LowerFiles {
           return new Original(
               path,
               size,
-              new Permissions(isMeant ? mode : Permissions.usualMode(mode), owner),
+              new Permissions(
+                  isMeant ? mode : Permissions.usualMode(mode), owner.user() == 0 ? real : owner),
               OptionalLong.empty());
         };
     return Files.exists(source)
         ? Optional.of(new LowerFiles(top, source.toRealPath(), view))
         : Optional.empty();
+  }
+
+  /** Returns whether {@link #ofUser} shows a file with another user than it really has. */
+  static boolean changesUser(Path source, Owner owner) throws IOException {
+    return owner.user() != 0
+        && owner.user() != caller()
+        && Files.exists(source)
+        && (int) Files.getAttribute(source, "unix:uid") == caller();
+  }
+
+  private static int caller() throws IOException {
+    return (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
   }
 
   private String below(RealPath name) {
@@ -114,7 +135,7 @@ final class LowerFiles {
     try {
       real =
           Files.readAttributes(
-              original.toPath(source), "unix:mode,size", LinkOption.NOFOLLOW_LINKS);
+              original.toPath(source), "unix:mode,size,uid,gid", LinkOption.NOFOLLOW_LINKS);
     } catch (AccessDeniedException e) {
       throw e;
     } catch (FileSystemException missing) {
@@ -125,7 +146,13 @@ final class LowerFiles {
       folders.add(name);
     }
     return TYPES.contains(mode & Inode.S_IFMT)
-        ? Optional.of(view.of(below(name), original, mode, (long) real.get("size")))
+        ? Optional.of(
+            view.of(
+                below(name),
+                original,
+                mode,
+                (long) real.get("size"),
+                new Owner((int) real.get("uid"), (int) real.get("gid"))))
         : Optional.empty();
   }
 

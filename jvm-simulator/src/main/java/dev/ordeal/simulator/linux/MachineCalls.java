@@ -52,6 +52,9 @@ final class MachineCalls {
     table.simulate(Sys.UNAME, this::names);
     table.simulate(Sys.SYSINFO, this::information);
     ResourceLimits.register(table);
+    if (kernel.isContainer()) {
+      SeccompCalls.register(table);
+    }
     table.simulate(Sys.PRCTL, this::control);
 
     table.harmless(Sys.BRK, Sys.ARCH_PRCTL, Sys.SCHED_GET_PRIORITY_MIN, Sys.SCHED_GET_PRIORITY_MAX);
@@ -92,6 +95,9 @@ final class MachineCalls {
 
   private long control(Call call) {
     OptionalLong answer = call.credentials().capabilities().control(call);
+    if (answer.isEmpty() && kernel.isContainer()) {
+      answer = SeccompCalls.control(call);
+    }
     if (answer.isPresent()) {
       return answer.getAsLong();
     }

@@ -1,12 +1,14 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.GeneratedFile.Tree;
+import dev.ordeal.simulator.linux.ptrace.Struct;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,8 +28,10 @@ final class MachineViews {
           new Mount("cgroup2", "/sys/fs/cgroup", "cgroup2", "ro", AttributeCalls.DEVICE));
 
   private final HostKernel kernel;
+  private final int boots;
 
-  MachineViews(HostKernel kernel) {
+  MachineViews(HostKernel kernel, int boots) {
+    this.boots = boots;
     this.kernel = kernel;
   }
 
@@ -53,8 +57,24 @@ final class MachineViews {
         .folder("sys", this::settings);
   }
 
+  private static String uuid(byte[] entropy) {
+    // A random UUID differs from one of a name only in the digit for its version.
+    return new StringBuilder(UUID.nameUUIDFromBytes(entropy) + "\n")
+        .replace(14, 15, "4")
+        .toString();
+  }
+
   private Tree settings() {
-    return new Tree()
+    Tree settings = new Tree();
+    if (kernel.isContainer()) {
+      settings
+          .text("kernel/random/uuid", () -> uuid(kernel.randomBytes(16)))
+          .text("kernel/random/boot_id", () -> uuid(Struct.encode(kernel.name() + " " + boots)))
+          .line("kernel/random/entropy_avail", 256)
+          .line("kernel/ngroups_max", 65_536)
+          .line("kernel/threads-max", 65_536);
+    }
+    return settings
         .line("kernel/cap_last_cap", Capabilities.LAST)
         .line("kernel/hostname", kernel.hostName())
         .line("kernel/ostype", "Linux")
@@ -93,6 +113,10 @@ final class MachineViews {
           .line(topology + "physical_package_id", 0)
           .line(topology + "thread_siblings_list", i)
           .line(topology + "core_cpus_list", i);
+    }
+    if (kernel.isContainer()) {
+      NetworkDevice.of(kernel.network())
+          .forEach(device -> sys.folder("class/net/" + device.name(), device::files));
     }
     return sys;
   }

@@ -14,7 +14,16 @@ public sealed interface Mount {
   record HostFolder(String path, String name) implements Mount {}
 
   /** A folder in memory, which is empty at each start. */
-  record Tmpfs(String path) implements Mount {}
+  record Tmpfs(String path, int mode, Owner owner) implements Mount {
+    public static final int OPEN_TO_ALL = 01777;
+
+    public Tmpfs(String path) {
+      this(path, OPEN_TO_ALL, Owner.ROOT);
+    }
+  }
+
+  /** A Unix socket on which nobody listens. */
+  record Socket(String path) implements Mount {}
 
   /**
    * A file that hands each line that is written to it to the harness, at once and whatever faults

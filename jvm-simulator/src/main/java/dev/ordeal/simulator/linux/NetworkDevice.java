@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.net.HostNetwork;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -23,6 +24,8 @@ record NetworkDevice(int index, String name, InetAddress address, int prefixBits
   private static final int UP_AND_RUNNING = 0x41;
   private static final int IFF_BROADCAST = 2;
   private static final int IFF_LOOPBACK = 8;
+  private static final int RTF_UP = 1;
+  private static final int RTF_GATEWAY = 2;
   private static final int ARPHRD_LOOPBACK = 772;
 
   /** ARPHRD_ETHER, and then 02:42, which Docker too puts before the IP address. */
@@ -79,12 +82,12 @@ record NetworkDevice(int index, String name, InetAddress address, int prefixBits
   }
 
   private byte[] answer(Call call) {
-    int mask = Integer.reverseBytes(-1 << (Integer.SIZE - prefixBits));
+    int mask = mask();
     boolean isLoopback = address.isLoopbackAddress();
     return switch (call.intArg(1)) {
       case SIOCGIFINDEX -> Struct.ints(index);
       case SIOCGIFFLAGS -> Struct.ints(flags());
-      case SIOCGIFMTU -> Struct.ints(isLoopback ? 65_536 : 1500);
+      case SIOCGIFMTU -> Struct.ints(mtu());
       case SIOCGIFADDR -> socketAddress(bits());
       case SIOCGIFNETMASK -> socketAddress(mask);
       case SIOCGIFBRDADDR -> socketAddress(isLoopback ? 0 : bits() | ~mask);
@@ -92,6 +95,37 @@ record NetworkDevice(int index, String name, InetAddress address, int prefixBits
           isLoopback ? Struct.ints(ARPHRD_LOOPBACK, 0) : Struct.ints(ETHERNET, bits());
       default -> throw Description.unknownIoctl(call);
     };
+  }
+
+  private int mask() {
+    return Integer.reverseBytes(-1 << (Integer.SIZE - prefixBits));
+  }
+
+  private int mtu() {
+    return address.isLoopbackAddress() ? 65_536 : 1500;
+  }
+
+  /** Returns its folder in {@code /sys/class/net}. */
+  GeneratedFile.Tree files() {
+    boolean isLoopback = address.isLoopbackAddress();
+    return new GeneratedFile.Tree()
+        .line(
+            "address",
+            isLoopback
+                ? "00:00:00:00:00:00"
+                : "02:42:" + HexFormat.ofDelimiter(":").formatHex(address.getAddress()))
+        .line("ifindex", index)
+        .line("mtu", mtu())
+        .line("operstate", isLoopback ? "unknown" : "up");
+  }
+
+  /** Returns {@code /proc/net/route}, with the first address of its subnet as the gateway. */
+  String routes() {
+    String row = "%s\t%08X\t%08X\t%04X\t0\t0\t0\t%08X\t0\t0\t0\n";
+    int subnet = bits() & mask();
+    return "Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT\n"
+        + row.formatted(name, 0, subnet | Integer.reverseBytes(1), RTF_UP | RTF_GATEWAY, 0)
+        + row.formatted(name, subnet, 0, RTF_UP, mask());
   }
 
   /** Returns its address as a field of a structure. */

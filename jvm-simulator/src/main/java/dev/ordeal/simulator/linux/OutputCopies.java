@@ -8,7 +8,7 @@ import java.util.List;
 /** Gets copies of what a program writes to its standard output and error. */
 public record OutputCopies(OutputStream output, OutputStream errors) {
   /** Returns the descriptors 0, 1 and 2 of a program that also prints to its log. */
-  List<Description> streams(Kernel kernel, ProgramOutput log) {
+  List<Console> streams(Kernel kernel, ProgramOutput log) {
     Console out = console(kernel, log, output);
     return List.of(out, out, console(kernel, log, errors));
   }

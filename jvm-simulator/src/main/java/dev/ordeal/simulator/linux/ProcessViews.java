@@ -83,7 +83,7 @@ final class ProcessViews {
             .text("cmdline", () -> real(process, "cmdline"))
             .text("environ", () -> real(process, "environ"))
             .text("maps", () -> stack(process))
-            .text("limits", process.limits()::text)
+            .text("limits", () -> process.limits().text(kernel.isContainer()))
             .line("cgroup", "0::/")
             .text("mounts", () -> MachineViews.mounts(mounts))
             .text("mountinfo", () -> MachineViews.mountInfo(mounts))

@@ -24,8 +24,11 @@ final class SocketViews {
   }
 
   Tree tree() {
-    return new Tree()
-        .text("tcp", () -> internet(LinuxSocket.AF_INET, LinuxSocket.SOCK_STREAM))
+    Tree net = new Tree();
+    if (kernel.isContainer()) {
+      net.text("route", NetworkDevice.of(kernel.network()).get(1)::routes);
+    }
+    return net.text("tcp", () -> internet(LinuxSocket.AF_INET, LinuxSocket.SOCK_STREAM))
         .text("tcp6", () -> internet(LinuxSocket.AF_INET6, LinuxSocket.SOCK_STREAM))
         .text("udp", () -> internet(LinuxSocket.AF_INET, LinuxSocket.SOCK_DGRAM))
         .text("udp6", () -> internet(LinuxSocket.AF_INET6, LinuxSocket.SOCK_DGRAM))

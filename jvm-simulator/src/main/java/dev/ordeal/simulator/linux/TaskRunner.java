@@ -133,6 +133,9 @@ final class TaskRunner {
     } catch (IOException e) {
       throw new UncheckedIOException(call.sys() + " failed: " + e, e);
     }
+    if (result == Errno.EMFILE.result()) {
+      task.process().limits().ranOutOfDescriptors(call);
+    }
     CallLog.add(call, result);
     task.process().progress().add(call);
     task.process().failedCalls().add(call, result);

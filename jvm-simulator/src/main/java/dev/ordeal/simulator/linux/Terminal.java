@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** A pseudo-terminal with its open ends and its session; see pty(7) and ioctl_tty(2). */
 final class Terminal {
@@ -40,6 +41,9 @@ final class Terminal {
   private boolean locked = true;
   private boolean hadSlave;
 
+  /** Takes the output in place of the master, if this is the terminal of a container. */
+  private Optional<Consumer<byte[]>> log = Optional.empty();
+
   /** The bytes of its {@code struct winsize}. */
   private long window;
 
@@ -67,6 +71,17 @@ final class Terminal {
     return master.open(call, flags);
   }
 
+  /** Returns a slave that prints to the harness. Its master stays open, and never types. */
+  Description attach(Consumer<byte[]> output) {
+    log = Optional.of(output);
+    locked = false;
+    inode.mode |= 0666;
+    master.retain();
+    Slave slave = new Slave();
+    slaves.add(slave);
+    return slave;
+  }
+
   int openSlave(Call call, int flags) {
     if (locked) {
       throw Errno.EIO.error();
@@ -82,7 +97,7 @@ final class Terminal {
   }
 
   /** Becomes the controlling terminal of a session's leader, if both are free. */
-  private void offerTo(LinuxProcess process) {
+  void offerTo(LinuxProcess process) {
     if (session.isEmpty()
         && process.session() == process.id()
         && terminals.controlling(process).isEmpty()) {
@@ -121,6 +136,10 @@ final class Terminal {
   abstract class End extends Pollable {
     End() {
       super(Terminal.this.kernel);
+    }
+
+    Terminal terminal() {
+      return Terminal.this;
     }
 
     abstract String path();
@@ -311,7 +330,7 @@ final class Terminal {
 
     @Override
     void put(byte[] data) {
-      discipline.print(data);
+      log.ifPresentOrElse(output -> output.accept(data), () -> discipline.print(data));
     }
 
     @Override

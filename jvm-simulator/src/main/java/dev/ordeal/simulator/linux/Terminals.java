@@ -3,6 +3,7 @@ package dev.ordeal.simulator.linux;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The pseudo-terminals of a program, and their names in {@code /dev}. */
 final class Terminals {
@@ -42,6 +43,12 @@ final class Terminals {
     int descriptor = terminal.openMaster(call, flags);
     all.add(index, terminal);
     return descriptor;
+  }
+
+  /** Creates the terminal of a container, before any other, and returns its slave. */
+  Description createFirst(Kernel kernel, Consumer<byte[]> output) {
+    all.add(new Terminal(kernel, this, 0));
+    return all.get(0).attach(output);
   }
 
   private int openControlling(Call call, int flags) {

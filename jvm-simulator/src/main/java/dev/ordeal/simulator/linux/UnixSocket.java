@@ -120,6 +120,9 @@ final class UnixSocket extends LinuxSocket {
 
   private UnixSocket find(Call call, byte[] address) {
     UnixSocket other = bound.get(key(call, nameIn(address), Credentials.WRITE));
+    if (other == null && isPath(nameIn(address))) {
+      host.files().gapAtSocket(call, nameIn(address)).ifPresent(call::setGap);
+    }
     if (other == null || other.type != type) {
       throw (other == null ? Errno.ECONNREFUSED : Errno.EPROTOTYPE).error();
     }

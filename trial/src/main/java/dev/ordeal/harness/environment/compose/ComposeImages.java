@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageCache;
 import dev.ordeal.history.text.Sha256;
+import dev.ordeal.simulator.linux.ContainerOptions;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -95,7 +96,7 @@ record ComposeImages(Map<String, String> digests) {
           List.of(
               spec.command(),
               spec.environment(),
-              spec.files(),
+              spec.contents(),
               spec.network(),
               spec.healthCheck(),
               spec.restart(),
@@ -104,6 +105,11 @@ record ComposeImages(Map<String, String> digests) {
               mounts,
               replica.service().dependencies(),
               system.networks().address(replica)));
+      // These count only if they are set, so that the hash in an older scenario still holds.
+      if (!spec.container().options().equals(ContainerOptions.NONE)) {
+        all.append(spec.container().options());
+      }
+      spec.startHooks().forEach(all::append);
     }
     // With few digits, the hash cannot confirm a guess at a password.
     return Sha256.hex(all.toString()).substring(0, 4);

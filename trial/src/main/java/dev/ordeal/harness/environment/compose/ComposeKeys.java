@@ -1,101 +1,85 @@
 package dev.ordeal.harness.environment.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.harness.environment.container.ContainerSetting;
+import dev.ordeal.harness.environment.container.SettingsCheck;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/**
- * Sorts the keys of services. A key that is not listed here is refused, also one of a later
- * Compose.
- */
+/** Holds a Compose file against the table of {@link ContainerSetting}. */
 final class ComposeKeys {
-  private static final Set<String> SIMULATED =
-      words(
-          """
-      build command configs container_name depends_on deploy domainname entrypoint env_file
-      environment extends extra_hosts healthcheck hostname image init links network_mode networks
-      platform profiles pull_policy read_only restart scale secrets stop_signal tmpfs user volumes
-      volumes_from working_dir
-      """);
+  private static final Pattern SECTION =
+      Pattern.compile("version|name|include|services|models|networks|volumes|configs|secrets|x-.*");
 
-  /** No program in a container can notice these. */
-  private static final Set<String> INVISIBLE =
-      words("annotations attach develop expose label_file labels logging ports");
+  private final JsonNode config;
+  private final SettingsCheck check = new SettingsCheck(ContainerSetting.Format.COMPOSE);
 
-  /** Limits and rights, without which a server usually works in the same way. */
-  private static final Set<String> WITHOUT_EFFECT =
-      words(
-          """
-      blkio_config cap_add cap_drop cgroup_parent cpu_count cpu_percent cpu_period cpu_quota
-      cpu_shares cpus cpuset dns dns_opt dns_search mac_address mem_limit mem_reservation
-      mem_swappiness memswap_limit oom_kill_disable oom_score_adj pids_limit security_opt shm_size
-      stdin_open stop_grace_period storage_opt sysctls tty ulimits
-      """);
-
-  private ComposeKeys() {}
-
-  private static Set<String> words(String text) {
-    return Set.of(text.strip().split("\\s+"));
+  private ComposeKeys(JsonNode config) {
+    this.config = config;
   }
 
-  /** Refuses what cannot be simulated, and returns a note on the keys that have no effect. */
-  static Optional<String> check(JsonNode config) {
-    List<String> refusals = new ArrayList<>();
-    Set<String> idle = new TreeSet<>();
+  /**
+   * Refuses all services that cannot be simulated at once, or returns notes on what differs from
+   * Docker.
+   */
+  static List<String> check(JsonNode config) {
+    for (String key : ComposeValues.entries(config).keySet()) {
+      if (!SECTION.matcher(key).matches()) {
+        throw new NotSimulatedException(List.of(), "it has the section '" + key + "'");
+      }
+    }
+    ComposeKeys keys = new ComposeKeys(config);
+    Map<String, String> refusals = new TreeMap<>();
     ComposeValues.entries(config.path("services"))
         .forEach(
             (name, service) -> {
-              List<String> refused = new ArrayList<>(refusedValues(service));
-              ComposeValues.entries(service)
-                  .forEach(
-                      (key, value) -> {
-                        if (isOff(value) || key.startsWith("x-")) {
-                          return;
-                        }
-                        if (WITHOUT_EFFECT.contains(key)) {
-                          idle.add(key);
-                        } else if (!SIMULATED.contains(key) && !INVISIBLE.contains(key)) {
-                          refused.add(key);
-                        }
-                      });
-              if (!service.at("/deploy/resources").isEmpty()) {
-                idle.add("deploy.resources");
-              }
-              if (!refused.isEmpty()) {
-                refusals.add(
-                    "service %s has '%s'".formatted(name, String.join("' and '", refused)));
+              try {
+                keys.checkService(new ComposeService(name, service));
+              } catch (NotSimulatedException e) {
+                refusals.put(name, e.getMessage());
               }
             });
     if (!refusals.isEmpty()) {
-      throw new NotSimulatedException(String.join(", ", refusals));
+      boolean leavesNothing = refusals.size() == config.path("services").size();
+      throw new NotSimulatedException(
+          leavesNothing ? List.of() : List.copyOf(refusals.keySet()),
+          refusals.values().stream().distinct().collect(Collectors.joining(", ")));
     }
-    return idle.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "these keys of the Compose file have no effect in the simulation: "
-                + String.join(", ", idle));
+    return keys.check.notes();
   }
 
-  private static boolean isOff(JsonNode value) {
-    return value.isNull()
-        || (value.isBoolean() && !value.asBoolean())
-        || (value.isContainerNode() && value.isEmpty());
+  private void checkService(ComposeService service) {
+    if (service.replicas() == 0) {
+      return;
+    }
+    ObjectNode keys = service.keys().deepCopy();
+    keys.putArray("volumes").addAll(ComposeMounts.volumes(service.keys()));
+    List<String> refused = new ArrayList<>(check.ofContainer(keys));
+    Set<String> networks = ComposeNetworks.networks(service).keySet();
+    networks.forEach(name -> refused.addAll(checkDefinition("networks", name)));
+    for (String section : List.of("volumes", "configs", "secrets")) {
+      keys.path(section)
+          .forEach(
+              entry ->
+                  refused.addAll(
+                      checkDefinition(section, entry.path("source").asText(entry.asText()))));
+    }
+    if (!refused.isEmpty()) {
+      throw new NotSimulatedException(service.name(), "'" + String.join("' and '", refused) + "'");
+    }
+    if (networks.size() > 1) {
+      check.note(ContainerSetting.INTERFACES, "several networks");
+    }
+    check.ofMounts(new ComposeMounts(config).of(new Replica(service, 1), any -> List.of()));
   }
 
-  private static List<String> refusedValues(JsonNode service) {
-    List<String> refused = new ArrayList<>();
-    ComposeValues.text(service.path("network_mode"))
-        .filter(mode -> !mode.matches("bridge|default|none"))
-        .ifPresent(mode -> refused.add("network_mode: " + mode));
-    ComposeValues.text(service.path("platform"))
-        .filter(platform -> !platform.matches("linux|(linux/)?(amd64|x86[_-]64)(/.*)?"))
-        .ifPresent(platform -> refused.add("platform: " + platform));
-    if (!service.at("/deploy/resources/reservations/devices").isEmpty()) {
-      refused.add("deploy.resources.reservations.devices");
-    }
-    return refused;
+  private List<String> checkDefinition(String section, String name) {
+    return check.ofDefinition(section, name, config.path(section).path(name));
   }
 }

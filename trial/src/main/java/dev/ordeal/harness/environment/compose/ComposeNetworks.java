@@ -81,7 +81,7 @@ public final class ComposeNetworks {
     return attachments.get(replica.name());
   }
 
-  private static Map<String, JsonNode> networks(ComposeService service) {
+  static Map<String, JsonNode> networks(ComposeService service) {
     Map<String, JsonNode> named = ComposeValues.entries(service.keys().path("networks"));
     Optional<String> mode = service.text("network_mode");
     if (named.isEmpty() && !mode.equals(Optional.of("none"))) {
@@ -106,9 +106,6 @@ public final class ComposeNetworks {
     networks(replica.service())
         .forEach(
             (network, settings) -> {
-              if (settings.hasNonNull("ipv6_address")) {
-                throw new NotSimulatedException(service, "'ipv6_address'");
-              }
               ComposeValues.text(settings.path("ipv4_address"))
                   .ifPresent(
                       text -> {
@@ -165,7 +162,7 @@ public final class ComposeNetworks {
     return names;
   }
 
-  private static Map<String, InetAddress> extraHosts(ComposeService service) {
+  private Map<String, InetAddress> extraHosts(ComposeService service) {
     Map<String, InetAddress> hosts = new TreeMap<>();
     ComposeValues.entries(service.keys().path("extra_hosts"))
         .forEach(
@@ -180,6 +177,7 @@ public final class ComposeNetworks {
               hosts.put(
                   parts[0],
                   Address.parse(parts[parts.length - 1] + "/32")
+                      .or(() -> Optional.of(gateway).filter(any -> entry.endsWith("host-gateway")))
                       .orElseThrow(
                           () ->
                               new NotSimulatedException(

@@ -1,13 +1,12 @@
 package dev.ordeal.harness.environment.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.environment.container.ContainerDefinition;
+import dev.ordeal.harness.environment.container.HealthOverride;
 import dev.ordeal.harness.environment.container.RestartPolicy;
-import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.simulator.linux.Container;
-import dev.ordeal.simulator.linux.Mount;
-import java.time.Duration;
-import java.util.ArrayList;
+import dev.ordeal.simulator.linux.ContainerOptions;
+import dev.ordeal.simulator.linux.Exec;
+import dev.ordeal.simulator.linux.Ulimit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,15 +26,6 @@ public record ComposeService(String name, JsonNode keys) {
 
   /** A service that another one waits for; unless it is required, only until it has failed. */
   public record Dependency(String service, Condition condition, boolean required) {}
-
-  private static final ImageConfig.HealthCheck USUAL_CHECK =
-      new ImageConfig.HealthCheck(
-          List.of(),
-          Duration.ofSeconds(30),
-          Duration.ofSeconds(30),
-          Duration.ZERO,
-          Duration.ofSeconds(5),
-          3);
 
   /** Returns its name without a number or a last single letter: db for db1, db-2 and db_c. */
   String kind() {
@@ -69,71 +59,71 @@ public record ComposeService(String name, JsonNode keys) {
     return List.copyOf(all.values());
   }
 
-  /** An entry point of the service also discards the image's command. */
-  List<String> command(ImageConfig image) {
-    Optional<List<String>> entryPoint = ComposeValues.command(keys.path("entrypoint"));
-    List<String> words = new ArrayList<>(entryPoint.orElse(image.entryPoint()));
-    boolean keepsCommand = entryPoint.orElse(List.of()).isEmpty();
-    if (words.equals(List.of(""))) {
-      words.clear();
-    }
-    words.addAll(
-        ComposeValues.command(keys.path("command"))
-            .filter(own -> !own.isEmpty())
-            .orElse(keepsCommand ? image.command() : List.of()));
-    if (words.isEmpty()) {
-      throw new IllegalArgumentException(
-          "service " + name + " needs a command, since its image has none");
-    }
-    return words;
+  /** Applies its keys, except for mounts and networks. */
+  void applyTo(ContainerDefinition container) {
+    container
+        .command(
+            ComposeValues.command(keys.path("entrypoint")),
+            ComposeValues.command(keys.path("command")).orElse(List.of()))
+        .user(text("user"))
+        .folder(text("working_dir"))
+        .stopSignal(text("stop_signal"))
+        .readOnly(keys.path("read_only").asBoolean())
+        .init(keys.path("init").asBoolean())
+        .health(health())
+        .options(options());
+    ComposeValues.entries(keys.path("environment"))
+        .forEach((variable, value) -> container.variable(variable, ComposeValues.text(value)));
   }
 
-  /** A variable without a value removes that of the image. */
-  Map<String, String> environment(ImageConfig image) {
-    Map<String, String> all = new TreeMap<>(image.variables());
-    ComposeValues.entries(keys.path("environment"))
+  private ContainerOptions options() {
+    Map<Ulimit, Ulimit.Limit> limits = new TreeMap<>();
+    ComposeValues.entries(keys.path("ulimits"))
+        .forEach(
+            (resource, limit) ->
+                limits.put(
+                    ContainerDefinition.ulimit(resource),
+                    new Ulimit.Limit(
+                        limit.path("soft").asLong(limit.asLong()),
+                        limit.path("hard").asLong(limit.asLong()))));
+    return new ContainerOptions(
+        ComposeValues.texts(keys.path("group_add")),
+        limits,
+        text("domainname"),
+        keys.path("tty").asBoolean(),
+        keys.path("stdin_open").asBoolean());
+  }
+
+  List<Exec> startHooks() {
+    return keys.path("post_start").valueStream().map(ComposeService::hook).toList();
+  }
+
+  private static Exec hook(JsonNode hook) {
+    Map<String, String> variables = new TreeMap<>();
+    ComposeValues.entries(hook.path("environment"))
         .forEach(
             (variable, value) ->
-                ComposeValues.text(value)
-                    .ifPresentOrElse(text -> all.put(variable, text), () -> all.remove(variable)));
-    return all;
+                ComposeValues.text(value).ifPresent(text -> variables.put(variable, text)));
+    return new Exec(
+        ComposeValues.command(hook.path("command")).orElse(List.of()),
+        variables,
+        ComposeValues.text(hook.path("user")),
+        ComposeValues.text(hook.path("working_dir")));
   }
 
-  Container container(CachedImage image, List<Mount> mounts, String hostName) {
-    return new Container(
-        image.files(),
-        mounts,
-        text("user").or(image.config()::user).orElse(""),
-        text("working_dir").or(image.config()::workingFolder).orElse(""),
-        Optional.of(hostName),
-        text("stop_signal").or(image.config()::stopSignal).orElse(""),
-        keys.path("read_only").asBoolean(),
-        keys.path("init").asBoolean());
-  }
-
-  Optional<ImageConfig.HealthCheck> healthCheck(ImageConfig image) {
+  HealthOverride health() {
     JsonNode own = keys.path("healthcheck");
-    ImageConfig.HealthCheck inherited = image.healthCheck().orElse(USUAL_CHECK);
-    List<String> test = ComposeValues.texts(own.path("test"));
-    List<String> command = inherited.command();
-    if (own.path("test").isTextual()) {
-      command = List.of("/bin/sh", "-c", test.get(0));
-    } else if (!test.isEmpty()) {
-      Stream<String> shell =
-          test.get(0).equals("CMD-SHELL") ? Stream.of("/bin/sh", "-c") : Stream.empty();
-      command = Stream.concat(shell, test.stream().skip(1)).toList();
-    }
-    if (command.isEmpty() || own.path("disable").asBoolean()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new ImageConfig.HealthCheck(
-            command,
-            ComposeValues.duration(own.path("interval")).orElse(inherited.interval()),
-            ComposeValues.duration(own.path("timeout")).orElse(inherited.timeout()),
-            ComposeValues.duration(own.path("start_period")).orElse(inherited.startPeriod()),
-            ComposeValues.duration(own.path("start_interval")).orElse(inherited.startInterval()),
-            own.path("retries").asInt() > 0 ? own.path("retries").asInt() : inherited.retries()));
+    List<String> test =
+        own.path("test").isTextual()
+            ? List.of("CMD-SHELL", own.path("test").asText())
+            : ComposeValues.texts(own.path("test"));
+    return new HealthOverride(
+        own.path("disable").asBoolean() ? List.of("NONE") : test,
+        ComposeValues.duration(own.path("interval")),
+        ComposeValues.duration(own.path("timeout")),
+        ComposeValues.duration(own.path("start_period")),
+        ComposeValues.duration(own.path("start_interval")),
+        Optional.of(own.path("retries").asInt()).filter(retries -> retries > 0));
   }
 
   RestartPolicy restartPolicy() {

@@ -4,12 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.ImageFinder;
 import dev.ordeal.harness.environment.docker.ResolvedCompose;
 import dev.ordeal.history.text.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * What Compose and the engine have said about Compose files. A command asks them once, and passes
@@ -72,10 +71,10 @@ public record ComposeSnapshot(
   }
 
   private static ComposeSnapshot read(String files) throws EnvironmentException, IOException {
-    ResolvedCompose compose = ResolvedCompose.of(paths(files));
-    JsonNode config = compose.tree();
-    List<String> notes = new ArrayList<>(compose.unreadOverride().stream().toList());
-    ComposeKeys.check(config).ifPresent(notes::add);
+    ResolvedCompose compose = ResolvedCompose.of(ComposeFile.parse(files));
+    JsonNode config = compose.treeWithContents();
+    List<String> notes = new ArrayList<>(compose.notes());
+    notes.addAll(ComposeKeys.check(config));
     // The system is read before the images, so that a refusal costs no build.
     String mounted = MountedFiles.hash(ComposeSystem.of(config).mountedPaths());
     Map<String, String> digests = new TreeMap<>();
@@ -83,15 +82,12 @@ public record ComposeSnapshot(
     return new ComposeSnapshot(files, config.toString(), digests, Map.of(), mounted, notes);
   }
 
-  private static List<Path> paths(String files) {
-    return Stream.of(files.split(" *, *", -1)).map(Path::of).toList();
-  }
-
   private ComposeSnapshot with(String image) throws EnvironmentException {
     Map<String, String> more = new TreeMap<>(otherImages);
     more.put(
         image,
-        ImageFinder.in(paths(files).get(0).toAbsolutePath().getParent(), progress())
+        ImageFinder.in(
+                ComposeFile.parse(files).files().get(0).toAbsolutePath().getParent(), progress())
             .get(image)
             .digest());
     return new ComposeSnapshot(files, config, digests, more, mountedFiles, notes);

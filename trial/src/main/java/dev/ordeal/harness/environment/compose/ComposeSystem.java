@@ -1,16 +1,16 @@
 package dev.ordeal.harness.environment.compose;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.ordeal.harness.environment.container.ContainerDefinition;
 import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
-import dev.ordeal.simulator.linux.Mount;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -69,7 +69,7 @@ record ComposeSystem(List<Replica> replicas, ComposeNetworks networks, ComposeMo
         .flatMap(replica -> mounts.of(replica, any -> List.of()).values().stream())
         .flatMap(
             source ->
-                source instanceof ComposeMounts.Bound bound
+                source instanceof MountSource.Bound bound
                     ? Stream.of(bound.file())
                     : Stream.empty())
         .distinct()
@@ -78,9 +78,7 @@ record ComposeSystem(List<Replica> replicas, ComposeNetworks networks, ComposeMo
 
   /** Returns the paths at which these containers have some kind of mount. */
   List<String> paths(
-      Collection<Replica> some,
-      Function<String, CachedImage> images,
-      Predicate<ComposeMounts.Source> kind) {
+      Collection<Replica> some, Function<String, CachedImage> images, Predicate<MountSource> kind) {
     return some.stream()
         .flatMap(
             replica ->
@@ -97,25 +95,12 @@ record ComposeSystem(List<Replica> replicas, ComposeNetworks networks, ComposeMo
   /** Describes a container, given the image of each service. */
   ContainerSpec container(Replica replica, Function<String, CachedImage> images, Volumes volumes) {
     ComposeService service = replica.service();
-    CachedImage image = images.apply(service.name());
-    List<Mount> mounted = new ArrayList<>();
-    Map<String, String> files = new TreeMap<>();
-    mounts
-        .of(replica, other -> images.apply(other).config().volumes())
-        .forEach(
-            (path, source) -> {
-              ComposeMounts.mount(path, source, volumes).ifPresent(mounted::add);
-              if (source instanceof ComposeMounts.Text text) {
-                files.put(path, text.content());
-              }
-            });
-    return new ContainerSpec(
-        service.container(image, mounted, replica.hostName()),
-        service.command(image.config()),
-        service.environment(image.config()),
-        files,
-        networks.attachment(replica),
-        service.healthCheck(image.config()),
-        service.restartPolicy());
+    ContainerDefinition container =
+        new ContainerDefinition(replica.name(), images.apply(service.name()))
+            .hostName(Optional.of(replica.hostName()));
+    service.applyTo(container);
+    mounts.of(replica, other -> images.apply(other).config().volumes()).forEach(container::mount);
+    return container.spec(
+        volumes, networks.attachment(replica), service.restartPolicy(), service.startHooks());
   }
 }

@@ -3,7 +3,9 @@ package dev.ordeal.harness.environment.compose;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.ContainerTarget;
+import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.shell.Shell;
@@ -113,9 +115,25 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     } catch (NotSimulatedException e) {
       String target =
           TestCommandsTarget.isIn(clients) ? "" : " --target " + Shell.quoted(clients.name());
+      String rest =
+          e.services().isEmpty()
+              ? ""
+              : "; this simulates the rest: "
+                  + Shell.ordeal(
+                      "test",
+                      "--on",
+                      "sim",
+                      "--compose",
+                      ComposeFile.parse(files).without(e.services()).toString())
+                  + target;
       throw new IllegalArgumentException(
-          "%s cannot be simulated: %s; this runs it on Docker: %s%s"
-              .formatted(files, e.getMessage(), Shell.ordeal("test", "--compose", files), target),
+          "%s cannot be simulated: %s%s; this runs it on Docker: %s%s"
+              .formatted(
+                  files,
+                  e.getMessage(),
+                  rest,
+                  Shell.ordeal("test", "--on", "docker", "--compose", files),
+                  target),
           e);
     }
   }
@@ -182,7 +200,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     List<String> notes = new ArrayList<>(List.of(layout.inWords()));
     notes.addAll(snapshot.notes());
     List<String> inMemory =
-        system.paths(layout.nodes().values(), images::of, ComposeMounts.InMemory.class::isInstance);
+        system.paths(layout.nodes().values(), images::of, MountSource.InMemory.class::isInstance);
     if (!inMemory.isEmpty()) {
       notes.add(
           "a restart empties each tmpfs (%s), so the system is not to blame for data lost there"
@@ -338,7 +356,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
     List<String> awaited = system.awaited(ComposeService.Condition.SERVICE_HEALTHY);
     return system.services().stream()
         .filter(service -> awaited.contains(service.name()))
-        .flatMap(service -> service.healthCheck(images.of(service.name()).config()).stream())
+        .flatMap(service -> service.health().appliedTo(images.of(service.name()).config()).stream())
         .map(ImageConfig.HealthCheck::interval)
         .reduce(clients.startLimit(), Duration::plus);
   }

@@ -38,6 +38,12 @@ final class ComposeValues {
     return entries;
   }
 
+  /** Reads the mode of a file, which is a number, or an octal text. */
+  static Optional<Integer> mode(JsonNode value) {
+    return text(value)
+        .map(text -> value.isNumber() ? value.asInt() : Integer.parseInt(text.replace("o", ""), 8));
+  }
+
   /** Reads a time such as {@code 1m30s}; empty for zero, which means the default. */
   static Optional<Duration> duration(JsonNode value) {
     double nanos =

@@ -1,12 +1,22 @@
 package dev.ordeal.harness.environment.compose;
 
+import java.util.List;
+
 /** Says what a Compose file has that only Docker can run. */
 final class NotSimulatedException extends IllegalArgumentException {
+  private final List<String> services;
+
   NotSimulatedException(String service, String what) {
-    this("service " + service + " has " + what);
+    this(List.of(service), "service " + service + " has " + what);
   }
 
-  NotSimulatedException(String message) {
+  NotSimulatedException(List<String> services, String message) {
     super(message);
+    this.services = services;
+  }
+
+  /** Returns the services without which the rest may run; none if that would not help. */
+  List<String> services() {
+    return services;
   }
 }

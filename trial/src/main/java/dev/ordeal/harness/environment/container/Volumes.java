@@ -14,6 +14,11 @@ public final class Volumes {
     return byName.computeIfAbsent(name, Volume::named);
   }
 
+  /** Lets the name stand for a new volume from now on; returns whether there was one. */
+  public boolean remove(String name) {
+    return byName.remove(name) != null;
+  }
+
   /** Returns the volume that stands for a real file or folder, which is never changed. */
   public Volume copyOf(Path source) {
     return bySource.computeIfAbsent(source, Volume::copyOf);

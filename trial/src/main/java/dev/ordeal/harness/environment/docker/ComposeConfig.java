@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.report.secret.Secrets;
 import java.math.BigDecimal;
@@ -36,6 +37,35 @@ record ComposeConfig(ObjectNode root) {
       Secrets.learn(
           texts(service.path(key)).stream().map(each -> each.replace("$$", "$")).toList());
     }
+  }
+
+  /** Returns a copy in which no service waits for these, which are not active. */
+  ComposeConfig without(List<String> leftOut) throws EnvironmentException {
+    ComposeConfig rest = new ComposeConfig(root.deepCopy());
+    for (Map.Entry<String, ObjectNode> service : rest.services().entrySet()) {
+      for (String key : List.of("depends_on", "links")) {
+        if (service.getValue().get(key) instanceof ObjectNode mapping) {
+          mapping.remove(leftOut);
+        } else if (service.getValue().get(key) instanceof ArrayNode list) {
+          list.removeIf(link -> leftOut.contains(serviceIn(link.asText())));
+        }
+      }
+      for (String key : List.of("volumes_from", "network_mode", "pid", "ipc")) {
+        for (String other : texts(service.getValue().path(key))) {
+          if (leftOut.contains(serviceIn(other))
+              && (key.equals("volumes_from") || other.startsWith("service:"))) {
+            throw EnvironmentException.refusal(
+                "service %s needs %s for '%s': leave out both or neither"
+                    .formatted(service.getKey(), serviceIn(other), key));
+          }
+        }
+      }
+    }
+    return rest;
+  }
+
+  private static String serviceIn(String reference) {
+    return reference.replaceAll("^service:|:.*", "");
   }
 
   private static JsonNode json(Value value) {

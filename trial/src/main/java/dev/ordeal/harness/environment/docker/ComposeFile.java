@@ -1,10 +1,14 @@
 package dev.ordeal.harness.environment.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.ComposeLimits;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.file.Yaml;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,17 +29,44 @@ import java.util.stream.Stream;
  * A Compose file, and the files that override it. Only Compose reads them.
  *
  * @param files at least one
+ * @param leftOut the services that are not started
  */
-public record ComposeFile(List<Path> files) {
+public record ComposeFile(List<Path> files, List<String> leftOut) {
+  private static final String WITHOUT = "without:";
   private static final List<List<String>> PROGRAMS =
       List.of(List.of("docker", "compose"), List.of("docker-compose"));
 
   /** The one of the programs that works. Each start of Compose 1 takes half a second. */
   private static volatile Optional<List<String>> installed = Optional.empty();
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public ComposeFile {
     files = List.copyOf(files);
+    leftOut = List.copyOf(leftOut);
+  }
+
+  /** Has all services. */
+  public ComposeFile(List<Path> files) {
+    this(files, List.of());
+  }
+
+  /** Reads the value of {@code --compose}, such as {@code a.yml,b.yml,without:agent}. */
+  public static ComposeFile parse(String text) {
+    List<String> words = List.of(text.split(" *, *", -1));
+    if (words.get(0).startsWith(WITHOUT)) {
+      throw new IllegalArgumentException("--compose needs a file first, as in compose.yml," + text);
+    }
+    return new ComposeFile(
+        words.stream().filter(word -> !word.startsWith(WITHOUT)).map(Path::of).toList(),
+        words.stream()
+            .filter(word -> word.startsWith(WITHOUT))
+            .map(word -> word.substring(WITHOUT.length()))
+            .toList());
+  }
+
+  /** Returns a copy that leaves these services out too. */
+  public ComposeFile without(List<String> services) {
+    return new ComposeFile(files, Stream.concat(leftOut.stream(), services.stream()).toList());
   }
 
   /**
@@ -51,6 +82,13 @@ public record ComposeFile(List<Path> files) {
   Map<String, Value> services(Value config) throws EnvironmentException {
     Value all = config.entries().get("services");
     Map<String, Value> services = new TreeMap<>(all == null ? Map.of() : all.entries());
+    for (String service : leftOut) {
+      if (!services.containsKey(service)) {
+        throw EnvironmentException.refusal(
+            this + ": " + Nearest.unknown("service", service, List.copyOf(services.keySet())));
+      }
+    }
+    leftOut.forEach(services::remove);
     if (services.values().stream().anyMatch(each -> !profiles(each).isEmpty())) {
       List<String> active = activeProfiles();
       services
@@ -103,6 +141,16 @@ public record ComposeFile(List<Path> files) {
         .toList();
   }
 
+  /** Asks Compose for variables, which may be exported or in .env. One that is not set is null. */
+  JsonNode variables(List<String> names) throws EnvironmentException {
+    ObjectNode question = JsonNodeFactory.instance.objectNode();
+    names.forEach(
+        question.putObject("services").putObject("a").put("image", "a").putObject("environment")
+            ::putNull);
+    Value answer = Yaml.parse(toString(), config(readingInput("ordeal"), question.toString()));
+    return ComposeConfig.of(answer, List.of("a")).root().at("/services/a/environment");
+  }
+
   private String config(List<String> compose, String input) throws EnvironmentException {
     Ran ran = run(folder(), compose, List.of("config"), Map.of(), input, line -> {});
     if (ran.code != 0) {
@@ -138,12 +186,23 @@ public record ComposeFile(List<Path> files) {
 
   /** Returns what Compose would start as this project. */
   ComposeConfig resolved(String project, Set<String> active) throws EnvironmentException {
-    return ComposeConfig.of(read(project), active);
+    return ComposeConfig.of(read(project), active).without(leftOut);
   }
 
   /** Returns the folder of the project. */
   Path folder() {
     return files.get(0).toAbsolutePath().normalize().getParent();
+  }
+
+  /** Names what a plain {@code compose up} would have, and this lacks. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>(unreadOverride().stream().toList());
+    if (!leftOut.isEmpty()) {
+      notes.add(
+          "these services are left out, and no other waits for them: "
+              + String.join(", ", leftOut));
+    }
+    return notes;
   }
 
   /** Names the override file that a plain {@code compose up} would read, unless it is given. */
@@ -334,6 +393,9 @@ public record ComposeFile(List<Path> files) {
 
   @Override
   public String toString() {
-    return String.join(",", files.stream().map(Path::toString).toList());
+    return String.join(
+        ",",
+        Stream.concat(files.stream().map(Path::toString), leftOut.stream().map(WITHOUT::concat))
+            .toList());
   }
 }

@@ -13,7 +13,6 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.workload.settings.Nearest;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +59,11 @@ final class ComposeServices {
    */
   ComposeServices(Map<String, Object> given) {
     SETTINGS.stream().filter(given::containsKey).forEach(key -> settings.put(key, given.get(key)));
-    List<Path> files = words(DockerEnvironment.COMPOSE).stream().map(Path::of).toList();
-    file = files.isEmpty() ? Optional.empty() : Optional.of(new ComposeFile(files));
+    List<String> files = words(DockerEnvironment.COMPOSE);
+    file =
+        files.isEmpty()
+            ? Optional.empty()
+            : Optional.of(ComposeFile.parse(String.join(",", files)));
     project = Optional.ofNullable(given.get(DockerEnvironment.PROJECT)).map(String::valueOf);
     services = words(DockerEnvironment.SERVICES);
     shared = words(DockerEnvironment.SHARE);
@@ -231,6 +233,6 @@ final class ComposeServices {
       commands.get().addOutputTo(config);
     }
     compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
-    return Stream.concat(compose.unreadOverride().stream(), copies.note().stream()).toList();
+    return Stream.concat(compose.notes().stream(), copies.note().stream()).toList();
   }
 }

@@ -41,9 +41,14 @@ public final class ResolvedCompose {
    * @throws EnvironmentException if Compose is missing; a refusal if it rejects a file
    */
   public static ResolvedCompose of(List<Path> files) throws EnvironmentException {
-    ComposeFile file = new ComposeFile(files);
+    return of(new ComposeFile(files));
+  }
+
+  /** The same, perhaps without some services. */
+  public static ResolvedCompose of(ComposeFile file) throws EnvironmentException {
     Value read = file.read(PROJECT);
-    return new ResolvedCompose(file, ComposeConfig.of(read, file.services(read).keySet()));
+    return new ResolvedCompose(
+        file, ComposeConfig.of(read, file.services(read).keySet()).without(file.leftOut()));
   }
 
   /**
@@ -52,6 +57,25 @@ public final class ResolvedCompose {
    */
   public ObjectNode tree() {
     return (ObjectNode) unescaped(config.root());
+  }
+
+  /** The same, with a {@code content} for each config and secret that comes from a variable. */
+  public ObjectNode treeWithContents() throws EnvironmentException {
+    ObjectNode tree = tree();
+    for (String section : List.of("configs", "secrets")) {
+      List<ObjectNode> open =
+          ComposeConfig.section(tree, section).values().stream()
+              .filter(each -> each.hasNonNull("environment"))
+              .toList();
+      if (!open.isEmpty()) {
+        JsonNode values =
+            unescaped(
+                file.variables(
+                    open.stream().map(each -> each.get("environment").asText()).toList()));
+        open.forEach(each -> each.set("content", values.get(each.get("environment").asText())));
+      }
+    }
+    return tree;
   }
 
   private static JsonNode unescaped(JsonNode node) {
@@ -72,9 +96,9 @@ public final class ResolvedCompose {
     return file.folder();
   }
 
-  /** Names the override file that a plain {@code compose up} would read, unless it is given. */
-  public Optional<String> unreadOverride() {
-    return file.unreadOverride();
+  /** Names what a plain {@code compose up} would have, and this lacks. */
+  public List<String> notes() {
+    return file.notes();
   }
 
   /** Returns the image of each service, after building, pulling and unpacking what is missing. */

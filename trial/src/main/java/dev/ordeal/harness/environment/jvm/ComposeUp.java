@@ -127,6 +127,9 @@ final class ComposeUp {
   }
 
   private static boolean holds(ComposeService.Condition condition, JvmMachine container) {
+    if (container.lives() && !container.hooks().areDone()) {
+      return false;
+    }
     return switch (condition) {
       case SERVICE_STARTED -> container.starts() > 0;
       case SERVICE_HEALTHY ->
@@ -172,7 +175,17 @@ final class ComposeUp {
             .map(machines)
             .filter(container -> container.lives() && container.exitCode().orElse(0) != 0)
             .map(JvmMachine::symptoms);
-    return Stream.of(restarting, waiting, working, failures().stream())
+    Stream<String> inHooks =
+        replicas.keySet().stream()
+            .map(machines)
+            .filter(container -> container.lives() && !container.hooks().areDone())
+            .map(
+                container ->
+                    container
+                        .hooks()
+                        .failure()
+                        .orElse("a post_start command of " + container.name() + " has not ended"));
+    return Stream.of(restarting, inHooks, waiting, working, failures().stream())
         .flatMap(Function.identity())
         .findFirst();
   }
@@ -188,7 +201,9 @@ final class ComposeUp {
             .map(machines)
             .filter(JvmMachine::hasCrashed)
             .map(container -> container.endings().get(0) + ". " + container.symptoms());
-    return Stream.concat(failure.stream(), ended).toList();
+    Stream<String> ofHooks =
+        replicas.keySet().stream().flatMap(host -> machines.apply(host).hooks().failure().stream());
+    return Stream.of(failure.stream(), ofHooks, ended).flatMap(Function.identity()).toList();
   }
 
   /** Describes the first node that does not listen for clients yet. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.target.Launch;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
@@ -12,12 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /** Starts a node as a container. */
 record ContainerCommand(ContainerSpec spec, Host host) implements NodeCommand {
-  private static final int READ_ONLY = 0444;
 
   @Override
   public Launch launch() {
@@ -42,9 +41,14 @@ record ContainerCommand(ContainerSpec spec, Host host) implements NodeCommand {
   }
 
   private void writeFiles() throws IOException {
-    for (Map.Entry<String, String> file : new TreeMap<>(spec.files()).entrySet()) {
+    for (Map.Entry<String, MountSource.Text> file : spec.files().entrySet()) {
+      MountSource.Text text = file.getValue();
       new LinuxHost(host)
-          .write(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8), READ_ONLY);
+          .write(
+              file.getKey(),
+              text.content().getBytes(StandardCharsets.UTF_8),
+              text.mode(),
+              text.owner());
     }
   }
 

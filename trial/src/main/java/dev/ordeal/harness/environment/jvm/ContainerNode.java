@@ -2,6 +2,7 @@ package dev.ordeal.harness.environment.jvm;
 
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
+import dev.ordeal.simulator.net.Attachment;
 import dev.ordeal.simulator.net.HostPorts;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -58,6 +59,12 @@ public final class ContainerNode {
   /** Makes one of its ports reachable at a port of the test's host. */
   public void map(int port, int ofTest) {
     HostPorts.of(test.network()).map(ofTest, machine().host().network(), port);
+  }
+
+  /** Replaces its networks and names. */
+  public void attach(Attachment place) {
+    Host host = machine().host();
+    host.network().names().attach(place, host::isRunning);
   }
 
   public boolean listens(int port) {

@@ -5,6 +5,8 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.NodeLaunch;
 import dev.ordeal.harness.environment.WorkDirectory;
+import dev.ordeal.harness.environment.container.ContainerDefinition;
+import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
@@ -20,7 +22,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +34,13 @@ import java.util.stream.Stream;
  *
  * @param home the node's real folder
  */
-record ImageCommand(Launch launch, String name, CachedImage image, Container settings, Path home)
+record ImageCommand(
+    Launch launch,
+    String name,
+    CachedImage image,
+    Container settings,
+    Map<String, String> variables,
+    Path home)
     implements NodeCommand {
   private static final Path SEEN_HOME = Path.of("/ordeal");
 
@@ -45,33 +52,33 @@ record ImageCommand(Launch launch, String name, CachedImage image, Container set
     ImageConfig config = image.config();
     String folder = config.workingFolder().orElse("/");
     List<Mount> mounts = new ArrayList<>(sdk);
-    for (String path : config.volumes()) {
-      mounts.add(new Mount.OfVolume(path, volumes.named(view.node() + path), false));
-    }
+    ContainerDefinition definition =
+        new ContainerDefinition(view.node(), image).user(Optional.of(launch.container().user()));
     for (String own : List.of(WorkDirectory.CONFIG, WorkDirectory.DATA)) {
       mounts.add(new Mount.HostFolder(SEEN_HOME.resolve(own).toString(), own));
     }
     for (String code : named.code()) {
       String path = Path.of(folder, code).normalize().toString();
       if (!image.files().attributes().containsKey(path)) {
-        mounts.add(new Mount.OfVolume(path, volumes.copyOf(named.folder().resolve(code)), true));
+        definition.mount(path, new MountSource.Bound(named.folder().resolve(code), true));
       }
     }
     if (mentions(launch, named.folder().toString())) {
-      mounts.add(
-          new Mount.OfVolume(named.folder().toString(), volumes.copyOf(named.folder()), true));
+      definition.mount(named.folder().toString(), new MountSource.Bound(named.folder(), true));
     }
-    Container settings =
-        new Container(
-            image.files(),
-            mounts,
-            launch.container().user(),
-            folder,
-            Optional.empty(),
-            config.stopSignal().orElse(""),
-            false,
-            false);
-    return new ImageCommand(launch, named.name(), image, settings, view.directory());
+    // Images with a single program often keep it in the root.
+    definition.variable(
+        "PATH", Optional.ofNullable(config.variables().get("PATH")).map(path -> path + ":/"));
+    Stream.of(launch.environment(), Containers.sdkVariables(Containers.SDK_FOLDER))
+        .forEach(
+            own -> own.forEach((name, value) -> definition.variable(name, Optional.of(value))));
+    return new ImageCommand(
+        launch,
+        named.name(),
+        image,
+        definition.container(volumes).with(mounts),
+        definition.variables(),
+        view.directory());
   }
 
   private static boolean mentions(Launch launch, String text) {
@@ -91,11 +98,6 @@ record ImageCommand(Launch launch, String name, CachedImage image, Container set
     if (!linux.has(settings)) {
       linux.setContainer(settings);
     }
-    Map<String, String> variables = new LinkedHashMap<>(image.config().variables());
-    // Images with a single program often keep it in the root.
-    variables.computeIfPresent("PATH", (key, path) -> path + ":/");
-    variables.putAll(launch.environment());
-    variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
     host.start(new LinuxProgram(launch.command(), variables, log), whenEnded);
   }
 

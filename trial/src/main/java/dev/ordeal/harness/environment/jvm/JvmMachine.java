@@ -42,6 +42,7 @@ final class JvmMachine implements Machine {
   private final ClientHost clients;
   private NodeCommand command;
   private final Restarts restarts;
+  private StartHooks hooks;
   private Optional<HealthMonitor> health = Optional.empty();
   private final List<String> endings = new ArrayList<>();
 
@@ -81,6 +82,7 @@ final class JvmMachine implements Machine {
     this.clientPorts = clientPorts;
     this.clients = clients;
     this.command = command;
+    hooks = new StartHooks(host, command);
     this.restarts = new Restarts(loop, this::start);
     command.prepare(host);
   }
@@ -167,6 +169,10 @@ final class JvmMachine implements Machine {
   /** Returns the exit code of its last process; empty before the first one, and while one runs. */
   OptionalInt exitCode() {
     return starts == 0 || host.isRunning() ? OptionalInt.empty() : OptionalInt.of(exitCode);
+  }
+
+  StartHooks hooks() {
+    return hooks;
   }
 
   /** Returns the health check of its present or last process, if its container has one. */
@@ -286,6 +292,7 @@ final class JvmMachine implements Machine {
     diskErrorsAtStart = host.disk().trouble().affectedCalls();
     if (needsNewContainer) {
       needsNewContainer = false;
+      hooks = new StartHooks(host, command);
       command.prepare(host);
     }
     halted = false;
@@ -299,6 +306,7 @@ final class JvmMachine implements Machine {
         host.disk().sync();
       }
       command.start(host, log(), code -> ended(number, code));
+      hooks.run();
       health =
           command
               .container()
@@ -455,6 +463,7 @@ final class JvmMachine implements Machine {
   @Override
   public int erase() {
     erased++;
+    hooks = new StartHooks(host, command);
     host.disk().commit();
     try {
       return command.erase(host, directory.resolve(WorkDirectory.DATA));

@@ -12,6 +12,7 @@ import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.Simulation;
+import dev.ordeal.simulator.linux.Exec;
 import java.util.Optional;
 
 /** Asks targets how their nodes start in one simulation. */
@@ -36,7 +37,11 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, 
           LinuxCommand.checkMachine(own);
           ContainerSpec spec = images.get().container(view, volumes);
           Secrets.learn(own.settings().toJson());
-          Secrets.learn(spec.files());
+          Secrets.learn(spec.contents());
+          for (Exec hook : spec.startHooks()) {
+            Secrets.learn(hook.command());
+            Secrets.learn(hook.environment());
+          }
           spec.healthCheck().ifPresent(check -> Secrets.learn(check.command()));
           Secrets.learn(spec.command());
           Secrets.learn(spec.environment());

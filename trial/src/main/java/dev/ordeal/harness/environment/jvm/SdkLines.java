@@ -4,7 +4,6 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
-import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,27 +27,17 @@ final class SdkLines {
 
   /** Returns the container of a host with the file and the variables for that output. */
   ContainerSpec addTo(ContainerSpec spec, String host) {
-    Container old = spec.container();
-    List<Mount> all = new ArrayList<>(old.mounts());
-    all.addAll(mountsOf(host));
     Map<String, String> variables = new LinkedHashMap<>(spec.environment());
     variables.putAll(Containers.sdkVariables(Containers.SDK_FOLDER));
     return new ContainerSpec(
-        new Container(
-            old.image(),
-            all,
-            old.user(),
-            old.folder(),
-            old.hostName(),
-            old.stopSignal(),
-            old.readOnly(),
-            old.init()),
+        spec.container().with(mountsOf(host)),
         spec.command(),
         variables,
         spec.files(),
         spec.network(),
         spec.healthCheck(),
-        spec.restart());
+        spec.restart(),
+        spec.startHooks());
   }
 
   /** The folder is open to every user, since programs also keep their logs there. */

@@ -83,7 +83,7 @@ public final class StartDate {
       }
     }
     addInline(spec.environment(), found);
-    addInline(spec.files(), found);
+    addInline(spec.contents(), found);
     return found.stream();
   }
 

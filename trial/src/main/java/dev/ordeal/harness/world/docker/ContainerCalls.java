@@ -1,5 +1,6 @@
 package dev.ordeal.harness.world.docker;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.environment.jvm.ContainerNode;
@@ -8,6 +9,7 @@ import dev.ordeal.simulator.linux.Execution;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -50,7 +52,7 @@ final class ContainerCalls {
               () ->
                   EngineResponse.bytes(
                       EngineResponse.object().put("StatusCode", node.exitCode().orElse(0))));
-      case "POST exec" -> createCommand(container, ImageConfig.of(request.json()));
+      case "POST exec" -> createCommand(container, request.json());
       default ->
           throw new Unsupported(
               "Docker's call '" + call + "' for the container " + container.description());
@@ -102,7 +104,16 @@ final class ContainerCalls {
         });
   }
 
-  private EngineResponse createCommand(TestContainer container, ImageConfig asked) {
+  private EngineResponse createCommand(TestContainer container, JsonNode settings) {
+    for (String key : List.of("AttachStdin", "Privileged", "Tty")) {
+      if (settings.path(key).asBoolean()) {
+        container
+            .node()
+            .linux()
+            .note("unlike on Docker, " + key + " has no effect on a command in a container");
+      }
+    }
+    ImageConfig asked = ImageConfig.of(settings);
     if (container.node().isPaused()) {
       return EngineResponse.error(409, "container " + container.node().name() + " is paused");
     }

@@ -27,7 +27,9 @@ record ContainerFiles(LinuxHost container) {
         if (entry.isSymbolicLink() || entry.isLink()) {
           throw new Unsupported("Copying the link " + path);
         }
-        if (!entry.isDirectory()) {
+        if (entry.isDirectory()) {
+          container.writeFolder(path);
+        } else {
           container.write(path, tar.readAllBytes(), entry.getMode() & 07777);
         }
       }

@@ -1,43 +1,36 @@
 package dev.ordeal.harness.world.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.harness.environment.container.ContainerDefinition;
+import dev.ordeal.harness.environment.container.ContainerSetting;
 import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.HealthOverride;
+import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.RestartPolicy;
+import dev.ordeal.harness.environment.container.SettingsCheck;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
-import dev.ordeal.simulator.linux.Container;
-import dev.ordeal.simulator.linux.Mount;
-import dev.ordeal.simulator.linux.Volume;
+import dev.ordeal.simulator.linux.ContainerOptions;
+import dev.ordeal.simulator.linux.Ulimit;
 import dev.ordeal.simulator.net.Attachment;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The settings with which a test creates a container, in the form of the Engine API. */
 record ContainerRequest(JsonNode json) {
   static final String BRIDGE = "bridge";
-
-  private static final Pattern APPLIED =
-      Pattern.compile(
-          "Binds|ExtraHosts|Init|NetworkMode|PortBindings|PublishAllPorts|ReadonlyRootfs|Tmpfs");
-
-  /** Limits and permissions that mean nothing to the simulated kernel. */
-  private static final Pattern IDLE =
-      Pattern.compile(
-          "AutoRemove|CapAdd|CapDrop|Cpu.*|LogConfig|Memory.*|NanoCpus|Oom.*|SecurityOpt|ShmSize|Ulimits");
-
-  private static final Pattern IDLE_CAPABILITY =
-      Pattern.compile("(CAP_)?(IPC_LOCK|SYS_NICE|SYS_RESOURCE)");
 
   String image() {
     return json.path("Image").asText();
@@ -51,26 +44,13 @@ record ContainerRequest(JsonNode json) {
     return json.path("Labels").path(EngineRequest.ORIGIN).asText().lines().toList();
   }
 
-  /** Refuses what the simulation would otherwise silently leave out. */
-  void check() throws Unsupported {
-    for (Map.Entry<String, JsonNode> setting : host().properties()) {
-      JsonNode value = setting.getValue();
-      boolean isSet =
-          value.isContainerNode() ? !value.isEmpty() : !value.asText().matches("|null|false|0");
-      refuseIf(
-          isSet
-              && !APPLIED.matcher(setting.getKey()).matches()
-              && !IDLE.matcher(setting.getKey()).matches(),
-          "The setting " + setting.getKey());
-    }
-    for (String capability : texts(host().path("CapAdd"))) {
-      refuseIf(!IDLE_CAPABILITY.matcher(capability).matches(), "The capability " + capability);
-    }
-    for (String bind : texts(host().path("Binds"))) {
-      refuseIf(
-          bind.matches(".*\\.sock(:.*)?|/(dev|proc|sys)[/:].*"),
-          "The mount " + bind.split(":", 2)[0]);
-    }
+  /** Refuses what cannot be simulated, and returns notes on what differs from Docker. */
+  List<String> check() throws Unsupported {
+    SettingsCheck check = new SettingsCheck(ContainerSetting.Format.ENGINE);
+    List<String> refused = new ArrayList<>(check.ofContainer(host()));
+    refused.addAll(check.ofContainer(json.<ObjectNode>deepCopy().without("HostConfig")));
+    refuseIf(!refused.isEmpty(), "The setting " + String.join(" and ", refused));
+    check.ofMounts(mounts());
     for (Map.Entry<String, JsonNode> port : host().path("PortBindings").properties()) {
       refuseIf(
           !port.getKey().endsWith("/tcp") || !hostPort(port.getValue()).matches("\\d*"),
@@ -79,10 +59,7 @@ record ContainerRequest(JsonNode json) {
     for (String extra : texts(host().path("ExtraHosts"))) {
       refuseIf(!extra.matches("[^:]+:(host-gateway|(\\d+\\.){3}\\d+)"), "The extra host " + extra);
     }
-    refuseIf(network().matches("host|container:.*"), "The network mode " + network());
-    refuseIf(
-        json.path("Tty").asBoolean() || json.path("OpenStdin").asBoolean(),
-        "The terminal or open input");
+    return check.notes();
   }
 
   private void refuseIf(boolean isAsked, String what) throws Unsupported {
@@ -149,56 +126,83 @@ record ContainerRequest(JsonNode json) {
   }
 
   /** Fills in what the request leaves open from the image. */
-  ContainerSpec spec(CachedImage cached, String node, Attachment network, Volumes volumes) {
+  ContainerSpec spec(CachedImage image, String node, Attachment network, Volumes volumes)
+      throws Unsupported {
     ImageConfig own = ImageConfig.of(json);
-    ImageConfig image = cached.config();
-    List<String> command =
-        new ArrayList<>((json.hasNonNull("Entrypoint") ? own : image).entryPoint());
-    if (command.equals(List.of(""))) {
-      command.clear();
+    ContainerDefinition container =
+        new ContainerDefinition(node, image)
+            .command(
+                Optional.of(own.entryPoint()).filter(any -> json.hasNonNull("Entrypoint")),
+                own.command())
+            .user(own.user())
+            .folder(own.workingFolder())
+            .stopSignal(own.stopSignal())
+            .hostName(hostName())
+            .readOnly(host().path("ReadonlyRootfs").asBoolean())
+            .init(host().path("Init").asBoolean())
+            .health(health())
+            .options(options());
+    for (String variable : texts(json.path("Env"))) {
+      String[] parts = variable.split("=", 2);
+      container.variable(parts[0], Stream.of(parts).skip(1).findFirst());
     }
-    command.addAll((own.command().isEmpty() && own.entryPoint().isEmpty() ? image : own).command());
-    Map<String, String> variables =
-        new LinkedHashMap<>(Map.of("HOSTNAME", hostName().orElse(node)));
-    variables.putAll(image.variables());
-    variables.putAll(own.variables());
-    Container container =
-        new Container(
-            cached.files(),
-            mounts(image, volumes),
-            own.user().or(image::user).orElse(""),
-            own.workingFolder().or(image::workingFolder).orElse(""),
-            hostName(),
-            own.stopSignal().or(image::stopSignal).orElse(""),
-            host().path("ReadonlyRootfs").asBoolean(),
-            host().path("Init").asBoolean());
-    return new ContainerSpec(
-        container,
-        command,
-        variables,
-        Map.of(),
-        network,
-        (json.at("/Healthcheck/Test").isEmpty() ? image : own).healthCheck(),
-        RestartPolicy.NEVER);
+    own.volumes().forEach(path -> container.mount(path, MountSource.anonymous(node, path, false)));
+    mounts().forEach(container::mount);
+    return container.spec(volumes, network, RestartPolicy.NEVER, List.of());
   }
 
-  private List<Mount> mounts(ImageConfig image, Volumes volumes) {
-    Map<String, Mount> mounts = new TreeMap<>();
-    image
-        .volumes()
-        .forEach(
-            path -> mounts.put(path, new Mount.OfVolume(path, Volume.named("anonymous"), false)));
+  private HealthOverride health() {
+    JsonNode check = json.path("Healthcheck");
+    Function<String, Optional<Duration>> time =
+        key ->
+            Optional.of(check.path(key).asLong()).filter(nanos -> nanos > 0).map(Duration::ofNanos);
+    return new HealthOverride(
+        texts(check.path("Test")),
+        time.apply("Interval"),
+        time.apply("Timeout"),
+        time.apply("StartPeriod"),
+        time.apply("StartInterval"),
+        Optional.of(check.path("Retries").asInt()).filter(retries -> retries > 0));
+  }
+
+  private ContainerOptions options() {
+    Map<Ulimit, Ulimit.Limit> limits = new TreeMap<>();
+    for (JsonNode limit : host().path("Ulimits")) {
+      limits.put(
+          ContainerDefinition.ulimit(limit.path("Name").asText()),
+          new Ulimit.Limit(limit.path("Soft").asLong(), limit.path("Hard").asLong()));
+    }
+    return new ContainerOptions(
+        texts(host().path("GroupAdd")),
+        limits,
+        text(json.path("Domainname")),
+        json.path("Tty").asBoolean(),
+        json.path("OpenStdin").asBoolean());
+  }
+
+  boolean mountsVolume(String name) {
+    return texts(host().path("Binds")).stream().anyMatch(bind -> bind.startsWith(name + ":"));
+  }
+
+  private Map<String, MountSource> mounts() throws Unsupported {
+    Map<String, MountSource> mounts = new TreeMap<>();
     for (String bind : texts(host().path("Binds"))) {
       String[] parts = (bind + ":").split(":", -1);
-      Volume volume =
-          parts[0].startsWith("/") ? volumes.copyOf(Path.of(parts[0])) : volumes.named(parts[0]);
-      mounts.put(parts[1], new Mount.OfVolume(parts[1], volume, parts[2].startsWith("ro")));
+      boolean readOnly = List.of(parts[2].split(",", -1)).contains("ro");
+      Optional<MountSource> source =
+          parts[0].startsWith("/")
+              ? MountSource.ofMachine(parts[0], parts[1], readOnly)
+              : Optional.of(new MountSource.Named(parts[0], readOnly));
+      refuseIf(source.isEmpty(), "The mount " + parts[0]);
+      mounts.put(parts[1], source.orElseThrow());
     }
     host()
         .path("Tmpfs")
-        .fieldNames()
-        .forEachRemaining(path -> mounts.put(path, new Mount.Tmpfs(path)));
-    return List.copyOf(mounts.values());
+        .properties()
+        .forEach(
+            each ->
+                mounts.put(each.getKey(), new MountSource.InMemory(each.getValue().asText(""))));
+    return mounts;
   }
 
   private static List<String> texts(JsonNode list) {

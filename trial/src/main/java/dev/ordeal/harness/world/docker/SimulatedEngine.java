@@ -2,6 +2,7 @@ package dev.ordeal.harness.world.docker;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.docker.ImageFetcher;
 import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.jvm.ContainerNode;
@@ -52,6 +53,8 @@ public final class SimulatedEngine {
   private final List<TestContainer> created = new ArrayList<>();
   private final List<TestContainer> removed = new ArrayList<>();
   private final Map<String, CachedImage> images = new HashMap<>();
+  private final Volumes volumes = new Volumes();
+  private final NetworkCalls networks = new NetworkCalls(this::existing);
   private int nextPort = FIRST_MAPPED_PORT;
 
   public SimulatedEngine(Run run, TestBed bed) {
@@ -67,9 +70,11 @@ public final class SimulatedEngine {
 
   /** Returns a container by its id or name. */
   public Optional<TestContainer> find(String reference) {
-    return created.stream()
-        .filter(each -> each.isCalled(reference) && !removed.contains(each))
-        .findFirst();
+    return existing().filter(each -> each.isCalled(reference)).findFirst();
+  }
+
+  private Stream<TestContainer> existing() {
+    return created.stream().filter(each -> !removed.contains(each));
   }
 
   /**
@@ -98,7 +103,13 @@ public final class SimulatedEngine {
     MatchResult path = PATH.matcher(request.path()).results().findFirst().orElseThrow();
     Optional<String> name = Optional.ofNullable(path.group(2));
     if (request.method().equals("DELETE")) {
-      return path.group(1).equals("containers") ? remove(path.group(3)) : EngineResponse.DONE;
+      return delete(
+          path.group(1), name.map(first -> first + "/").orElse("") + path.group(3), request);
+    }
+    if (request.method().equals("GET")
+        && path.group(1).equals("networks")
+        && !path.group(3).isEmpty()) {
+      return networks.inspect(path.group(3));
     }
     if (path.group(1).equals("containers") && name.isPresent()) {
       Optional<TestContainer> container = find(name.get());
@@ -124,12 +135,10 @@ public final class SimulatedEngine {
       // run.
       case "images json", "networks " -> EngineResponse.of(Json.JSON.createArrayNode());
       case "images NAME json" -> inspect(image(name.orElseThrow()));
-      case "images create" ->
-          EngineResponse.of(EngineResponse.object().put("status", "Status: Image is up to date"));
+      case "images create" -> pull(request);
       case "build " -> build(request);
-      case "networks create" ->
-          EngineResponse.of(
-              EngineResponse.object().put("Id", request.json().path("Name").asText()));
+      case "networks create" -> networks.create(request.json());
+      case "networks NAME connect" -> networks.connect(name.orElseThrow(), request.json());
       case "exec NAME start" -> calls.startCommand(name.orElseThrow());
       case "exec NAME json" -> calls.inspectCommand(name.orElseThrow());
       default -> throw new Unsupported("Docker's call " + request.method() + " " + request.path());
@@ -139,6 +148,17 @@ public final class SimulatedEngine {
   private CachedImage image(String name) throws EnvironmentException {
     CachedImage built = images.get(name.replaceFirst(":latest$", ""));
     return built != null ? built : run.fetch(() -> ImageFetcher.named(name));
+  }
+
+  private EngineResponse pull(EngineRequest request) throws Unsupported, EnvironmentException {
+    image(
+        request.parameter("fromImage").orElseThrow(() -> new Unsupported("Importing an image"))
+            + request
+                .parameter("tag")
+                .filter(tag -> !tag.isEmpty())
+                .map(tag -> (tag.contains(":") ? "@" : ":") + tag)
+                .orElse(""));
+    return EngineResponse.of(EngineResponse.object().put("status", "Status: Image is up to date"));
   }
 
   private EngineResponse build(EngineRequest request) throws IOException, EnvironmentException {
@@ -171,7 +191,12 @@ public final class SimulatedEngine {
 
   private EngineResponse create(ContainerRequest request, Optional<String> chosenName)
       throws IOException, Unsupported, EnvironmentException {
-    request.check();
+    List<String> notes = new ArrayList<>(request.check());
+    notes.addAll(networks.notes(request.network()));
+    if (chosenName.flatMap(this::find).isPresent()) {
+      return EngineResponse.error(
+          409, "the container name " + chosenName.get() + " is already in use");
+    }
     CachedImage image = image(request.image());
     ContainerNode node = bed.container(nodeName(request));
     String id = String.format(Locale.ROOT, "c%07x", created.size() + 1).repeat(8);
@@ -182,7 +207,11 @@ public final class SimulatedEngine {
             name,
             request,
             image,
-            request.attachment(request.network(), name, node.gateway()),
+            request.spec(
+                image,
+                node.name(),
+                request.attachment(request.network(), name, node.gateway()),
+                volumes),
             request.ports(image.config(), () -> nextPort++),
             node);
     run.create(new Role(node.name(), 1, container));
@@ -190,6 +219,7 @@ public final class SimulatedEngine {
         .copyOutput(
             container.output().stream(ContainerOutput.STDOUT),
             container.output().stream(ContainerOutput.STDERR));
+    notes.forEach(node.linux()::note);
     created.add(container);
     return EngineResponse.of(EngineResponse.object().put("Id", container.id()));
   }
@@ -213,14 +243,39 @@ public final class SimulatedEngine {
         .orElseThrow();
   }
 
-  private EngineResponse remove(String reference) {
+  private EngineResponse delete(String kind, String name, EngineRequest request)
+      throws Unsupported {
+    if (kind.equals("images") && images.remove(name.replaceFirst(":latest$", "")) != null) {
+      return EngineResponse.DONE;
+    }
+    return switch (kind) {
+      case "containers" -> remove(name, request.has("force"));
+      case "networks" -> networks.remove(name);
+      case "volumes" -> removeVolume(name);
+      default -> throw new Unsupported("Docker's call DELETE " + request.path());
+    };
+  }
+
+  private EngineResponse removeVolume(String name) {
+    if (existing().anyMatch(each -> each.mountsVolume(name))) {
+      return EngineResponse.error(409, "volume " + name + " is in use");
+    }
+    return volumes.remove(name)
+        ? EngineResponse.DONE
+        : EngineResponse.error(404, "no such volume: " + name);
+  }
+
+  private EngineResponse remove(String reference, boolean byForce) {
     Optional<TestContainer> container = find(reference);
+    if (!byForce && container.filter(each -> each.node().isRunning()).isPresent()) {
+      return EngineResponse.error(409, "cannot remove the running container " + reference);
+    }
     container.ifPresent(TestContainer::kill);
     container.ifPresent(removed::add);
     return container.isPresent() ? EngineResponse.DONE : missing(reference);
   }
 
-  private static EngineResponse missing(String reference) {
+  static EngineResponse missing(String reference) {
     return EngineResponse.error(404, "No such container: " + reference);
   }
 }

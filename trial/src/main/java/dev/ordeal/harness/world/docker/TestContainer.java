@@ -14,9 +14,11 @@ import dev.ordeal.simulator.net.Attachment;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,12 +30,13 @@ public final class TestContainer implements ContainerTarget {
   private final String name;
   private final ContainerRequest request;
   private final CachedImage image;
-  private final Attachment network;
+  private final ContainerSpec spec;
   private final SortedMap<Integer, Integer> mappedPorts;
   private final ContainerNode node;
   private final ContainerOutput output = new ContainerOutput();
   private final Set<Integer> servedPorts = new TreeSet<>();
   private Optional<Instant> started = Optional.empty();
+  private Attachment network;
   private boolean isServer;
 
   TestContainer(
@@ -41,14 +44,15 @@ public final class TestContainer implements ContainerTarget {
       String name,
       ContainerRequest request,
       CachedImage image,
-      Attachment network,
+      ContainerSpec spec,
       SortedMap<Integer, Integer> mappedPorts,
       ContainerNode node) {
     this.id = id;
     this.name = name;
     this.request = request;
     this.image = image;
-    this.network = network;
+    this.spec = spec;
+    network = spec.network();
     this.mappedPorts = mappedPorts;
     this.node = node;
   }
@@ -71,7 +75,27 @@ public final class TestContainer implements ContainerTarget {
 
   /** Returns whether it is in a network that the test has created. */
   public boolean hasOwnNetwork() {
-    return !network.names().containsKey(ContainerRequest.BRIDGE);
+    return !network.names().keySet().equals(Set.of(ContainerRequest.BRIDGE));
+  }
+
+  boolean isIn(String networkName) {
+    return network.names().containsKey(networkName);
+  }
+
+  /** Joins another network, with the address that it has. */
+  void connect(String networkName, List<String> aliases) {
+    Map<String, List<String>> names = new TreeMap<>(network.names());
+    names.put(
+        networkName,
+        networkName.equals(ContainerRequest.BRIDGE)
+            ? List.of()
+            : Stream.concat(Stream.of(name), aliases.stream()).toList());
+    network = new Attachment(names, network.extraHosts());
+    node.attach(network);
+  }
+
+  boolean mountsVolume(String volume) {
+    return request.mountsVolume(volume);
   }
 
   /**
@@ -163,7 +187,7 @@ public final class TestContainer implements ContainerTarget {
 
   @Override
   public ContainerSpec container(NodeView view, Volumes volumes) {
-    return request.spec(image, node.name(), network, volumes);
+    return spec;
   }
 
   @Override

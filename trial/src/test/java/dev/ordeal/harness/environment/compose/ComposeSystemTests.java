@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.ordeal.harness.environment.container.ContainerSpec;
+import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.RestartPolicy;
+import dev.ordeal.harness.environment.container.Volumes;
+import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.history.text.Json;
+import dev.ordeal.simulator.linux.ImageFiles;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +41,8 @@ class ComposeSystemTests {
           Map.of());
 
   private static JsonNode config(String service) throws IOException {
-    String volumes = "{'mine': {'external': true}, 'nfs': {'driver_opts': {'device': ':/a'}}}";
+    String volumes =
+        "{'ram': {'driver_opts': {'type': 'tmpfs'}}, 'mine': {'external': true}, 'nfs': {'driver_opts': {'device': ':/a'}}}";
     return Json.JSON.readTree(
         "{'services': {'db': {%s}}, 'volumes': %s}".formatted(service, volumes).replace('\'', '"'));
   }
@@ -54,11 +61,11 @@ class ComposeSystemTests {
       'a_later_key': 1                           | 'a_later_key'
       'network_mode': 'host'                     | 'network_mode: host'
       'platform': 'linux/arm64'                  | 'platform: linux/arm64'
-      'extra_hosts': ['h=host-gateway']          | host-gateway
-      'volumes': ['/var/run/docker.sock:/d:rw']  | /var/run/docker.sock
-      'volumes': ['mine:/data:rw']               | 'external'
+      'healthcheck': {'later': 1}                | 'healthcheck.later'
+      'volumes': ['/proc:/host:rw']              | /proc
+      'volumes': ['ram:/data:rw'], 'scale': 2    | shared
       'volumes': ['nfs:/data:rw']                | 'device'
-      'networks': {'a': {'ipv6_address': '::2'}} | 'ipv6_address'
+      'networks': {'a': {'ipv6_address': '::2'}} | 'networks.a.ipv6_address'
       """)
   void what_cannot_be_simulated_is_refused_by_name(String keys, String name) throws IOException {
     JsonNode config = config(keys);
@@ -72,21 +79,46 @@ class ComposeSystemTests {
         .hasMessageContainingAll("service db", name);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+      'mem_limit': '1g'                         | (mem_limit)
+      'ulimits': {'nofile': 9, 'nproc': 9}      | (ulimits.nproc)
+      'extra_hosts': ['h=host-gateway']         | host-gateway
+      'extra_hosts': {'h': 'host-gateway'}      | host-gateway
+      'volumes': ['/var/run/docker.sock:/d:rw'] | refuses every connection
+      'volumes': ['mine:/data:rw']              | (volumes.mine.external)
+      'volumes': ['v:/data:nocopy']             | nocopy
+      'tmpfs': '/a:size=1m'                     | (the mount at /a)
+      'networks': {'a': null, 'b': null}        | (several networks)
+      """)
+  void a_difference_from_docker_is_a_note(String keys, String words) throws IOException {
+    assertThat(ComposeKeys.check(config(keys))).singleElement().asString().contains(words);
+  }
+
   @Test
-  void a_limit_is_a_note_and_a_key_that_is_off_is_nothing() throws IOException {
+  void a_key_that_is_off_is_nothing() throws IOException {
     assertThat(ComposeKeys.check(config("'privileged': false, 'devices': [], 'x-own': 1")))
         .isEmpty();
-    assertThat(ComposeKeys.check(config("'mem_limit': '1g'")).orElseThrow())
-        .endsWith(": mem_limit");
+  }
+
+  private static ContainerSpec spec(String keys) throws IOException {
+    ComposeSystem system = ComposeSystem.of(config(keys));
+    CachedImage image =
+        new CachedImage("sha256:0", IMAGE, new ImageFiles(Path.of("image"), Map.of()));
+    return system.container(system.replicas().get(0), any -> image, new Volumes());
   }
 
   @Test
   void a_service_overrides_its_image() throws IOException {
-    assertThat(service("'command': null").command(IMAGE)).containsExactly("entry", "serve");
-    assertThat(service("'command': 'a b'").command(IMAGE)).containsExactly("entry", "a", "b");
-    assertThat(service("'entrypoint': ['own']").command(IMAGE)).containsExactly("own");
-    assertThat(service("'entrypoint': [''], 'command': ['a']").command(IMAGE)).containsExactly("a");
-    assertThat(service("'environment': {'A': null, 'C': 3}").environment(IMAGE))
+    assertThat(spec("'command': null").command()).containsExactly("entry", "serve");
+    assertThat(spec("'command': 'a b'").command()).containsExactly("entry", "a", "b");
+    assertThat(spec("'entrypoint': ['own']").command()).containsExactly("own");
+    assertThat(spec("'entrypoint': [''], 'command': ['a']").command()).containsExactly("a");
+    assertThat(spec("'environment': {'A': null, 'C': 3}").environment())
         .isEqualTo(Map.of("B", "2", "C", "3"));
   }
 
@@ -114,7 +146,7 @@ class ComposeSystemTests {
         """));
   }
 
-  private static Map<String, ComposeMounts.Source> mounts(String volumes) throws IOException {
+  private static Map<String, MountSource> mounts(String volumes) throws IOException {
     ComposeSystem system = ComposeSystem.of(config("'volumes': " + volumes));
     return system.mounts().of(system.replicas().get(0), any -> IMAGE.volumes());
   }

@@ -11,6 +11,7 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
+import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -23,6 +24,7 @@ import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +102,161 @@ class ComposeSimulationTests {
   void docker_passes_the_same_checks() throws Exception {
     assertThat(trial().on(new DockerEnvironment()).run().verdict().status())
         .isEqualTo(Verdict.Status.VALID);
+  }
+
+  /** Returns what the probes have seen, from the output of the service {@code report}. */
+  private static List<String> seen(String output) {
+    return output
+        .lines()
+        .filter(line -> line.contains("/var/tmp/"))
+        .map(line -> line.substring(line.indexOf("/var/tmp/")))
+        .toList();
+  }
+
+  private static String logOf(TrialResult result) throws IOException {
+    return Files.readString(result.run().nodes().resolve("n1/node.log"));
+  }
+
+  /** Runs Compose itself, since a trial on Docker rewrites the file. */
+  private static String compose(Path file, String... arguments) throws Exception {
+    List<String> command =
+        new ComposeFile(List.of(file)).command("ordeal-probes-" + ProcessHandle.current().pid());
+    command.addAll(List.of(arguments));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().putAll(DockerEngine.find().endpoint().orElseThrow().variables());
+    Process process = builder.start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+
+  @Test
+  void probes_print_the_same_as_on_docker() throws Exception {
+    Path file = project.resolve("probes.yml");
+    List<String> real;
+    try {
+      compose(file, "up", "--detach");
+      real = seen(compose(file, "exec", "-T", "report", "grep", "-r", "^", "/var/tmp"));
+    } finally {
+      compose(file, "down", "--volumes", "--timeout", "0");
+    }
+
+    assertThat(real).contains("/var/tmp/plain:ids: 3");
+    assertThat(seen(logOf(run(trial(file))))).containsExactlyInAnyOrderElementsOf(real);
+  }
+
+  /** Takes a text as Compose's output, which lets Compose 1 do for the keys of later versions. */
+  private static Trial printedByCompose(String config) throws Exception {
+    Path file = file("services: {report: {image: 'debian:bookworm-slim'}}");
+    String digest =
+        ResolvedCompose.of(List.of(file)).images(LaunchProgress.NONE).get("report").digest();
+    new ComposeSnapshot(
+            file.toString(),
+            config.replace("./files", project + "/files"),
+            Map.of("report", digest),
+            Map.of(),
+            "",
+            List.of())
+        .remember();
+    return trial(file);
+  }
+
+  @Test
+  void hooks_run_once_before_the_clients_and_a_config_has_its_owner() throws Exception {
+    String config = Files.readString(project.resolve("later.json"));
+
+    assertThat(seen(logOf(run(printedByCompose(config).nemesis("kill")))))
+        .containsExactly("/var/tmp/hook:70 hello 550 70:71 710 0:0");
+    assertThatThrownBy(() -> run(printedByCompose(config.replace("sleep 9", "echo no; exit 3"))))
+        .hasMessageContaining("a post_start command of n1 ended with exit code 3: no");
+  }
+
+  private static Path withAgent() throws IOException {
+    return file(
+        """
+        services:
+          agent: {image: ordeal/absent, pull_policy: never, privileged: true}
+          disks: {image: ordeal/absent, pull_policy: never, volumes: ["/sys:/host:ro"]}
+          store:
+            image: debian:bookworm-slim
+            command: perl /files/store.pl 8080
+            volumes: ["%s/files:/files:ro"]
+            depends_on: [agent]
+            links: ["disks:other"]
+        """
+            .formatted(project));
+  }
+
+  @Test
+  void a_refusal_says_how_to_leave_services_out() throws Exception {
+    Path file = withAgent();
+    String rest = file + ",without:agent,without:disks";
+
+    assertThatThrownBy(() -> trial(file)).hasMessageContaining("test --on sim --compose " + rest);
+    assertThat(run(trial(Path.of(rest))).remarks())
+        .contains("these services are left out, and no other waits for them: agent, disks");
+    assertThatThrownBy(() -> trial(Path.of(file + ",without:agnet")))
+        .hasMessageContainingAll("'agnet'", "agent");
+  }
+
+  @Test
+  @Tag("nightly")
+  void docker_leaves_the_same_services_out() throws Exception {
+    Trial rest = trial(Path.of(withAgent() + ",without:agent,without:disks"));
+
+    assertThat(rest.on(new DockerEnvironment()).run().verdict().status())
+        .isEqualTo(Verdict.Status.VALID);
+  }
+
+  @Test
+  @Tag("nightly")
+  void the_engines_socket_and_a_lack_of_descriptors_are_named() throws Exception {
+    TrialResult result =
+        run(
+            trial(
+                file(
+                    """
+        services:
+          store:
+            image: debian:bookworm-slim
+            volumes: ["%s/files:/files:ro", "./docker.sock:/var/run/docker.sock"]
+            command:
+              - perl
+              - -MIO::Socket::UNIX
+              - -e
+              - |
+                -S "/run/docker.sock" and !IO::Socket::UNIX->new("/run/docker.sock") and warn $$!;
+                $$n++ while open $$files[$$n], "<&", STDIN;
+                @files = ();
+                exec "echo hard `ulimit -Hn`; exec perl /files/store.pl 8080";
+        """
+                        .formatted(project))));
+
+    assertThat(logOf(result)).contains("Connection refused", "hard 65536");
+    assertThat(String.join("\n", result.remarks()))
+        .contains("refuses every connection", "at most 4096 descriptors");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_mounted_folder_of_another_user_keeps_its_owner_and_mode() throws Exception {
+    Needs.root();
+    Path data = Files.createDirectory(folder.resolve("data"));
+    Files.setAttribute(data, "unix:uid", 1000);
+    Files.setAttribute(data, "unix:mode", 0770);
+    Path file =
+        file(
+            """
+        services:
+          store:
+            image: debian:bookworm-slim
+            volumes: ["%s/files:/files:ro", "./data:/data"]
+            command: sh -c "ls -dn /data; exec perl /files/store.pl 8080"
+        """
+                .formatted(project));
+
+    assertThat(logOf(run(trial(file)))).containsPattern("drwxrwx--- \\d+ 1000 0 ");
   }
 
   @Test
@@ -246,6 +403,6 @@ class ComposeSimulationTests {
     assertThatThrownBy(() -> trial(compose))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(
-            "service db has 'privileged'", "test --compose " + compose + " --target ");
+            "service db has 'privileged'", "test --on docker --compose " + compose + " --target ");
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.environment.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
@@ -126,5 +127,18 @@ class ResolvedComposeTests {
         .hasMessageMatching("Compose rejects .*cannot start any token.*");
     assertThatThrownBy(() -> compose("services:\n  a:\n\u00a0   image: x\n    user: y\n"))
         .hasMessageMatching(".*mapping values are not allowed.*no-break spaces.*");
+  }
+
+  @Test
+  void the_variable_of_a_secret_may_be_in_the_env_file() throws Exception {
+    Needs.tool(Prerequisite.COMPOSE, EnvironmentException.class, ComposeFile::program);
+    Files.writeString(folder.resolve(".env"), "PHRASE='two words'\n");
+
+    JsonNode values =
+        new ComposeFile(List.of(folder.resolve("compose.yml")))
+            .variables(List.of("PHRASE", "NOT_SET"));
+
+    assertThat(values.path("PHRASE").asText()).isEqualTo("two words");
+    assertThat(values.hasNonNull("NOT_SET")).isFalse();
   }
 }
