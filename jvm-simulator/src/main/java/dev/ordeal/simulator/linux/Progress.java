@@ -11,6 +11,12 @@ import java.util.Set;
  */
 final class Progress {
   private final Set<Integer> openedHashes = new HashSet<>();
+  private int tries;
+
+  /** Counts one of the {@link LoaderProbes}. */
+  void addTry() {
+    tries++;
+  }
 
   void add(Call call) {
     if (call.sys() == Sys.OPEN || call.sys() == Sys.OPENAT) {
@@ -20,6 +26,6 @@ final class Progress {
 
   /** Returns a number that grows with each progress. */
   int count() {
-    return openedHashes.size();
+    return openedHashes.size() + tries;
   }
 }

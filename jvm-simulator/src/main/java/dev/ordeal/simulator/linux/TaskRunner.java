@@ -33,6 +33,7 @@ final class TaskRunner {
   private final Task task;
   private final Kernel kernel;
   private final Registers registers;
+  private final LoaderProbes probes = new LoaderProbes();
   private SpinWatchdog.Run run;
   private int yields;
   private int spins;
@@ -77,18 +78,29 @@ final class TaskRunner {
     }
     long number = registers.get(Registers.CALL);
     Optional<Sys> known = Sys.of(number);
-    if (known.filter(kernel.table()::isFree).isEmpty()) {
+    Optional<Call> call = known.map(sys -> new Call(task, sys));
+    int tries = kernel instanceof HostKernel ? call.map(probes::weigh).orElse(1) : 1;
+    if (tries == 0) {
+      endRun();
+    } else if (known.filter(kernel.table()::isFree).isEmpty()) {
       spins = 0;
+      for (int n = 1; n < tries; n++) {
+        work();
+        task.process().progress().addTry();
+        work();
+      }
       work();
       if (known.isPresent()) {
         kernel.beforeCall(task, known.get());
       }
     }
-    Optional<Call> call = known.map(sys -> new Call(task, sys));
     long result =
         call.isPresent()
             ? answer(call.get())
             : kernel.refuse("the system call " + number, Errno.ENOSYS).result();
+    if (tries > 0) {
+      call.ifPresent(task.process().progress()::add);
+    }
     if (call.isPresent() && call.get().isPassed()) {
       return letRun(Tracee::proceed);
     }
@@ -137,7 +149,6 @@ final class TaskRunner {
       task.process().limits().ranOutOfDescriptors(call);
     }
     CallLog.add(call, result);
-    task.process().progress().add(call);
     task.process().failedCalls().add(call, result);
     return result;
   }
