@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * The files with which a {@link Layer} begins. They are read where they are, and never changed. A
@@ -34,12 +35,14 @@ final class LowerFiles {
   private final RealPath top;
   private final Path source;
   private final View view;
+  private final Predicate<Path> hidden;
   private final Set<RealPath> copied = new HashSet<>();
 
   /** Only names in these are looked up, so the real kernel follows no link. */
   private final Set<RealPath> folders = new HashSet<>();
 
-  private LowerFiles(RealPath top, Path source, View view) {
+  private LowerFiles(RealPath top, Path source, View view, Predicate<Path> hidden) {
+    this.hidden = hidden;
     this.top = top;
     this.source = source;
     this.view = view;
@@ -71,7 +74,7 @@ final class LowerFiles {
                   new Owner(given.user(), given.group())),
               OptionalLong.of(TimeUnit.SECONDS.toNanos(given.modifiedSeconds())));
         };
-    return Optional.of(new LowerFiles(top, source, view));
+    return Optional.of(new LowerFiles(top, source, view, any -> false));
   }
 
   /**
@@ -99,7 +102,7 @@ final class LowerFiles {
               OptionalLong.empty());
         };
     return Files.exists(source)
-        ? Optional.of(new LowerFiles(top, source.toRealPath(), view))
+        ? Optional.of(new LowerFiles(top, source.toRealPath(), view, StoredRuns::includes))
         : Optional.empty();
   }
 
@@ -131,6 +134,9 @@ final class LowerFiles {
       return Optional.empty();
     }
     RealPath original = original(name);
+    if (!name.equals(top) && !folders.contains(name) && hidden.test(original.toPath(source))) {
+      return Optional.empty();
+    }
     Map<String, Object> real;
     try {
       real =
@@ -159,7 +165,9 @@ final class LowerFiles {
   /** Returns the names that a folder had at first. */
   List<String> names(RealPath folder) throws IOException {
     return folders.contains(folder)
-        ? RealFolders.names(original(folder).toPath(source))
+        ? RealFolders.names(original(folder).toPath(source)).stream()
+            .filter(name -> !hidden.test(original(folder.child(name)).toPath(source)))
+            .toList()
         : List.of();
   }
 

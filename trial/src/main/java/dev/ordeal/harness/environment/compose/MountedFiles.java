@@ -1,11 +1,14 @@
 package dev.ordeal.harness.environment.compose;
 
 import dev.ordeal.history.text.Sha256;
+import dev.ordeal.simulator.linux.StoredRuns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,15 +28,9 @@ final class MountedFiles {
     StringBuilder all = new StringBuilder();
     for (Path source : sources.stream().filter(Files::exists).toList()) {
       Path root = source.toRealPath();
-      List<Path> files;
-      try (Stream<Path> found = Files.walk(root)) {
-        files =
-            found
-                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                .limit(MOST_FILES + 1)
-                .sorted()
-                .toList();
-      }
+      List<Path> files = new ArrayList<>();
+      collect(root, files);
+      Collections.sort(files);
       for (Path file : files.size() > MOST_FILES ? List.<Path>of() : files) {
         all.append(root.relativize(file)).append(' ').append(Files.size(file));
         if (Files.size(file) <= MOST_BYTES) {
@@ -42,5 +39,17 @@ final class MountedFiles {
       }
     }
     return Sha256.hex(all.toString());
+  }
+
+  private static void collect(Path path, List<Path> files) throws IOException {
+    if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+      files.add(path);
+    } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && files.size() <= MOST_FILES) {
+      try (Stream<Path> entries = Files.list(path)) {
+        for (Path entry : entries.filter(each -> !StoredRuns.includes(each)).toList()) {
+          collect(entry, files);
+        }
+      }
+    }
   }
 }
