@@ -186,6 +186,10 @@ final class ReplayCommand implements Callable<Integer> {
       if (!json) {
         if (recorded.isPresent()) {
           changedBinaries(recorded.get(), result).ifPresent(out::println);
+          if (until == null && result.trace().isPresent() && hasMissed(again, result)) {
+            MachineDifferences.between(trialJson(recorded.get()), result.run().trial())
+                .forEach(out::println);
+          }
         }
         unconfirmed.ifPresent(
             why -> out.println("this was one plain trial, which clears nothing: " + why));
@@ -215,9 +219,7 @@ final class ReplayCommand implements Callable<Integer> {
       text.append(
           again.trace().equals(result.trace())
               ? "same trace as recorded, event by event\n"
-              : "NOT the same trace as recorded ("
-                  + again.trace().get().hash()
-                  + "): the recording is of another build\n");
+              : "NOT the same trace as recorded (" + again.trace().get().hash() + ")\n");
     }
     if (again.expected().isPresent()) {
       Failure expected = again.expected().get();
@@ -232,6 +234,19 @@ final class ReplayCommand implements Callable<Integer> {
                   + "\n");
     }
     return text.toString();
+  }
+
+  private static boolean hasMissed(Repetition again, TrialResult result) {
+    Optional<Failure> found = Failure.of(result.violations(), result.verdict());
+    return (again.trace().isPresent() && !again.trace().equals(result.trace()))
+        || again
+            .expected()
+            .filter(expected -> found.filter(expected::isShownBy).isEmpty())
+            .isPresent();
+  }
+
+  private static Path trialJson(Path recorded) {
+    return (Files.isDirectory(recorded) ? recorded : recorded.getParent()).resolve("trial.json");
   }
 
   /** Compares with the run that was named, or in which the named file lies. */

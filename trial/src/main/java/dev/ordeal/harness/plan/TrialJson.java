@@ -147,6 +147,7 @@ public final class TrialJson {
                 System.getProperty("os.version"),
                 System.getProperty("os.arch"),
                 Runtime.getRuntime().availableProcessors()));
+    Processor.OF_THIS_MACHINE.ifPresent(processor -> versions.put("processor", processor));
     return versions;
   }
 
