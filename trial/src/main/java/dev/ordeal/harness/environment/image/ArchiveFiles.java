@@ -30,7 +30,9 @@ sealed interface ArchiveFiles extends Closeable {
     }
     try (InputStream file = Files.newInputStream(path);
         InputStream content = uncompressed(file)) {
-      return content instanceof GZIPInputStream ? of(content, scratch) : Tar.of(path);
+      return content instanceof GZIPInputStream || content instanceof Zstd
+          ? of(content, scratch)
+          : Tar.of(path);
     }
   }
 
@@ -41,14 +43,15 @@ sealed interface ArchiveFiles extends Closeable {
     return Tar.of(copy);
   }
 
-  /** Returns the content of a stream that may be compressed with gzip. */
+  /** Returns the content of a stream that may be compressed with gzip or zstd. */
   static InputStream uncompressed(InputStream raw) throws IOException {
     InputStream in = new BufferedInputStream(raw, BUFFER_BYTES);
     in.mark(4);
     String magic = HexFormat.of().formatHex(in.readNBytes(4));
     in.reset();
-    if (magic.equals("28b52ffd")) {
-      throw new ImageRefusal("it is compressed with zstd: use gzip or no compression");
+    // Parallel compressors begin with a frame that is to be skipped.
+    if (magic.matches("28b52ffd|5.2a4d18")) {
+      return new Zstd(in);
     }
     return magic.startsWith("1f8b") ? new GZIPInputStream(in, BUFFER_BYTES) : in;
   }

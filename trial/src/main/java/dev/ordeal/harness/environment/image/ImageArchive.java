@@ -102,6 +102,14 @@ record ImageArchive(ArchiveFiles files) {
     if (!Digests.of(config).equals(image.digest()) || digests.size() != image.layers().size()) {
       throw ImageRefusal.damaged("the manifest does not match the configuration");
     }
+    for (String layer : image.layers()) {
+      if (!files.has(layer) && files.has(OCI_INDEX)) {
+        throw new ImageRefusal(
+            "the archive lacks the layer "
+                + layer
+                + ". Docker's containerd store can omit layers that images share: update Docker and pull the image again, or write an archive with 'skopeo copy' and name it in ORDEAL_IMAGES");
+      }
+    }
     for (int n = 0; n < digests.size(); n++) {
       MessageDigest digest = Sha256.begin();
       try (InputStream file = open(image.layers().get(n));

@@ -5,12 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.installed.UserCache;
+import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.shell.Shell;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -150,6 +154,7 @@ public final class ImageCache {
       Files.createDirectories(folder);
       FileChannel channel = openLock();
       try {
+        removeScratch(channel);
         channel.lock(0, Long.MAX_VALUE, true);
       } catch (OverlappingFileLockException heldByThisJvm) {
         // Another class loader has it. Closing this channel would release it.
@@ -160,6 +165,21 @@ public final class ImageCache {
           "cannot keep images in %s: set XDG_CACHE_HOME to a folder that you can write to"
               .formatted(folder),
           e);
+    }
+  }
+
+  /** Removes what interrupted commands have left, unless a running one may still need it. */
+  private void removeScratch(FileChannel channel) {
+    try (FileLock alone = channel.tryLock();
+        DirectoryStream<Path> left = Files.newDirectoryStream(folder, Unpacking.SCRATCH + "*")) {
+      if (alone != null) {
+        for (Path scratch : left) {
+          WorkDirectory.eraseData(scratch);
+          Files.delete(scratch);
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      Log.of(ImageCache.class).warn("cannot remove a half-unpacked image", e);
     }
   }
 

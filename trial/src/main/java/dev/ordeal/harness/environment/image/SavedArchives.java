@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Finds images in archives, and unpacks them into a cache. */
 public final class SavedArchives {
-  private static final String SUFFIX = "\\.(tar|tar\\.gz|tgz)$";
+  private static final String SUFFIX = "\\.(tar|tar\\.gz|tgz|tar\\.zst)$";
 
   private final ImageCache cache;
   private final Map<ImageSource, List<SavedImage>> contents = new LinkedHashMap<>();

@@ -18,6 +18,7 @@ import java.util.Optional;
  * never see a part of a result. The archive is opened at most once.
  */
 final class Unpacking implements Closeable {
+  static final String SCRATCH = "scratch-";
   private static final String CONFIG = "config.json";
   private static final String ATTRIBUTES = "attributes.json";
   private static final String ROOT = "root";
@@ -28,7 +29,7 @@ final class Unpacking implements Closeable {
 
   Unpacking(ImageSource source, Path cache) throws IOException {
     this.source = source;
-    this.scratch = Files.createTempDirectory(cache, "scratch-");
+    this.scratch = Files.createTempDirectory(cache, SCRATCH);
   }
 
   private ImageArchive archive() throws IOException {

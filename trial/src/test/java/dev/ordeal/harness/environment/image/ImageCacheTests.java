@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -189,9 +190,42 @@ class ImageCacheTests {
   }
 
   @Test
-  void another_processor_and_zstd_are_refused() throws Exception {
+  void another_processor_is_refused() throws Exception {
     assertRefused(TestTar.saved("app", "arm64"), "it is for linux/arm64");
-    assertRefused(TestTar.saved("app", "amd64", HexFormat.of().parseHex("28b52ffd00")), "zstd");
+  }
+
+  @Test
+  void what_an_interrupted_command_has_left_is_removed() throws Exception {
+    Path left = Files.createDirectories(folder.resolve("cache/scratch-1/image"));
+
+    load(image());
+
+    assertThat(left.getParent()).doesNotExist();
+  }
+
+  @Test
+  void a_missing_layer_names_the_store_that_omits_them() throws Exception {
+    byte[] layer = new TestTar().file("a", "1").bytes();
+    TestTar archive = new TestTar();
+    for (Map.Entry<String, byte[]> file : TestTar.layout("app", layer).entrySet()) {
+      if (!Arrays.equals(file.getValue(), TestTar.gzip(layer))) {
+        archive.file(file.getKey(), file.getValue());
+      }
+    }
+
+    assertRefused(archive.bytes(), "containerd store");
+  }
+
+  @Test
+  @Tag("slow")
+  void zstd_is_read_in_several_frames_unless_it_is_cut_off() throws Exception {
+    String frame = "28b52ffd0458750000306c617965722001006797be1401b62e6463";
+    byte[] frames = HexFormat.of().parseHex("502a4d180100000000" + frame + frame);
+
+    assertThat(ArchiveFiles.uncompressed(new ByteArrayInputStream(frames)))
+        .hasContent("layer ".repeat(2000));
+    assertRefused(
+        TestTar.saved("app", "amd64", HexFormat.of().parseHex("28b52ffd00")), "damaged (zstd");
   }
 
   @Test
