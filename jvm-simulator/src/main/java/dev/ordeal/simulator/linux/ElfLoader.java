@@ -8,6 +8,7 @@ import dev.ordeal.simulator.linux.ptrace.TracingException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Starts a program of a container. The real kernel would take its loader from the real machine, so
@@ -34,6 +35,7 @@ final class ElfLoader {
   }
 
   private final Call call;
+  private final HostFiles files;
   private final Inode program;
   private final ElfFile elf;
 
@@ -45,6 +47,7 @@ final class ElfLoader {
   /** Reads the program and its loader, or fails as execve(2) does. */
   ElfLoader(Call call, HostFiles files, PathResolver paths, Inode program) throws IOException {
     this.call = call;
+    this.files = files;
     this.program = program;
     elf = Unsimulated.get(() -> ElfFile.read(files.path(program.content())));
     if (elf.loader().isPresent()) {
@@ -78,6 +81,7 @@ final class ElfLoader {
       vector = real.of("/".repeat(Math.max(0, shown.length - 1 - path.length())) + path);
     } catch (ErrnoException e) {
       call.run(Sys.CLOSE, descriptor);
+      refuseNoexec(executed);
       throw e;
     }
     vector.setFileName(shown);
@@ -139,9 +143,25 @@ final class ElfLoader {
   /** The old program is gone, so nobody could take an error. */
   private long require(long result) {
     if (result < 0) {
+      refuseNoexec(program);
       throw new TracingException(
           "loading " + program.name.fileName() + " failed with error " + -result);
     }
     return result;
+  }
+
+  private void refuseNoexec(Inode file) {
+    Optional<String> mount =
+        Unsimulated.get(() -> MachineAdvice.noexecMount(files.path(file.content())));
+    if (mount.isPresent()) {
+      throw new TracingException(
+          file.name.fileName()
+              + " lies in "
+              + mount.get()
+              + " of this machine, which is mounted with noexec: mount it with exec, or "
+              + (file.original.isPresent()
+                  ? "move its files; XDG_CACHE_HOME moves the images"
+                  : MachineAdvice.OTHER_FOLDER));
+    }
   }
 }

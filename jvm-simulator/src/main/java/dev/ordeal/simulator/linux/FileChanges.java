@@ -188,7 +188,7 @@ final class FileChanges {
   /** A failure of the real disk must not pass for one that the program has to survive. */
   private static long checked(long result) throws IOException {
     if (result == Errno.ENOSPC.result() || result == Errno.EIO.result()) {
-      throw new IOException("the real disk is full or fails");
+      throw new IOException("the real disk is full or fails; " + MachineAdvice.onFailedWrite());
     }
     return Errno.check(result);
   }

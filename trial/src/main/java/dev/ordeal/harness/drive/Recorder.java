@@ -54,7 +54,7 @@ public final class Recorder {
               : new Event(
                   event.index(), event.time(), process, type, operation, node, masked(error)));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write the history: " + e.getMessage(), e);
+      throw new WriteFailure(e);
     }
     if (!event.isNemesis()) {
       counts.merge(type, 1L, Long::sum);
@@ -71,5 +71,14 @@ public final class Recorder {
   /** Returns how many events of this type clients had so far. */
   public long count(EventType type) {
     return counts.get(type);
+  }
+
+  /** The history, and not a file of a node, cannot be written. */
+  public static final class WriteFailure extends UncheckedIOException {
+    private static final long serialVersionUID = 1;
+
+    private WriteFailure(IOException cause) {
+      super("cannot write the history: " + cause.getMessage(), cause);
+    }
   }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.drive.Recorder;
 import dev.ordeal.harness.environment.ClusterPlan;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Environment;
@@ -35,6 +36,7 @@ import dev.ordeal.report.RunStore;
 import dev.ordeal.report.page.HtmlReport;
 import dev.ordeal.report.secret.SecretFiles;
 import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.simulator.linux.MachineAdvice;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -318,10 +320,16 @@ public final class TrialLifecycle {
       return new Seen(trace, again, driven.course(), remarks, clients);
     } catch (EnvironmentException e) {
       throw e.ofTrial();
-    } catch (UncheckedIOException e) {
+    } catch (Recorder.WriteFailure e) {
       throw new TrialException(
           TrialException.Kind.FAILED,
           "cannot write " + run.history() + ": " + e.getCause().getMessage() + "; it ends there",
+          e);
+    } catch (UncheckedIOException e) {
+      throw new TrialException(
+          TrialException.Kind.FAILED,
+          "cannot use a file of the trial (%s); %s"
+              .formatted(e.getCause().getMessage(), MachineAdvice.onFailedWrite()),
           e);
     } finally {
       if (interrupted) {

@@ -19,6 +19,7 @@ import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.simulator.kept.Keeping;
+import dev.ordeal.simulator.linux.MachineAdvice;
 import dev.ordeal.workload.WorkloadPlan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,6 +99,12 @@ final class WorkerMain implements TrialListener {
       return new Failed(e.kind(), e.getMessage(), false, StartSwitches.of(e));
     } catch (IllegalArgumentException e) {
       return new Failed(TrialException.Kind.REFUSED, e.getMessage(), false);
+    } catch (UncheckedIOException e) {
+      return new Failed(
+          TrialException.Kind.FAILED,
+          "cannot use a file of the trial (%s); %s"
+              .formatted(e.getCause().getMessage(), MachineAdvice.onFailedWrite()),
+          true);
     } catch (OutOfMemoryError e) {
       String advice = "give the JVM more, as in ORDEAL_JAVA_OPTIONS=-Xmx8g";
       return new Failed(TrialException.Kind.FAILED, "out of memory, no verdict: " + advice, true);
