@@ -104,6 +104,11 @@ public class ContainerExamples {
     assertThrows(SocketTimeoutException.class, ContainerExamples::count);
   }
 
+  @SimulationTest(seeds = 1)
+  void has_the_usual_date(World world) throws Exception {
+    assertEquals("2026-01-01", SERVER.execInContainer("date", "+%F").getStdout().strip());
+  }
+
   @SimulationTest
   void retries_blindly(World world) {
     world.faults("reset");

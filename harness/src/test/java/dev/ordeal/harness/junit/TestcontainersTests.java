@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.docker.ImageFetcher;
 import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.harness.environment.jvm.CertificateFilesTests;
 import dev.ordeal.harness.target.ClassPath;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,7 @@ class TestcontainersTests {
         .contains(
             "works_as_on_docker() SUCCESSFUL",
             "has_an_engine_that_does_what_it_acknowledges() SUCCESSFUL",
+            "has_the_usual_date(World) SUCCESSFUL",
             "builds_its_image(World) SUCCESSFUL",
             "expected: <[1]> but was: <[2]>",
             "counter was about to answer test: POST /count\n")
@@ -105,5 +107,17 @@ class TestcontainersTests {
     assertThat(
             directory.resolve("target/ordeal/SingletonExamples.lacks_its_image/failure.scenario"))
         .doesNotExist();
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_certificate_of_the_project_moves_the_date_unless_one_is_given() throws Exception {
+    String test = EXAMPLES + "#has_the_usual_date";
+    Files.writeString(directory.resolve("server.crt"), CertificateFilesTests.PEM);
+
+    assertThat(project().test(test))
+        .contains("but was: <2026-02-04>", " -Dordeal.date=2026-02-04 ");
+    assertThat(project().test(test, "-Dordeal.date=2026-01-01"))
+        .contains("SUCCESSFUL", "give -Dordeal.date=2026-02-04");
   }
 }

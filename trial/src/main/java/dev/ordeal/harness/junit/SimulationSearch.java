@@ -2,6 +2,8 @@ package dev.ordeal.harness.junit;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
@@ -13,6 +15,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -130,7 +133,16 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
             "hold",
             "250ms",
             text -> text.matches("0(m?s)?") ? Duration.ZERO : Durations.parse(text)),
-        setting(test, "races", "libraries", SimulationSearch::includesLibraries));
+        setting(test, "races", "libraries", SimulationSearch::includesLibraries),
+        test.getConfigurationParameter("ordeal.date")
+            .map(
+                day ->
+                    setting(
+                        test,
+                        "date",
+                        day,
+                        text ->
+                            ProgramWorld.DEFAULT.with(Map.of(StartDate.SETTING, text)).date())));
   }
 
   static <T> T setting(

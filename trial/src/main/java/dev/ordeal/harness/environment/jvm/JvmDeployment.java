@@ -16,6 +16,7 @@ import dev.ordeal.harness.environment.Unready;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.compose.ServiceState;
+import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.installed.ProgramPath;
 import dev.ordeal.harness.target.DescribedTarget;
@@ -32,6 +33,7 @@ import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.linux.ContainerFiles;
+import dev.ordeal.simulator.linux.MachineAdvice;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.simulator.race.Switcher;
 import dev.ordeal.workload.Client;
@@ -39,6 +41,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -80,6 +85,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private final boolean keepsVersions;
   private final Optional<String> imageNote;
   private final Optional<NewCertificate> certificate;
+  private final List<ContainerSpec> containers = new ArrayList<>();
   private final Optional<TestBed> testBed;
   private final Map<String, Path> ownAssertions;
   private final Set<String> suspects = new LinkedHashSet<>();
@@ -214,6 +220,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     Path home = directory.nodeDirectory(name);
     NodeCommand command =
         commands.of(target, new SimulatedView(name, addresses, target.ports(), home), host);
+    command.container().ifPresent(containers::add);
     directory.makeNode(name, command.launch().files());
     simulation.outside(
         () -> {
@@ -590,12 +597,36 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return Stream.of(
             compose.stream().flatMap(services -> services.notes().stream()),
             imageNote.stream(),
+            laterCertificateOfTest()
+                .flatMap(later -> later.note(world.date(), "-Dordeal.date"))
+                .stream(),
+            compose.flatMap(any -> noexecNote()).stream(),
             certificate.flatMap(newest -> newest.note(world.date(), "--date")).stream(),
             simulation.notes().stream(),
             network.notes().stream(),
             ofSuspects)
         .flatMap(each -> each)
         .toList();
+  }
+
+  /** Returns a certificate of a test's containers or project that is still not valid. */
+  Optional<NewCertificate> laterCertificateOfTest() {
+    if (testBed.isEmpty() || containers.isEmpty()) {
+      return Optional.empty();
+    }
+    Instant now = world.date().atStartOfDay(ZoneOffset.UTC).toInstant().plusNanos(loop.now());
+    return simulation
+        .outside(() -> StartDate.newestOfTest(containers))
+        .filter(newest -> newest.begins().isAfter(now));
+  }
+
+  private Optional<String> noexecNote() {
+    return simulation
+        .outside(() -> MachineAdvice.noexecMount(directory.path()))
+        .map(
+            mount ->
+                "containers cannot load libraries that they have written, since %s is mounted with noexec: %s"
+                    .formatted(mount, MachineAdvice.OTHER_FOLDER));
   }
 
   @Override

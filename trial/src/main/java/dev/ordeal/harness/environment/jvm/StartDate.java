@@ -74,7 +74,15 @@ public final class StartDate {
         .flatMap(view -> ofContainer(compose.container(view, new Volumes())));
   }
 
-  static Stream<NewCertificate> ofContainer(ContainerSpec spec) {
+  /** A test may copy any file of its project into a container. */
+  static Optional<NewCertificate> newestOfTest(List<ContainerSpec> containers) {
+    return NewCertificate.newest(
+        Stream.concat(
+            containers.stream().flatMap(StartDate::ofContainer),
+            CertificateFiles.at(Path.of("").toAbsolutePath()).stream()));
+  }
+
+  private static Stream<NewCertificate> ofContainer(ContainerSpec spec) {
     List<NewCertificate> found = new ArrayList<>();
     CertificateFiles.in(spec.container().image()).ifPresent(found::add);
     for (Mount mount : spec.container().mounts()) {

@@ -12,6 +12,7 @@ import dev.ordeal.simulator.net.HostNetwork;
 import dev.ordeal.simulator.net.HostPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.LocalDate;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -242,5 +243,10 @@ public final class TestBed {
   /** Returns what the programs have asserted through the Antithesis SDK so far. */
   public SdkAssertions assertions() {
     return deployment.assertions();
+  }
+
+  /** Returns the day that the certificates of its containers need, if it began too early. */
+  public Optional<LocalDate> laterDate() {
+    return deployment.laterCertificateOfTest().map(NewCertificate::firstDay);
   }
 }

@@ -377,6 +377,7 @@ final class RunningTest implements SimulatedEngine.Run {
 
   private void end(Completion how) {
     if (!over) {
+      recordAny(TestOutcome.LATER_DATE, bed.laterDate().map(Object::toString).stream().toList());
       over = true;
       bed.assertions()
           .reached()

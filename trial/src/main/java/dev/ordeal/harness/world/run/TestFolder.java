@@ -3,6 +3,7 @@ package dev.ordeal.harness.world.run;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.Deployment;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.Inspection;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +58,16 @@ record TestFolder(Path path, TestTarget test) {
 
   /** Returns the last failure, unless it is that of another test with the same short name. */
   Optional<TestRecipe> saved() throws IOException {
+    return savedScenario().map(TestRecipe::of);
+  }
+
+  Optional<LocalDate> savedDate() throws IOException {
+    return savedScenario()
+        .map(scenario -> scenario.plan().environment().settings().get(StartDate.SETTING))
+        .map(date -> LocalDate.parse(date.toString()));
+  }
+
+  private Optional<Scenario> savedScenario() throws IOException {
     if (Files.notExists(failure())) {
       return Optional.empty();
     }
@@ -65,7 +77,7 @@ record TestFolder(Path path, TestTarget test) {
       return TargetAbilities.of(scenario.plan().target())
           .find(TestTarget.class)
           .filter(other -> other.test().type().equals(test.test().type()))
-          .map(same -> TestRecipe.of(scenario));
+          .map(same -> scenario);
     } catch (ScenarioException e) {
       throw new IOException(
           "cannot read the saved failure %s (%s): mend or delete it"

@@ -40,6 +40,9 @@ final class TestOutcome implements Checker {
   /** Its key is an assertion that must hold at some time, and its value whether it did. */
   static final String SOMETIMES = "sometimes";
 
+  /** Its value has the day from which the certificates of its containers are valid. */
+  static final String LATER_DATE = "later-date";
+
   /** Its value has the simulator's notes on a run that passed. */
   static final String NOTES = "notes";
 

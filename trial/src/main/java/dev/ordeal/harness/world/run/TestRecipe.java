@@ -83,7 +83,7 @@ record TestRecipe(long seed, List<String> varied, List<String> faults, List<Swit
             .collect(Collectors.joining("; "));
     return "%s%s -D%s=%s%s"
         .formatted(
-            request.command().apply(seed),
+            request.datedCommand(seed),
             request.test().options(),
             TestSearch.FAULTS_PROPERTY,
             Shell.quoted(lines.isEmpty() ? NONE : lines),

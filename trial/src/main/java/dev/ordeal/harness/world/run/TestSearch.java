@@ -27,6 +27,7 @@ import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class TestSearch {
    * @param command runs the test with a first seed
    * @param hold for how long switches may stop the threads of a run
    * @param inLibraries whether threads also switch outside the project
+   * @param date on which the clocks start; if empty, the certificates of containers decide
    */
   public record Request(
       TestMethod test,
@@ -65,7 +67,8 @@ public final class TestSearch {
       Duration timeLimit,
       LongFunction<String> command,
       Duration hold,
-      boolean inLibraries) {
+      boolean inLibraries,
+      Optional<LocalDate> date) {
     /** Creates a request that switches no threads. */
     public Request(
         TestMethod test,
@@ -75,14 +78,42 @@ public final class TestSearch {
         Duration budget,
         Duration timeLimit,
         LongFunction<String> command) {
-      this(test, named, firstSeed, seeds, budget, timeLimit, command, Duration.ZERO, false);
+      this(
+          test,
+          named,
+          firstSeed,
+          seeds,
+          budget,
+          timeLimit,
+          command,
+          Duration.ZERO,
+          false,
+          Optional.empty());
+    }
+
+    private Request on(LocalDate day) {
+      return new Request(
+          test,
+          named,
+          firstSeed,
+          seeds,
+          budget,
+          timeLimit,
+          command,
+          hold,
+          inLibraries,
+          Optional.of(day));
+    }
+
+    String datedCommand(long seed) {
+      return command.apply(seed) + date.map(day -> " -Dordeal.date=" + day).orElse("");
     }
   }
 
   /** How it ended, in words for the test's output. */
   public record Outcome(boolean passed, String words) {}
 
-  private final Request request;
+  private Request request;
   private final TrialSimulator simulator;
   private final TrialListener listener;
 
@@ -125,13 +156,17 @@ public final class TestSearch {
   public Outcome run(int threads, Consumer<String> progress) {
     try {
       Optional<TestRecipe> saved = folder.saved();
+      boolean mayRedate = request.date().isEmpty();
+      if (mayRedate) {
+        request = folder.savedDate().map(request::on).orElse(request);
+      }
       try {
-        return search(saved, threads, progress);
+        return search(saved, mayRedate, threads, progress);
       } catch (TrialException e) {
         return notSimulated(
             e,
             strategy.lastSeed(),
-            request.command().apply(request.firstSeed())
+            request.datedCommand(request.firstSeed())
                 + request.test().options()
                 + request.test().omitted());
       } catch (InterruptedException e) {
@@ -144,18 +179,26 @@ public final class TestSearch {
     }
   }
 
-  private Outcome search(Optional<TestRecipe> earlier, int threads, Consumer<String> progress)
+  private Outcome search(
+      Optional<TestRecipe> earlier, boolean mayRedate, int threads, Consumer<String> progress)
       throws TrialException, InterruptedException, IOException {
-    strategy = new TestStrategy(request, test, folder, earlier);
+    strategy = new TestStrategy(request, test, folder, earlier, mayRedate);
     Optional<Finding> saved =
         earlier.isPresent()
             ? worst(explore(1, 1, /* concludes= */ true, progress))
             : Optional.empty();
     String whereSaved = "saved in " + folder.failure();
-    if (saved.isPresent() && !isSpin(saved.get())) {
+    if (saved.isPresent() && !isSpin(saved.get()) && strategy.laterDate().isEmpty()) {
       return shrunk(saved.get(), whereSaved);
     }
     Optional<Finding> found = worst(explore(1, 1, request.seeds() == 1, progress));
+    if (strategy.laterDate().isPresent()) {
+      request = request.on(strategy.laterDate().get());
+      progress.accept(
+          "starting again on %s, when its certificates are valid"
+              .formatted(strategy.laterDate().get()));
+      return search(earlier, /* mayRedate= */ false, threads, progress);
+    }
     // Only the run without faults surely does all of the test.
     shortcuts.requireOneSoFar();
     strategy.beginBudget();
@@ -170,7 +213,7 @@ public final class TestSearch {
       return shrunk(saved.get(), whereSaved);
     }
     return shortcuts.beginsAgain()
-        ? search(earlier, threads, progress)
+        ? search(earlier, mayRedate, threads, progress)
         : strategy.outcome(shortcuts.notes());
   }
 

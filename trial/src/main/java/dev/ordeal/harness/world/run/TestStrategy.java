@@ -12,6 +12,7 @@ import dev.ordeal.harness.runner.Debugging;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.walk.TimeText;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -62,6 +63,8 @@ final class TestStrategy implements Strategy {
 
   private final Map<SeedPath, Integer> numbers = new HashMap<>();
   private final List<TestRecipe> abandoned = new ArrayList<>();
+  private final boolean mayRedate;
+  private volatile Optional<LocalDate> laterDate = Optional.empty();
   private Optional<TestRecipe> saved;
   private long begunMillis;
   private long firstRunMillis;
@@ -70,7 +73,12 @@ final class TestStrategy implements Strategy {
   private int raceRuns;
 
   TestStrategy(
-      TestSearch.Request request, TestTarget test, TestFolder folder, Optional<TestRecipe> saved) {
+      TestSearch.Request request,
+      TestTarget test,
+      TestFolder folder,
+      Optional<TestRecipe> saved,
+      boolean mayRedate) {
+    this.mayRedate = mayRedate;
     this.request = request;
     this.test = test;
     this.folder = folder;
@@ -157,6 +165,7 @@ final class TestStrategy implements Strategy {
             switching.remove(path), new Races(races.usualLooking(), List.of()));
     TrialPlan whole = plain.with(plain.environment().with(wanted.settings()));
     boolean keepsLogs = runs == 1;
+    boolean choosesDate = mayRedate && runs <= 1;
     long least = leastMillis();
     long ofRepetition = REPETITION_FACTOR * Math.max(least, request.budget().toMillis());
     AtomicLong limit = new AtomicLong(limitMillis());
@@ -171,8 +180,18 @@ final class TestStrategy implements Strategy {
                       (keepsLogs ? folder.keepingLogs(simulator) : simulator)::run);
               // If a shortcut caused the loop, the repetition is a run of the usual length.
               limit.set(isAbandoned(run) ? least : Math.max(limit.get(), ofRepetition));
+              List<String> later = TestOutcome.texts(run.history(), TestOutcome.LATER_DATE);
+              if (choosesDate && !later.isEmpty()) {
+                laterDate = Optional.of(LocalDate.parse(later.get(0)));
+                return run.judged(new Verdict.Unknown("A certificate was not valid yet."));
+              }
               return judged(run);
             });
+  }
+
+  /** Returns the day on which the search must begin again, if its first runs were too early. */
+  Optional<LocalDate> laterDate() {
+    return laterDate;
   }
 
   /** Returns the real time after which a run is abandoned. */

@@ -2,6 +2,7 @@ package dev.ordeal.harness.world.run;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.jvm.TestBed;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.Course;
@@ -101,7 +102,14 @@ record TestTarget(
     return request
         .named()
         .target(this)
-        .on(SimEnvironment.drawnForPrograms(new SplittableRandom(seed)).with(fixed))
+        .on(
+            SimEnvironment.drawnForPrograms(new SplittableRandom(seed))
+                .with(fixed)
+                .with(
+                    request
+                        .date()
+                        .map(day -> Map.<String, Object>of(StartDate.SETTING, day))
+                        .orElse(Map.of())))
         .workload(new TestWorkload())
         .nemesis(NemesisPlan.random(WalkText.WALK, TestFault.READER.faults().known()))
         .clients(1)
