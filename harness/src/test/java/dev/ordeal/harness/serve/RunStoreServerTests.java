@@ -15,6 +15,7 @@ import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -304,14 +305,12 @@ class RunStoreServerTests {
       String page = page(path.replace("<", "%3C").replace(">", "%3E"));
       assertThat(page).as(path).doesNotContain("<img", "<script>document", "<b>");
     }
-    assertThat(page("/run/" + id))
-        .contains("nodes/n1/%3Cimg%20src%3Dx%20onerror%3Dboom%28%29%3E%26%2541%20%C3%BC.log");
-    assertThat(
-            page(
-                "/store/"
-                    + id
-                    + "/nodes/n1/%3Cimg%20src%3Dx%20onerror%3Dboom%28%29%3E%26%2541%20%C3%BC.log"))
-        .isEqualTo("odd name\n");
+    String log =
+        "nodes/n1/%3Cimg%20src%3Dx%20onerror%3Dboom%28%29%3E%26%2541%20"
+            + URLEncoder.encode(SampleStore.LETTER, StandardCharsets.UTF_8)
+            + ".log";
+    assertThat(page("/run/" + id)).contains(log);
+    assertThat(page("/store/" + id + "/" + log)).isEqualTo("odd name\n");
   }
 
   @Test

@@ -15,6 +15,9 @@ import java.util.Random;
  * Generates a run store for tests. {@code SampleStore <directory> <runs>} writes one to look at.
  */
 final class SampleStore {
+  /** Ends an odd file name. The server can open names beyond ASCII only if the locale has them. */
+  static final String LETTER = System.getProperty("sun.jnu.encoding").equals("UTF-8") ? "ü" : "u";
+
   static final Instant STARTED = Instant.parse("2026-11-01T02:00:00.000Z");
 
   /** A text that tries to run a script on the page. */
@@ -147,7 +150,8 @@ final class SampleStore {
     run.write(
         run.verdict(), "{\"verdict\":\"invalid\",\"reason\":%s,\"millis\":5}".formatted(json));
     Files.writeString(
-        run.createNode("n1").resolve("<img src=x onerror=boom()>&%41 ü.log"), "odd name\n");
+        run.createNode("n1").resolve("<img src=x onerror=boom()>&%41 " + LETTER + ".log"),
+        "odd name\n");
     return run;
   }
 

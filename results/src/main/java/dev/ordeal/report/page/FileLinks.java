@@ -71,8 +71,9 @@ record FileLinks(List<Link> own, List<Link> ofNodes, int leftOut) {
 
   static Link link(RunDirectory run, Path file, String name) {
     List<String> parts = new ArrayList<>();
-    for (Path part : run.path().relativize(file)) {
-      parts.add(URLEncoder.encode(part.toString(), StandardCharsets.UTF_8).replace("+", "%20"));
+    // Unlike the text of a path, its URI keeps a name that the locale cannot express.
+    for (String part : run.path().toUri().relativize(file.toUri()).getPath().split("/", -1)) {
+      parts.add(URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20"));
     }
     return new Link(String.join("/", parts), name, size(file));
   }

@@ -11,6 +11,7 @@ import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.RunStore;
 import dev.ordeal.report.SampleHistory;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -206,7 +207,8 @@ public final class SampleRuns {
                     Matcher.quoteReplacement(
                         "{\"pointTime\":1500,\"before\":%1$s,\"after\":%1$s,".formatted(json)))));
     Path odd = Files.createDirectories(run.nodes().resolve("n1 \"><script>alert(1)<"));
-    Files.writeString(odd.resolve("ü & #?%41.log"), "x");
+    // "ü & #?%41.log"; only a URI can name it in every locale.
+    Files.writeString(Path.of(URI.create(odd.toUri() + "%C3%BC%20&%20%23%3F%2541.log")), "x");
     return run;
   }
 
