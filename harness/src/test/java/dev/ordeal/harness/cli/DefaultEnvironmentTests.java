@@ -36,7 +36,7 @@ class DefaultEnvironmentTests {
   private static void answer(HttpExchange call) throws IOException {
     try (call) {
       String path = call.getRequestURI().getPath();
-      byte[] body = "{\"message\":\"no registry\"}".getBytes(UTF_8);
+      byte[] body = "{\"message\":\"no \\\"registry\\\"\"}".getBytes(UTF_8);
       call.sendResponseHeaders(
           path.endsWith("/_ping") ? 200 : path.endsWith("/images/create") ? 500 : 404, body.length);
       call.getResponseBody().write(body);
@@ -66,7 +66,8 @@ class DefaultEnvironmentTests {
 
     assertThat(result.out())
         .as(result.err())
-        .contains("on local: cannot pull image debian:bookworm-slim: no registry", "node on local");
+        .contains(
+            "on local: cannot pull image debian:bookworm-slim: no \"registry\"", "node on local");
     assertThat(result.exitCode()).as(result.out()).isZero();
   }
 

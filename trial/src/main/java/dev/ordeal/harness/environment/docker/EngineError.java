@@ -20,6 +20,7 @@ final class EngineError {
     String line =
         text.replaceFirst("^Status \\d+: ", "")
             .replaceFirst("^\\{\"message\":\"(.*)\"\\}\\s*$", "$1")
+            .replace("\\\"", "\"")
             .replaceAll("\\s+", " ")
             .strip();
     return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
