@@ -76,9 +76,7 @@ record RealStandstill(Deployment deployment, RealClients clients, NodeMapping ma
   }
 
   private long exits(List<String> nodes) {
-    return deployment.endings().stream()
-        .filter(ending -> nodes.contains(ending.split(" ", 2)[0]))
-        .count();
+    return nodes.stream().mapToLong(deployment::exits).sum();
   }
 
   /**

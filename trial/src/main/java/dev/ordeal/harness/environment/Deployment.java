@@ -127,6 +127,14 @@ public interface Deployment extends AutoCloseable {
     return List.of();
   }
 
+  /**
+   * Returns how many of the {@link #endings} are those of a node; by default, those that begin with
+   * its name.
+   */
+  default int exits(String node) {
+    return (int) endings().stream().filter(ending -> ending.startsWith(node + " ")).count();
+  }
+
   /** Says what simulated nodes have done to the real machine, which even a search must tell. */
   default List<String> warnings() {
     return List.of();

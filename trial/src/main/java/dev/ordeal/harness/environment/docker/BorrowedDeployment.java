@@ -138,6 +138,11 @@ final class BorrowedDeployment implements Deployment, Containers {
   }
 
   @Override
+  public int exits(String node) {
+    return exits.count(node);
+  }
+
+  @Override
   public List<String> endings() {
     return exits.endings();
   }

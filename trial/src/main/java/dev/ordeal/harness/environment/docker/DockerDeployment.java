@@ -126,6 +126,11 @@ final class DockerDeployment implements Deployment, NodeFiles {
   }
 
   @Override
+  public int exits(String node) {
+    return parts.exits().count(node);
+  }
+
+  @Override
   public List<String> endings() {
     return parts.exits().endings();
   }

@@ -16,10 +16,12 @@ import org.slf4j.LoggerFactory;
 final class ExitWatcher implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ExitWatcher.class);
 
+  private record Exit(String node, String words) {}
+
   private final Map<String, NodeContainer> byContainer = new HashMap<>();
   private final Consumer<String> started;
   private final List<ResultCallback.Adapter<Event>> events;
-  private final List<String> exits = new CopyOnWriteArrayList<>();
+  private final List<Exit> exits = new CopyOnWriteArrayList<>();
   private volatile boolean closed;
 
   /**
@@ -73,13 +75,17 @@ final class ExitWatcher implements AutoCloseable {
               + ": "
               + process.logs().lastLine(process.container());
       log.warn(exit);
-      exits.add(exit);
+      exits.add(new Exit(process.node(), exit));
     }
   }
 
   /** Describes each exit that neither a fault nor the harness caused. */
   List<String> endings() {
-    return List.copyOf(exits);
+    return exits.stream().map(Exit::words).toList();
+  }
+
+  int count(String node) {
+    return (int) exits.stream().filter(exit -> exit.node().equals(node)).count();
   }
 
   @Override

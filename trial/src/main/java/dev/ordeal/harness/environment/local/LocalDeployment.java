@@ -162,6 +162,11 @@ final class LocalDeployment implements Deployment, NodeFiles {
   }
 
   @Override
+  public int exits(String node) {
+    return parts.processes().get(node).endings().size();
+  }
+
+  @Override
   public List<String> endings() {
     return parts.processes().values().stream()
         .flatMap(process -> process.endings().stream())
