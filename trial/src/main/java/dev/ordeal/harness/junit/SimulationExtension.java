@@ -68,14 +68,22 @@ final class SimulationExtension
   public void interceptBeforeEachMethod(
       Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext test)
       throws Throwable {
-    onlyInside(call);
+    if (inside.isPresent()) {
+      proceedUnderFaults(call);
+    } else {
+      call.skip();
+    }
   }
 
   @Override
   public void interceptAfterEachMethod(
       Invocation<Void> call, ReflectiveInvocationContext<Method> method, ExtensionContext test)
       throws Throwable {
-    onlyInside(call);
+    if (inside.isPresent()) {
+      call.proceed();
+    } else {
+      call.skip();
+    }
   }
 
   @Override
@@ -91,7 +99,7 @@ final class SimulationExtension
       throws Throwable {
     if (inside.isPresent()) {
       hasRunBody = true;
-      call.proceed();
+      proceedUnderFaults(call);
       TestMethod.endBody(inside.get());
     } else {
       call.skip();
@@ -113,11 +121,12 @@ final class SimulationExtension
     }
   }
 
-  private static void onlyInside(Invocation<Void> call) throws Throwable {
-    if (inside.isPresent()) {
+  private static void proceedUnderFaults(Invocation<Void> call) throws Throwable {
+    try {
       call.proceed();
-    } else {
-      call.skip();
+    } catch (Exception e) {
+      TestMethod.abortBody(inside.orElseThrow(), e);
+      throw e;
     }
   }
 

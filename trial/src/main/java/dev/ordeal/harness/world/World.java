@@ -68,6 +68,15 @@ public interface World {
   void faults(String faults, Service... victims);
 
   /**
+   * Lets a connection error or time-out that leaves the test during a fault of the search end only
+   * that run. A failed assertion, a hang and an error after {@link #heal} still fail the test. So
+   * does a search in which no run with a fault reaches its end.
+   */
+  default void excuseConnectionErrors() {
+    throw new UnsupportedOperationException("this world has no search");
+  }
+
+  /**
    * Stops injecting faults, and returns when all nodes are ready. The search's active faults run
    * their full length; those that the test made by hand end after that.
    */

@@ -23,6 +23,14 @@ record LandedFault(Scheduled line, long atNanos) {
           Capability.DUPLICATE,
           Capability.REORDER);
 
+  /** A client notices a fault only at its next call or at its time-out, which is often a minute. */
+  private static final long AFTERMATH_NANOS = 90_000_000_000L;
+
+  /** Returns whether a client may still run into it at this time. */
+  boolean isFeltAt(long nanos) {
+    return nanos - atNanos - AFTERMATH_NANOS <= line.nanos().orElse(0);
+  }
+
   /** A fault of the network spares the links to the test, so it needs traffic between nodes. */
   boolean couldReachAnything(TestBed bed) {
     WalkStep fault = line.action();

@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -59,6 +60,8 @@ final class RunningTest implements SimulatedEngine.Run {
   private boolean awaitsNodes;
   private boolean over;
   private boolean aimsAtAll;
+  private boolean excuses;
+  private Optional<Throwable> excused = Optional.empty();
 
   RunningTest(TestTarget trial, TestStage stage, Runnable done) {
     this.trial = trial;
@@ -97,7 +100,28 @@ final class RunningTest implements SimulatedEngine.Run {
     return incidents::course;
   }
 
+  void excuseConnectionErrors() {
+    excuses = true;
+    stage.record(new Operation(TestOutcome.EXCUSE, null, null), Completion.ok(null));
+  }
+
+  /** Returns whether what the test has just thrown ends only this run. */
+  boolean excuse(Throwable thrown) {
+    excused =
+        Optional.of(thrown)
+            .filter(any -> excuses && incidents.isAnyFelt())
+            .filter(ConnectionErrors::include);
+    return excused.isPresent();
+  }
+
   private Runnable ending(Throwable thrown) {
+    if (excused.equals(Optional.of(thrown))) {
+      String why = "An excused error ended the run during a fault: " + thrown;
+      return () -> {
+        recordAny(TestOutcome.EXCUSED, List.of(thrown.getClass().getName()));
+        endUnlessCrashed(Completion.info(List.of(), why));
+      };
+    }
     if (TestSkipped.isAssumption(thrown)) {
       Completion skipped = Completion.info(List.of(), String.valueOf(thrown.getMessage()));
       return () -> endUnlessCrashed(skipped);

@@ -40,6 +40,7 @@ final class SearchFaults {
   private final FaultPhases starts;
   private final Set<String> starting = new HashSet<>();
   private final List<LandedFault> landed = new ArrayList<>();
+  private final List<LandedFault> unhealed = new ArrayList<>();
 
   /** The name of each node's thread whose event was the last trigger. */
   private final Map<String, String> triggering = new HashMap<>();
@@ -83,7 +84,11 @@ final class SearchFaults {
   }
 
   private void record(Scheduled line) {
-    landed.add(new LandedFault(line, stage.deployment().loop().now()));
+    LandedFault fault = new LandedFault(line, stage.deployment().loop().now());
+    landed.add(fault);
+    if (!Sends.isOfFirstStart(line)) {
+      unhealed.add(fault);
+    }
     List<String> places = new ArrayList<>();
     List<String> others = new ArrayList<>(ScheduledFaults.victims(line.action()));
     if (line.trigger().orElse(null) instanceof Trigger.AtEvent at) {
@@ -178,7 +183,16 @@ final class SearchFaults {
   }
 
   void heal(Runnable then) {
+    unhealed.clear();
     allowed.close(then);
+  }
+
+  /** Returns whether a fault explains a connection error now. */
+  boolean isAnyFelt() {
+    long now = stage.deployment().loop().now();
+    return unhealed.stream()
+        .anyMatch(
+            each -> each.isFeltAt(now) && each.couldReachAnything(stage.deployment().testBed()));
   }
 
   /** Returns the lines of the faults that could reach nothing. */

@@ -87,6 +87,15 @@ record SimulatedWorld(RunningTest test) implements World {
   }
 
   @Override
+  public void excuseConnectionErrors() {
+    await(
+        then -> {
+          test.excuseConnectionErrors();
+          then.run();
+        });
+  }
+
+  @Override
   public void heal() {
     await(test::heal);
   }

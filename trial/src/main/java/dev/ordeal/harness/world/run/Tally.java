@@ -36,6 +36,9 @@ final class Tally {
   private int mutations;
   private int varied;
   private int idle;
+  private int survived;
+  private int excused;
+  private boolean excuses;
 
   void add(SeedPath path, SimulatedTrial run) {
     mutations += path.changes().isEmpty() || path.kind() == SeedPath.Kind.RACES ? 0 : 1;
@@ -59,6 +62,15 @@ final class Tally {
     }
     List<String> idleLines = TestOutcome.texts(run.history(), TestOutcome.IDLE);
     idle += idleLines.size();
+    survived +=
+        run.course().steps().stream()
+                .anyMatch(
+                    step ->
+                        !idleLines.contains(step.line())
+                            && !Sends.isOfFirstStart(TestFault.read(step.line())))
+            ? 1
+            : 0;
+    excuses |= !TestOutcome.completed(run.history(), TestOutcome.EXCUSE).isEmpty();
     run.course().steps().stream()
         .filter(step -> !idleLines.contains(step.line()))
         .forEach(
@@ -100,6 +112,26 @@ final class Tally {
     return idle;
   }
 
+  void addExcused() {
+    excused++;
+  }
+
+  /** Returns how many runs an excused error has ended. */
+  int excused() {
+    return excused;
+  }
+
+  /**
+   * Returns a fault that a client without retries survives, if the test excuses errors and has
+   * survived none.
+   */
+  Optional<String> mildFault() {
+    return allowed.entrySet().stream()
+        .filter(each -> excuses && lacksFaults() && each.getValue().contains(TestFault.PAUSE))
+        .map(each -> "at 0s: pause " + each.getKey() + " for 0.2s")
+        .findFirst();
+  }
+
   int seeds() {
     return seeds;
   }
@@ -114,7 +146,7 @@ final class Tally {
 
   /** Returns whether the test has allowed faults, and none has reached anything. */
   boolean lacksFaults() {
-    return !calm.isEmpty() && faults.isEmpty();
+    return !calm.isEmpty() && (excuses ? survived == 0 : faults.isEmpty());
   }
 
   String words(long firstSeed) {
@@ -136,6 +168,11 @@ final class Tally {
       lines.add(
           "Of these runs, %s mutated an earlier one, and %s had drawn settings."
               .formatted(mutations, varied));
+    }
+    if (excuses) {
+      lines.add(
+          "Of %s with a fault, %s reached the end of the test, and an excused error ended %s."
+              .formatted(Phrases.count(survived + excused, "run"), survived, excused));
     }
     if (idle > 0) {
       lines.add(

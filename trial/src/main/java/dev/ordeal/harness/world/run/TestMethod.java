@@ -134,10 +134,15 @@ public record TestMethod(
               .findFirst()
               .orElseThrow(() -> new NoSuchMethodException(type + "." + method + "(World)"));
 
-      for (Call before : calls(instances, BEFORE)) {
-        before.run(world);
+      try {
+        for (Call before : calls(instances, BEFORE)) {
+          before.run(world);
+        }
+        new Call(own, body).run(world);
+      } catch (InvocationTargetException e) {
+        abortBody(world, e.getCause());
+        throw e;
       }
-      new Call(own, body).run(world);
       endBody(world);
       List<Call> afterwards = new ArrayList<>(calls(instances, AFTER));
       Collections.reverse(afterwards);
@@ -162,6 +167,16 @@ public record TestMethod(
    */
   public static void endBody(World world) {
     if (((SimulatedWorld) world).test().aimsAtAll()) {
+      world.heal();
+    }
+  }
+
+  /**
+   * Hears what the set-up or body has thrown. After an excused error, the servers must still
+   * recover.
+   */
+  public static void abortBody(World world, Throwable thrown) {
+    if (((SimulatedWorld) world).test().excuse(thrown)) {
       world.heal();
     }
   }

@@ -31,6 +31,12 @@ final class TestOutcome implements Checker {
   /** Its value has the lines of the faults that could reach nothing, in a run that passed. */
   static final String IDLE = "idle";
 
+  /** The test excuses connection errors from now on. */
+  static final String EXCUSE = "excuse";
+
+  /** Such an error has ended the run, whose outcome is unknown. */
+  static final String EXCUSED = "excused";
+
   /** Its value says for what threads wait when the test fails. */
   static final String THREADS = "threads";
 

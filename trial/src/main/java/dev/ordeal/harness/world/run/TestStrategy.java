@@ -94,6 +94,13 @@ final class TestStrategy implements Strategy {
           SeedPath.of(saved.get().seed()), races.allowed(saved.get()), races.usualLooking());
     }
     int run = runs++ - raceRuns;
+    // Otherwise chance would decide whether a short search passes.
+    Optional<String> mild = tally.mildFault().filter(any -> run > 1 && runs == request.seeds());
+    if (mild.isPresent()) {
+      return choose(
+          SeedPath.of(request.firstSeed() + run),
+          test.drawing(TestDraw.inheriting(List.of(mild.get()))));
+    }
     Optional<RaceRuns.Run> race = races.next(!tally.calm().isEmpty());
     if (race.isPresent()) {
       TestRecipe recipe = race.get().recipe();
@@ -236,13 +243,17 @@ final class TestStrategy implements Strategy {
         tally.warn(
             "The saved failure was not checked, since a "
                 + (done.switches().containsAll(saved.get().switches()) ? "fault" : "switch")
-                + " was not injected or an assumption ended it: "
+                + " was not injected, or an assumption or an excused error ended it: "
                 + folder.failure());
       }
       saved = Optional.empty();
       return;
     }
-    TestSkipped.of(run).ifPresent(skipped::add);
+    if (TestOutcome.completed(run.history(), TestOutcome.EXCUSED).isEmpty()) {
+      TestSkipped.of(run).ifPresent(skipped::add);
+    } else {
+      tally.addExcused();
+    }
     if (run.verdict().status() == Verdict.Status.VALID) {
       tally.add(path, run);
       races.learn(done, run);
@@ -326,6 +337,12 @@ final class TestStrategy implements Strategy {
     }
     if (tally.seeds() == 0) {
       throw skipped.get(0);
+    }
+    if (tally.lacksFaults() && tally.excused() > 0) {
+      return new TestSearch.Outcome(
+          false,
+          "No run with a fault reached the end of the test, and an excused error ended %s: allow more seeds or other faults, or let the code retry."
+              .formatted(tally.excused()));
     }
     if (tally.lacksFaults() && tally.idle() > 0) {
       return new TestSearch.Outcome(
