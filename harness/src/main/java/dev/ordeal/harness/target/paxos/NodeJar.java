@@ -65,11 +65,11 @@ final class NodeJar {
         Log.usesLogback()
             && OF_LIBRARIES.stream()
                 .allMatch(file -> NodeJar.class.getClassLoader().getResource(file) != null);
+    ClassPath own = ClassPath.ofThisProgram().withClassesOf(NodeJar.class);
     return hasAll
-        ? ClassPath.ofThisProgram()
-        : ClassPath.ofThisProgram()
-            .withFiles(
-                ClassPath.maven(LIBRARIES.toArray(String[]::new)).entries().toArray(Path[]::new));
+        ? own
+        : own.withFiles(
+            ClassPath.maven(LIBRARIES.toArray(String[]::new)).entries().toArray(Path[]::new));
   }
 
   /** Returns the jar; empty if there is none, but this program has the node's classes. */

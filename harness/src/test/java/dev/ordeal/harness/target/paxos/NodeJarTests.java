@@ -68,6 +68,5 @@ class NodeJarTests {
             NodeJar.LIBRARIES.stream()
                 .map(each -> each.split(":", 2)[1].replace(':', '-') + ".jar")
                 .toList());
-    assertThat(NodeJar.ofThisProgram()).isEqualTo(ClassPath.ofThisProgram());
   }
 }
