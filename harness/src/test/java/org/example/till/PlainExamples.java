@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordeal.harness.junit.SimulationTest;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.harness.world.World;
+import io.quarkus.test.junit.StandInExtension;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,13 @@ public class PlainExamples {
   class Intercepted {
     @SimulationTest(seeds = 1)
     void is_taken_over() {}
+  }
+
+  @Nested
+  @ExtendWith(StandInExtension.class)
+  class OfQuarkus {
+    @SimulationTest
+    void needs_quarkus() {}
   }
 
   @Nested

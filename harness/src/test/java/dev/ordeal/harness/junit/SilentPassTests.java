@@ -79,4 +79,11 @@ class SilentPassTests {
   void the_folder_of_a_nested_test_has_its_outer_class() {
     assertThat(directory.resolve("target/ordeal/PlainExamples.Sharing.is_the_first")).isDirectory();
   }
+
+  @Test
+  void a_test_of_quarkus_is_refused_before_its_application_starts() {
+    assertThat(output)
+        .containsPattern("needs_quarkus.. FAILED .*quarkus-run.jar")
+        .doesNotContain("The application has started");
+  }
 }
