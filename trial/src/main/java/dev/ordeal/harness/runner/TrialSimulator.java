@@ -184,10 +184,15 @@ public final class TrialSimulator implements AutoCloseable {
 
   /**
    * Returns a target whose roles are known. For a Compose file with several kinds of services, that
-   * takes one simulated start, on the date of this world.
+   * takes one simulated start.
    *
    * @throws IllegalArgumentException with one line, if the file cannot be simulated
    */
+  public static Target withRoles(Target target) {
+    return withRoles(target, Map.of());
+  }
+
+  /** The same, with a start on the date of this world. */
   public static Target withRoles(Target target, Map<String, Object> world) {
     return ComposeTarget.of(target)
         .map(

@@ -91,6 +91,30 @@ public final class TestSearch {
           Optional.empty());
     }
 
+    /** Creates a request without a date. */
+    public Request(
+        TestMethod test,
+        Trial named,
+        long firstSeed,
+        int seeds,
+        Duration budget,
+        Duration timeLimit,
+        LongFunction<String> command,
+        Duration hold,
+        boolean inLibraries) {
+      this(
+          test,
+          named,
+          firstSeed,
+          seeds,
+          budget,
+          timeLimit,
+          command,
+          hold,
+          inLibraries,
+          Optional.empty());
+    }
+
     private Request on(LocalDate day) {
       return new Request(
           test,
