@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.jvm.StartScript;
 import dev.ordeal.harness.environment.jvm.StartsItsNodes;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -43,7 +44,13 @@ public final class RealCheck {
 
   /** Returns the advice for a trial that has not begun; empty unless programs were simulated. */
   public static Optional<String> ofStart(TrialPlan plan) {
-    return simulatesPrograms(plan) ? Optional.of(plainTrial(plan, AFTER_START)) : Optional.empty();
+    return simulatesPrograms(plan)
+        ? Optional.of(
+            StartDate.warning(plan.target(), plan.environment().settings())
+                    .map(words -> words + "; ")
+                    .orElse("")
+                + plainTrial(plan, AFTER_START))
+        : Optional.empty();
   }
 
   /** Returns the advice for an invalid trial; empty also if a fault may have caused it. */

@@ -26,8 +26,9 @@ final class CertificateFiles {
       Pattern.compile(
           "(?i).*(crt|cer|certs?|certificate|pem|\\.der|jks|keystore|truststore|p12|pfx|pkcs12)");
 
-  /** Debian makes this one when a package is installed, and no client trusts it. */
-  private static final String PLACEHOLDER = "ssl-cert-snakeoil.pem";
+  /** Public authorities, which no simulation reaches, and the placeholder that Debian installs. */
+  private static final Pattern OF_DISTRIBUTION =
+      Pattern.compile("/ca-certificates/mozilla/|/ca-trust/extracted/|/ssl-cert-snakeoil\\.pem$");
 
   private static final Map<Path, Optional<NewCertificate>> KNOWN = new HashMap<>();
 
@@ -35,7 +36,7 @@ final class CertificateFiles {
 
   static boolean hasFittingName(String path) {
     String name = path.substring(path.lastIndexOf('/') + 1);
-    return NAME.matcher(name).matches() && !name.equals(PLACEHOLDER);
+    return NAME.matcher(name).matches() && !OF_DISTRIBUTION.matcher(path).find();
   }
 
   static synchronized Optional<NewCertificate> in(ImageFiles image) {

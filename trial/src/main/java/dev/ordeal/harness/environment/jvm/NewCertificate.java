@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * @param place names its file or variable
  */
 record NewCertificate(String place, Instant begins) {
+  /** A file with more is a bundle of public authorities. */
+  private static final int MOST_IN_FILE = 50;
+
   private static final Pattern PEM =
       Pattern.compile("CERTIFICATE-----([A-Za-z0-9+/=\\s]++)-----END");
 
@@ -41,6 +44,9 @@ record NewCertificate(String place, Instant begins) {
             .flatMap(der -> VALIDITY.matcher(der).results())
             .flatMap(validity -> time(validity.group(1)))
             .toList();
+    if (starts.size() > MOST_IN_FILE) {
+      return Optional.empty();
+    }
     return newest(
         (starts.isEmpty() && PKCS12.matcher(bytes).lookingAt() ? changed.stream() : starts.stream())
             .filter(start -> !start.isAfter(Instant.now()))

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.Launch;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.simulator.linux.Mount;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -36,6 +37,14 @@ public final class StartDate {
         .or(() -> newestOf(target).map(certificate -> certificate.firstDay().toString()))
         .map(date -> Map.of(SETTING, date))
         .orElse(Map.of());
+  }
+
+  /** Names a certificate of the target that is newer than the date of a world. */
+  public static Optional<String> warning(Target target, Map<String, Object> world) {
+    LocalDate date = ProgramWorld.DEFAULT.with(world).date();
+    return newestOf(target)
+        .filter(newest -> newest.firstDay().isAfter(date))
+        .flatMap(newest -> newest.note(date, "--date"));
   }
 
   static Optional<NewCertificate> newestOf(Target target) {

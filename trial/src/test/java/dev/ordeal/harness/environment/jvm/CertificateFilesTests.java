@@ -2,15 +2,15 @@ package dev.ordeal.harness.environment.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import java.io.ByteArrayInputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -46,11 +46,14 @@ public class CertificateFilesTests {
   @Test
   void the_day_follows_from_the_certificate_or_else_from_its_encrypted_file() throws Exception {
     Certificate certificate =
-        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(PEM.getBytes(StandardCharsets.UTF_8)));
+        CertificateFactory.getInstance("X.509")
+            .generateCertificate(new ByteArrayInputStream(PEM.getBytes(StandardCharsets.UTF_8)));
     Files.writeString(file("pem/deep/server.crt"), PEM);
     Files.write(file("secret"), certificate.getEncoded());
     Files.writeString(file("project/results/runs/copy.crt"), PEM);
     Files.writeString(file("project/damaged.crt"), "-----BEGIN CERTIFICATE-----\nA=A\n-----END");
+    Files.writeString(file("project/cacert.pem"), PEM.repeat(100));
+    Files.writeString(file("project/ca-certificates/mozilla/root.crt"), PEM);
     for (String type : new String[] {"jks", "pkcs12"}) {
       KeyStore store = KeyStore.getInstance(type);
       store.load(null, null);
