@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.environment.docker.TestEngine;
@@ -65,7 +66,9 @@ class ComposeReplayTests {
             "test --on=sim --compose=@/compose.yml --nemesis=none --time-limit=2s --seed=1");
 
     assertThat(first).contains("on 2026-02-04 with compose.yml server.crt t at");
-    assertThat(folder.resolve("out/all/latest/trial.json")).content().contains("--date 2026-02-04");
+    assertThat(folder.resolve("out/all/latest/trial.json"))
+        .content(UTF_8)
+        .contains("--date 2026-02-04");
     assertThat(failure(Map.of("HIDDEN", "AVX2"), "replay @/out/all/latest"))
         .contains("same trace as recorded, event by event")
         .contains(
@@ -81,7 +84,7 @@ class ComposeReplayTests {
                 "explore --compose=@/compose.yml --nemesis=pause --seed=1 --seeds=1 --threads=1"))
         .contains("on 2026-02-04 with compose.yml server.crt t at", "--date 2026-02-04");
     Path scenario = folder.resolve("out/all/explore/latest/shrunk.scenario").toRealPath();
-    assertThat(scenario).content().contains("world date=\"2026-02-04\"");
+    assertThat(scenario).content(UTF_8).contains("world date=\"2026-02-04\"");
 
     Files.writeString(scenario, Files.readString(scenario).replaceAll("(?m)^world .*", ""));
     assertThat(failure(Map.of(), "replay " + scenario))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,7 +24,7 @@ class DefaultEnvironmentTests {
 
   @BeforeEach
   void startEngineWithoutImages() throws IOException {
-    engine = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    engine = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     engine.createContext("/", DefaultEnvironmentTests::answer);
     engine.start();
   }

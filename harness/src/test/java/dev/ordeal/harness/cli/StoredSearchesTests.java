@@ -86,7 +86,7 @@ class StoredSearchesTests {
         Result.of("report", "--output=" + page, Release.FIFTH.run("explore").toString());
 
     assertThat(result.exitCode()).as("%s", result).isEqualTo(1);
-    assertThat(page).content().contains("the note is lost");
+    assertThat(page).content(UTF_8).contains("the note is lost");
   }
 
   @Test

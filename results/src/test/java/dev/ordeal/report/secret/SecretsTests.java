@@ -1,6 +1,7 @@
 package dev.ordeal.report.secret;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -117,7 +118,7 @@ class SecretsTests {
 
     SecretFiles.maskNodes(nodes);
 
-    assertThat(mounted).hasContent(Secrets.MASK);
+    assertThat(mounted).usingCharset(UTF_8).hasContent(Secrets.MASK);
     assertThat(log).content(ISO_8859_1).isEqualTo(text.replace("abc", Secrets.MASK));
     assertThat(data).content(ISO_8859_1).isEqualTo(text);
   }

@@ -55,11 +55,6 @@ public final class Needs {
     return tool(Prerequisite.JDK_25, IllegalStateException.class, finder);
   }
 
-  /** Returns the simulator's JVM; new tests call {@link #jdk25}. */
-  public static <T> T tool(Finder<T, IllegalStateException> finder) {
-    return jdk25(finder);
-  }
-
   /**
    * Returns the tool.
    *

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.container;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -32,7 +33,7 @@ class ContainersPageTests {
       Files.writeString(PAGE, expected);
     }
 
-    assertThat(PAGE).hasContent(expected);
+    assertThat(PAGE).usingCharset(UTF_8).hasContent(expected);
   }
 
   private static String row(ContainerSetting row) {
