@@ -109,6 +109,9 @@ jobs:
       - name: Run the samples from the artifacts of a release
         if: ${{ !cancelled() }}
         run: sudo --preserve-env env "PATH=$PATH" .ci/sample nightly
+      - name: Compare the installed command with the source tree
+        if: ${{ !cancelled() }}
+        run: sudo --preserve-env env "PATH=$PATH" .ci/same-installed
 
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:
