@@ -7,6 +7,29 @@
 <h1 id="verdict">${Phrases.capitalized(search.title())}</h1>
 <p class="reason">${Phrases.capitalized(search.summary())}</p>
 </header>
+@if(!search.recovery().isEmpty())
+    !{var table = new dev.ordeal.report.search.RecoveryTable(search.recovery());}
+    <section id="recovery">
+    <h2>Time until the tests passed again</h2>
+    <table class="cards">
+    <thead><tr><th>Service</th>@for(var fault : table.faults())<th>${fault}</th>@endfor</tr></thead>
+    <tbody>
+    @for(var service : table.services())
+        <tr>
+        <th scope="row">${service}</th>
+        @for(var fault : table.faults())
+            !{var cell = table.cell(service, fault);}
+            <td data-label="${fault}">@if(cell.isPresent())<span class="badge ${cell.get().tone()}">${cell.get().text()}</span>@else-@endif</td>
+        @endfor
+        </tr>
+    @endfor
+    </tbody>
+    </table>
+    @for(var remark : table.remarks())
+        <p>${remark}</p>
+    @endfor
+    </section>
+@endif
 <section id="glance">
 <dl class="tiles">
 @template.tile(name = "Trials", figure = Quantities.count(search.tried().trials()))
@@ -49,7 +72,7 @@
     @endif
     </section>
 @endif
-@if(search.tried().trials() > 0)
+@if(search.tried().trials() > 1 && search.recovery().isEmpty())
     <section id="behaviour">
     <h2>New behaviour over time</h2>
     <p>${page.advice()}</p>
@@ -64,6 +87,8 @@
     </figure>
     <p class="note">A behaviour is a state of the system, a kind of event, or a fault at such an event. Each shard has a line.</p>
     </section>
+@endif
+@if(search.tried().trials() > 0)
     <section id="tried">
     <h2>Faults and events</h2>
     @if(search.tried().faults().isEmpty())

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.search.SpaceOptions;
@@ -106,7 +107,8 @@ final class ExplorationOptions {
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   ExplorationSpace space(Registry registry, String bug) {
-    ExplorationSpace space = chosen(bug).space(registry, date(), settings::apply);
+    ExplorationSpace space =
+        chosen(bug).space(registry, date(), settings.get(ComposeTarget.TESTS), settings::apply);
     return nodes == null ? space : space.withNodes(nodes);
   }
 }

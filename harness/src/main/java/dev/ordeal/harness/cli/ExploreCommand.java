@@ -255,12 +255,15 @@ final class ExploreCommand implements Callable<Integer> {
       result.plan().ifPresent(status -> all.put("plan", status));
       all.put("world", result.space().world());
       all.put("failures", search.failures());
+      if (!search.recovery().isEmpty()) {
+        all.put("recovery", search.recovery());
+      }
       all.put("page", result.page().path().toString());
       lines.ifPresent(report -> all.put("lineCoverage", report));
       out.print(JsonLine.of(all));
     } else if (search.outcome() != SearchRecord.Outcome.FAILED) {
       out.println(
-          search.failures().isEmpty() && search.errors().isEmpty()
+          search.failures().isEmpty() && search.errors().isEmpty() && search.recovery().isEmpty()
               ? nothingFound(progress, search)
               : search.title() + ": " + search.summary());
     }

@@ -16,6 +16,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Shrinker;
 import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.report.search.RecoveryCell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -33,6 +34,9 @@ import java.util.stream.Collectors;
 final class ExploreOutput implements SearchProgress {
 
   private static final int GLANCE_EVENTS = 20;
+
+  /** While cells keep coming, they show the progress. */
+  private static final long AFTER_CELL_NANOS = 10_000_000_000L;
 
   /** What helps against each reason for a missing verdict. */
   private static final Map<Doubt.Kind, String> ADVICE =
@@ -54,6 +58,7 @@ final class ExploreOutput implements SearchProgress {
   private final Set<SeedPath> told = new HashSet<>();
 
   private final Consumer<TrialPlan> trials;
+  private long quietUntilNanos = System.nanoTime();
 
   ExploreOutput(PrintWriter out, boolean silent, Consumer<TrialPlan> trials) {
     this.trials = trials;
@@ -69,6 +74,12 @@ final class ExploreOutput implements SearchProgress {
       out.println(words);
       out.flush();
     }
+  }
+
+  @Override
+  public synchronized void filled(RecoveryCell cell) {
+    say("%s, %s: %s".formatted(cell.service(), cell.fault(), cell.text()));
+    quietUntilNanos = System.nanoTime() + AFTER_CELL_NANOS;
   }
 
   @Override
@@ -135,7 +146,7 @@ final class ExploreOutput implements SearchProgress {
             .ifPresent(advice -> say("  to do: " + advice));
       }
     }
-    if (!silent) {
+    if (!silent && System.nanoTime() - quietUntilNanos >= 0) {
       line.show(progress);
     }
   }

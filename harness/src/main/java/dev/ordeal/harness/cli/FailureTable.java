@@ -3,9 +3,12 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
+import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The lines with which a search ends on the terminal. */
 final class FailureTable {
@@ -14,6 +17,11 @@ final class FailureTable {
   static String of(SearchPage page) {
     SearchRecord search = page.search();
     List<String> lines = new ArrayList<>();
+    if (!search.recovery().isEmpty()) {
+      RecoveryTable recovery = new RecoveryTable(search.recovery());
+      lines.add("\n" + text(recovery));
+      lines.addAll(recovery.remarks());
+    }
     if (!search.failures().isEmpty()) {
       TextTable table = new TextTable("<state", "<failure", ">trials", "<needs", "<scenario");
       for (FailureEntry each : search.failures()) {
@@ -41,5 +49,24 @@ final class FailureTable {
     }
     lines.add("page: " + page.path());
     return String.join("\n", lines);
+  }
+
+  private static TextTable text(RecoveryTable recovery) {
+    TextTable table =
+        new TextTable(
+            Stream.concat(Stream.of("service"), recovery.faults().stream())
+                .map("<"::concat)
+                .toArray(String[]::new));
+    for (String service : recovery.services()) {
+      table.row(
+          Stream.concat(
+                  Stream.of(service),
+                  recovery.faults().stream()
+                      .map(
+                          fault ->
+                              recovery.cell(service, fault).map(RecoveryCell::text).orElse("-")))
+              .toArray(String[]::new));
+    }
+    return table;
   }
 }

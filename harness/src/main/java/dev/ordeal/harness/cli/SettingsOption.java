@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** {@code --set}: passes settings to the target or the workload. */
@@ -35,5 +36,9 @@ final class SettingsOption {
 
   boolean isEmpty() {
     return settings.isEmpty();
+  }
+
+  Optional<String> get(String name) {
+    return Optional.ofNullable(settings.get(name));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.nightly;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.file.Fields;
 import dev.ordeal.harness.file.FileException;
@@ -96,7 +97,15 @@ record NightSearch(
         .optional("workload")
         .ifPresent(value -> at(value, () -> registry.workload(value.text())));
     try {
-      ExplorationSpace space = options.space(registry, word("date"), this::withSettings);
+      ExplorationSpace space =
+          options.space(
+              registry,
+              word("date"),
+              fields
+                  .optional("set")
+                  .map(set -> set.entries().get(ComposeTarget.TESTS))
+                  .map(Value::scalar),
+              this::withSettings);
       return fields
           .optional("nodes")
           .map(value -> at(value, () -> space.withNodes(count(value))))

@@ -82,7 +82,7 @@ class TestCommandsSampleTests {
   @Test
   @Tag("nightly")
   void the_fixed_shops_pass() {
-    Result passed = explore(FIXED, "--seeds=6");
+    Result passed = explore(FIXED, "--seeds=7");
 
     assertThat(passed.exitCode()).as("%s", passed).isZero();
     assertThat(passed.out()).contains(" 0 without a verdict").doesNotContain("never reached");

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Builds the mounts of a container, and the layers behind them. */
 final class ContainerMounts {
@@ -34,7 +35,7 @@ final class ContainerMounts {
   private final Set<RealPath> sockets = new LinkedHashSet<>();
 
   /** The single files in memory, with their contents at each start. */
-  private final Map<RealPath, String> texts = new LinkedHashMap<>();
+  private final Map<RealPath, Supplier<String>> texts = new LinkedHashMap<>();
 
   private final Map<RealPath, Consumer<String>> lineReaders = new LinkedHashMap<>();
   private final Map<RealPath, Owner> hostFolders = new LinkedHashMap<>();
@@ -106,17 +107,12 @@ final class ContainerMounts {
             .toList()) {
       mount(mount, paths, user);
     }
-    addNameFile(paths, "/etc/hostname", hostName() + "\n");
-    addNameFile(
-        paths,
-        "/etc/hosts",
-        "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n%s%s\t%s\n"
-            .formatted(
-                network.names().extraHostsText(), network.address().getHostAddress(), ownNames()));
+    addNameFile(paths, "/etc/hostname", () -> hostName() + "\n");
+    addNameFile(paths, "/etc/hosts", this::hostsText);
     addNameFile(
         paths,
         "/etc/resolv.conf",
-        "nameserver %s\noptions ndots:0\n".formatted(NameServer.ADDRESS));
+        () -> "nameserver %s\noptions ndots:0\n".formatted(NameServer.ADDRESS));
   }
 
   /** Docker lists the full name first, and then its first label. */
@@ -136,7 +132,15 @@ final class ContainerMounts {
         : Optional.empty();
   }
 
-  private void addNameFile(ContainerFiles paths, String path, String text) throws IOException {
+  private String hostsText() {
+    return "127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n%s%s\t%s\n"
+        .formatted(
+            network.names().extraHostsText(), network.address().getHostAddress(), ownNames());
+  }
+
+  /** Its text is made at each start, since the container may have another address then. */
+  private void addNameFile(ContainerFiles paths, String path, Supplier<String> text)
+      throws IOException {
     String seen = paths.resolve(path);
     if (!table.isTop(seen)) {
       paths.makeMountPoint(seen, false);
@@ -169,7 +173,7 @@ final class ContainerMounts {
     } else if (mount instanceof Mount.Lines given) {
       paths.makeMountPoint(seen, false);
       RealPath name = table.addInMemory(seen);
-      texts.put(name, "");
+      texts.put(name, () -> "");
       lineReaders.put(name, given.reader());
     } else if (mount instanceof Mount.Tmpfs given) {
       paths.makeMountPoint(seen, true);
@@ -179,7 +183,7 @@ final class ContainerMounts {
     } else {
       paths.makeMountPoint(seen, false);
       RealPath name = table.addInMemory(seen);
-      texts.put(name, "");
+      texts.put(name, () -> "");
       sockets.add(name);
     }
   }
@@ -236,9 +240,9 @@ final class ContainerMounts {
         Files.createDirectories(files.path(folder.child(Command.nameOf(mount.seen()))));
       }
     }
-    for (Map.Entry<RealPath, String> file : texts.entrySet()) {
+    for (Map.Entry<RealPath, Supplier<String>> file : texts.entrySet()) {
       Files.createDirectories(files.path(file.getKey().parent()));
-      Files.writeString(files.path(file.getKey()), file.getValue());
+      Files.writeString(files.path(file.getKey()), file.getValue().get());
     }
     for (Map.Entry<RealPath, Consumer<String>> sink : lineReaders.entrySet()) {
       Inode file = files.find(sink.getKey()).orElseThrow();

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Passes what a program prints to its log, and remembers the line that tells why it ends. */
 final class ProgramOutput {
@@ -28,6 +29,8 @@ final class ProgramOutput {
   private static final List<String> FATAL_ERRORS =
       List.of("FATAL", "Fatal", "\"fatal\"", "[FTL]", " C | ");
 
+  private static final Pattern THROWN = Pattern.compile("\\w{0,60}[Ee]rror( \\[\\w+])?:");
+
   private static final int GO_PANIC = 2;
   private static final int RUST_PANIC = 101;
   private static final int RECENT_LINES = 5;
@@ -37,6 +40,7 @@ final class ProgramOutput {
   private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
   private final Deque<String> recent = new ArrayDeque<>();
   private String crash;
+  private Optional<String> thrown = Optional.empty();
 
   ProgramOutput(PrintStream log) {
     this.log = log;
@@ -67,7 +71,11 @@ final class ProgramOutput {
         && !(crash != null && recent.contains(crash))) {
       crash = line;
     }
-    recent.addFirst(line);
+    if (THROWN.matcher(line).lookingAt()) {
+      thrown = Optional.of(line);
+    }
+    // After an uncaught error and its stack, Node.js prints its own version last.
+    recent.addFirst(line.startsWith("Node.js v") ? thrown.orElse(line) : line);
     if (recent.size() > RECENT_LINES) {
       recent.removeLast();
     }

@@ -15,6 +15,8 @@ public final class SuspectRanking {
   /** A word with a digit: a number, an address, an identifier. */
   private static final Pattern NUMBER = Pattern.compile("-?\\b\\w*\\d[\\w.]*+");
 
+  private static final Pattern TIME_OF_DAY = Pattern.compile("\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d++)?");
+
   private static final Pattern SEVERAL = Pattern.compile("#(?:[, ]++#)++");
 
   /** Lines that a node logs within this time count as one burst, about a single event. */
@@ -47,7 +49,7 @@ public final class SuspectRanking {
       return switch (this) {
         case MESSAGE -> message;
         case NODE -> line.node() + "\n" + message;
-        case NUMBERS -> line.node() + "\n\n" + line.text();
+        case NUMBERS -> line.node() + "\n\n" + TIME_OF_DAY.matcher(line.text()).replaceAll("");
       };
     }
   }

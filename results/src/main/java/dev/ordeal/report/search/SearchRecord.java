@@ -1,5 +1,7 @@
 package dev.ordeal.report.search;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.history.version.StoredFormat;
 import dev.ordeal.report.Quantities;
 import dev.ordeal.report.RunDirectory;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  * @param known the folder of known failures; empty if the search has none
  * @param ended false while it runs, and if it was interrupted
  * @param errors why the harness could not search
+ * @param recovery the cells of its table, if ordinary tests judged it
  */
 public record SearchRecord(
     String name,
@@ -39,7 +42,8 @@ public record SearchRecord(
     List<FailureEntry> failures,
     Tried tried,
     List<String> errors,
-    List<String> notes) {
+    List<String> notes,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecoveryCell> recovery) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -67,6 +71,20 @@ public record SearchRecord(
     Objects.requireNonNull(tried, "tried");
   }
 
+  /** Creates a record without a recovery table. */
+  public SearchRecord(
+      String name,
+      String command,
+      String known,
+      boolean ended,
+      long millis,
+      List<FailureEntry> failures,
+      Tried tried,
+      List<String> errors,
+      List<String> notes) {
+    this(name, command, known, ended, millis, failures, tried, errors, notes, List.of());
+  }
+
   /** Returns the record of a search that has not run. */
   public static SearchRecord notRun(String name, List<String> errors) {
     return new SearchRecord(
@@ -88,7 +106,11 @@ public record SearchRecord(
     if (!ended) {
       return Outcome.UNFINISHED;
     }
-    return count(State.NOT_CHECKED) > 0 || lacksVerdicts() ? Outcome.UNKNOWN : Outcome.PASSED;
+    return count(State.NOT_CHECKED) > 0
+            || lacksVerdicts()
+            || new RecoveryTable(recovery).isDoubtful()
+        ? Outcome.UNKNOWN
+        : Outcome.PASSED;
   }
 
   /** Returns whether it ran no trial, or most trials had no verdict. */
@@ -145,7 +167,8 @@ public record SearchRecord(
                         : each.with(
                             each.trials(), Path.of(path, each.run()).normalize().toString()))
             .toList();
-    return new SearchRecord(name, command, known, ended, millis, moved, tried, errors, notes);
+    return new SearchRecord(
+        name, command, known, ended, millis, moved, tried, errors, notes, recovery);
   }
 
   /**
@@ -179,7 +202,8 @@ public record SearchRecord(
         List.copyOf(all.values()),
         tried.plus(other.tried),
         Tried.both(errors, other.errors),
-        Tried.both(notes, other.notes).stream().distinct().toList());
+        Tried.both(notes, other.notes).stream().distinct().toList(),
+        RecoveryCell.merged(recovery, other.recovery));
   }
 
   private List<FailureEntry> acceptable() {

@@ -100,4 +100,13 @@ class SuspectRankingTests {
 
     assertThat(ranking.best(5).get(0).words(1)).isEqualTo("in no passing run on n3");
   }
+
+  @Test
+  void a_line_that_differs_only_in_its_time_is_not_a_suspect() {
+    SuspectRanking ranking =
+        new SuspectRanking(List.of(line(1, "n1", LogLine.Level.INFO, "1:M 00:00:01.250 * Ready")));
+    ranking.addPassing(List.of(line(2, "n1", LogLine.Level.INFO, "1:M 00:00:02.031 * Ready")));
+
+    assertThat(ranking.best(5)).isEmpty();
+  }
 }

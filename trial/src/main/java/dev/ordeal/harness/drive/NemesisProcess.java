@@ -63,6 +63,7 @@ public final class NemesisProcess {
   private Heal losses;
   private Scheduler.Timer wake;
   private boolean closed;
+  private long changedAtNanos;
 
   public NemesisProcess(Scheduler scheduler, Recorder recorder, Cluster cluster) {
     this.scheduler = scheduler;
@@ -98,6 +99,11 @@ public final class NemesisProcess {
     return inForce.values().stream()
         .map(injection -> injection.family() + " " + injection.what())
         .toList();
+  }
+
+  /** Returns when a fault last began or ended, in the scheduler's time. */
+  public long changedAtNanos() {
+    return changedAtNanos;
   }
 
   /** Returns a remark on each fault that missed its aim. */
@@ -243,6 +249,7 @@ public final class NemesisProcess {
       Function<Cluster, CompletionStage<Evidence>> verbOnCluster,
       Runnable afterwards) {
     Map<String, Object> value = new LinkedHashMap<>();
+    changedAtNanos = scheduler.now();
     value.put("strike", number);
     value.put("fault", injection.family());
     value.put("what", injection.what());

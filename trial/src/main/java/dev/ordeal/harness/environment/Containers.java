@@ -47,8 +47,8 @@ public interface Containers {
 
     boolean hasFile(String path);
 
-    /** Starts a program without arguments, with the container's user, variables and folder. */
-    Execution run(String program);
+    /** Starts a command with the container's user, variables and folder. */
+    Execution run(List<String> command);
 
     /**
      * Returns the lines that its processes have written to {@link #SDK_FILE} since the last call.

@@ -47,7 +47,7 @@ final class ClusterStrategy implements Strategy {
 
   @Override
   public void took(SeedPath path, Duration time) {
-    plan.ifPresent(each -> each.took(path, time));
+    plan.filter(any -> path.kind() != SeedPath.Kind.CELL).ifPresent(each -> each.took(path, time));
   }
 
   @Override
@@ -58,7 +58,7 @@ final class ClusterStrategy implements Strategy {
   @Override
   public void learn(SeedPath path, SimulatedTrial run) {
     corpus.add(path, run.footprint());
-    plan.ifPresent(each -> each.learn(path, run));
+    plan.filter(any -> path.kind() != SeedPath.Kind.CELL).ifPresent(each -> each.learn(path, run));
   }
 
   @Override

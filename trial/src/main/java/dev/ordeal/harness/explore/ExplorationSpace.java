@@ -19,6 +19,7 @@ import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.walk.OfferedActions;
@@ -394,7 +395,8 @@ public record ExplorationSpace(
   public boolean isPlanned() {
     return faults.stream().anyMatch(WalkText.WAYS::contains)
         && isOfJavaPrograms()
-        && !walkFaults().isEmpty();
+        && !walkFaults().isEmpty()
+        && TestSuite.of(target).isEmpty();
   }
 
   /** Returns whether some walks may have a single node in place of a cluster. */

@@ -80,7 +80,12 @@ public final class Explorer {
 
   /** Prepares an exploration that runs its trials with this simulator. */
   public Explorer(ExplorationSpace space, Bounds bounds, Corpus corpus, TrialSimulator simulator) {
-    this(new ClusterStrategy(space, corpus, bounds), bounds, simulator);
+    this(
+        RecoveryStrategy.trials(space).isPresent()
+            ? new RecoveryStrategy(space, corpus, bounds.firstSeed())
+            : new ClusterStrategy(space, corpus, bounds),
+        bounds,
+        simulator);
   }
 
   /** Prepares a search with any strategy. */

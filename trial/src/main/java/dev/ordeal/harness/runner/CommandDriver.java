@@ -7,11 +7,13 @@ import dev.ordeal.harness.drive.commands.CommandRunner;
 import dev.ordeal.harness.drive.commands.CommandWalk;
 import dev.ordeal.harness.drive.commands.CommandWorkload;
 import dev.ordeal.harness.drive.commands.SdkOutput;
+import dev.ordeal.harness.drive.commands.StepRunner;
 import dev.ordeal.harness.drive.commands.TestContainers;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.walk.Walk;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Scheduler;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.workload.settings.Durations;
@@ -52,6 +54,8 @@ final class CommandDriver implements Driver {
   public void start(RunningTrial trial, Runnable heal, Runnable end) {
     CommandRunner commands = new CommandRunner(trial, sdk, end);
     runner = Optional.of(commands);
+    Optional<StepRunner> steps =
+        Optional.of((step, then) -> commands.take((WalkStep.Run) step, then));
     if (walking.isEmpty()) {
       commands.begin(
           List.of(),
@@ -66,7 +70,7 @@ final class CommandDriver implements Driver {
       commands.begin(
           CommandLines.commands(listed.steps()),
           plan.seed(),
-          draw -> walking.get().start(trial, listed, runner, heal, end));
+          draw -> walking.get().start(trial, listed, steps, heal, end));
     } else {
       commands.begin(
           List.of(),
@@ -75,11 +79,7 @@ final class CommandDriver implements Driver {
               walking
                   .get()
                   .start(
-                      trial,
-                      new CommandWalk(script.walk().orElseThrow(), draw),
-                      runner,
-                      heal,
-                      end));
+                      trial, new CommandWalk(script.walk().orElseThrow(), draw), steps, heal, end));
     }
   }
 

@@ -5,10 +5,13 @@ import dev.ordeal.harness.drive.client.WorkloadClients;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.OfferedActions;
 import dev.ordeal.harness.walk.ProbeSteps;
 import dev.ordeal.harness.walk.RandomWalk;
+import dev.ordeal.harness.walk.RecoveryTrials;
 import dev.ordeal.harness.walk.TimedWalk;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
@@ -69,6 +72,9 @@ public record TrialScript(
 
   /** Returns a new driver for one run on this cluster. */
   Driver driver(TrialPlan plan, Deployment deployment) {
+    if (TestSuite.of(plan.target()).isPresent()) {
+      return new SuiteDriver(plan, this, deployment);
+    }
     if (TestCommandsTarget.isIn(plan.target())) {
       return new CommandDriver(plan, this, deployment);
     }
@@ -98,6 +104,10 @@ public record TrialScript(
     Workload staggered =
         drawn.withGenerator(
             Generators.stagger(plan.rate(), ofWorkload.nextLong(), drawn.generator()));
+    if (text.isPresent() && TestSuite.of(plan.target()).isPresent()) {
+      return new TrialScript(
+          drawn, Schedule.NONE, heal(plan), Optional.of(SuiteDriver.walk(plan, text.get())));
+    }
     if (text.isPresent()) {
       List<String> nodes = plan.nodeNames();
       long until = plan.timeLimit().toNanos();
@@ -127,7 +137,13 @@ public record TrialScript(
           switch (TestCommandsTarget.isIn(plan.target())
               ? WalkText.Kind.ROUNDS
               : text.get().kind()) {
-            case ROUNDS -> random;
+            case ROUNDS ->
+                text.get().cell().isEmpty()
+                    ? random
+                    : RecoveryTrials.of(plan.target(), text.get().faults())
+                        .killAfterWrite(
+                            text.get().cell().getAsInt(),
+                            RoleTarget.servingClients(plan.target(), nodes));
             case PROBE -> ProbeSteps.of(nodes, groups, text.get(), isUnknown);
             case TIMED -> new TimedWalk(random, plan.interval().toNanos());
           };

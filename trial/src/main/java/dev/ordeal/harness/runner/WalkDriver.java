@@ -1,7 +1,7 @@
 package dev.ordeal.harness.runner;
 
 import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.commands.CommandRunner;
+import dev.ordeal.harness.drive.commands.StepRunner;
 import dev.ordeal.harness.drive.walk.TakenStep;
 import dev.ordeal.harness.drive.walk.Traps;
 import dev.ordeal.harness.drive.walk.Walker;
@@ -30,11 +30,7 @@ final class WalkDriver implements Driver {
 
   /** Starts a form of the walk that may run test commands. */
   void start(
-      RunningTrial trial,
-      Walk taken,
-      Optional<CommandRunner> commands,
-      Runnable heal,
-      Runnable end) {
+      RunningTrial trial, Walk taken, Optional<StepRunner> commands, Runnable heal, Runnable end) {
     Walker started = new Walker(trial, traps, taken, commands);
     walker = Optional.of(started);
     if (!taken.drivesClients()) {

@@ -64,6 +64,9 @@ public record ScenarioNeeds(NavigableSet<Need> all) {
   }
 
   private static Optional<Need> fault(WalkStep step) {
+    if (step instanceof WalkStep.Move) {
+      return Optional.of(new Need(Kind.FAULT, "a new address"));
+    }
     Optional<String> fault =
         step.action() instanceof WalkStep.Reset
             ? Optional.of("reset")

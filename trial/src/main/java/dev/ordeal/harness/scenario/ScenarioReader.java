@@ -205,7 +205,8 @@ public final class ScenarioReader {
     List<WalkStep> read = new ArrayList<>();
     for (Option line : steps) {
       number = line.line();
-      WalkStep step = reader(timed.plan()).read(line.value());
+      WalkStep step =
+          reader(timed.plan()).read(ServiceNames.of(timed.plan().target()).toNodes(line.value()));
       if (!timed.injections().isEmpty() || (step.isOfClients() && !timed.operations().isEmpty())) {
         throw new IllegalArgumentException(
             timed.injections().isEmpty()

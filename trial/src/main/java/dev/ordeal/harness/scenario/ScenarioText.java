@@ -9,6 +9,7 @@ import dev.ordeal.harness.plan.TrialOption;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.target.file.FileLevel;
 import dev.ordeal.harness.walk.InjectionText;
 import dev.ordeal.harness.walk.StepText;
@@ -83,8 +84,15 @@ public final class ScenarioText {
     }
     scenario.expectedFailure().ifPresent(failure -> line(text, "expect", failure.expectation()));
     scenario.switches().forEach(each -> text.append(each).append('\n'));
-    scenario.steps().forEach(step -> text.append(StepText.of(step)).append('\n'));
-    if (stepsOnly) {
+    boolean hasSuite = TestSuite.of(plan.target()).isPresent();
+    ServiceNames names = ServiceNames.of(plan.target());
+    scenario.steps().stream()
+        .map(StepText::of)
+        .forEach(step -> text.append(hasSuite ? names.toServices(step) : step).append('\n'));
+    if (hasSuite) {
+      text.append(
+          "# The tests must pass before the first step, and again once all services are back.\n");
+    } else if (stepsOnly) {
       text.append(
           TestCommandsTarget.isIn(scenario.plan().target())
               ? "# All nodes come back at the end, and before an eventually_ or finally_ command.\n"

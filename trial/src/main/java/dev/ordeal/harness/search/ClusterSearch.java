@@ -13,6 +13,7 @@ import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.RecoveryStrategy;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.explore.SeedPath;
@@ -22,6 +23,7 @@ import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.SearchRecord;
@@ -74,6 +76,7 @@ public final class ClusterSearch {
   private final long startNanos = System.nanoTime();
   private volatile TrialCounts counts = new TrialCounts();
   private volatile Optional<CoveragePlan.Status> status = Optional.empty();
+  private volatile Optional<RecoveryTally> recovery = Optional.empty();
   private long savedNanos = startNanos;
   private boolean hasWarned;
 
@@ -167,6 +170,7 @@ public final class ClusterSearch {
         probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
     probe.ifPresent(done -> progress.learned(done, space));
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
+    first.addAll(RecoveryStrategy.firstKills(space, plan.bounds().firstSeed()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
     Corpus corpus = new Corpus(plan.bounds().firstSeed(), plan.step(), first);
     if (hasBudget()) {
@@ -179,11 +183,12 @@ public final class ClusterSearch {
       probe.ifPresent(
           done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
     }
+    recovery = RecoveryStrategy.trials(space).map(RecoveryTally::new);
     Triage triage = new Triage(plan, space, list, simulator, progress, this::note, this::changed);
     Consumer<ExplorationProgress> tell =
         now -> {
           counts.update(now, triage.store());
-          status = coverage.map(CoveragePlan::status);
+          status = coverage.map(CoveragePlan::status).filter(each -> each.known() > 0);
           status.ifPresent(progress::planned);
           progress.progress(now, triage.store());
           if (System.nanoTime() - savedNanos > SAVE_EVERY_NANOS) {
@@ -201,6 +206,12 @@ public final class ClusterSearch {
     notes.addAll(shortcuts.notes());
     tell.accept(trials);
     counts.neverReached().forEach(this::note);
+    TestSuite.of(space.target()).map(TestSuite::note).ifPresent(notes::add);
+    if (recovery.filter(RecoveryTally::isStuck).isPresent()) {
+      notes.add(
+          "If the tests pass on Docker, the simulator may be the cause. This runs them there: "
+              + ComposeTarget.of(space.target()).orElseThrow().suiteOnDocker());
+    }
     if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);
     }
@@ -248,6 +259,7 @@ public final class ClusterSearch {
         new Explorer(space, bounds, corpus, simulator)
             .taking(shortcuts, () -> !end.interrupted().getAsBoolean())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
+            .until(now -> recovery.filter(RecoveryTally::isStuck).isPresent())
             // A finding that looks like a known failure may still turn out to be that one.
             .until(
                 now ->
@@ -287,6 +299,7 @@ public final class ClusterSearch {
                     outcome.run().ifPresent(counts::add);
                     outcome.run().ifPresent(run -> warnOnce(path, run.course().warnings()));
                     progress.ran(outcome.plan());
+                    recovery.flatMap(table -> table.add(path, outcome)).ifPresent(progress::filled);
                     if (outcome.failure().isPresent()) {
                       list.count(path, triage.signature(outcome));
                     }
@@ -347,7 +360,8 @@ public final class ClusterSearch {
                 counts.tried(),
                 errors,
                 Stream.concat(notes.stream(), status.map(CoveragePlan.Status::words).stream())
-                    .toList()),
+                    .toList(),
+                recovery.map(RecoveryTally::cells).orElse(List.of())),
             directory);
     page.write();
     progress.saved(page);

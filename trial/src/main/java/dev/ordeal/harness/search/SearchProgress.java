@@ -9,6 +9,7 @@ import dev.ordeal.harness.explore.Finding;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.report.page.SearchPage;
+import dev.ordeal.report.search.RecoveryCell;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -23,6 +24,9 @@ public interface SearchProgress {
 
   /** Called before each {@link #progress} of a search that has a plan. */
   default void planned(CoveragePlan.Status status) {}
+
+  /** Called when a cell of the recovery table gets another state. */
+  default void filled(RecoveryCell cell) {}
 
   /** Called as soon as a failure is on disk. */
   default void seen(Failure failure, List<String> drawn, Path directory, String command) {}

@@ -53,15 +53,24 @@ public record SpaceOptions(
    * @throws IllegalArgumentException with one line, if a name or value is invalid
    */
   public ExplorationSpace space(Registry registry, UnaryOperator<ExplorationSpace> settings) {
-    return space(registry, Optional.empty(), settings);
+    return space(registry, Optional.empty(), Optional.empty(), settings);
   }
 
-  /** The same, with the day on which the clocks start, if the user has chosen one. */
+  /**
+   * The same, with the date and the tests that the user has chosen, on which the services' roles
+   * depend.
+   */
   public ExplorationSpace space(
-      Registry registry, Optional<String> date, UnaryOperator<ExplorationSpace> settings) {
+      Registry registry,
+      Optional<String> date,
+      Optional<String> tests,
+      UnaryOperator<ExplorationSpace> settings) {
+    Target system = system(registry);
     Target clean =
         TrialSimulator.withRoles(
-            system(registry),
+            compose.isPresent() && tests.isPresent()
+                ? system.with(Map.of(ComposeTarget.TESTS, tests.get()))
+                : system,
             date.map(day -> Map.<String, Object>of(StartDate.SETTING, day)).orElse(Map.of()));
     String name =
         workload.orElseGet(() -> ExplorationSpace.usualWorkload(clean, plant.orElse(null)));

@@ -2,6 +2,7 @@ package dev.ordeal.harness.target;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The services of a Compose file, with the clients of another target. Its nodes are called n1, n2
@@ -17,6 +18,31 @@ public interface ServicesTarget extends JoiningTarget {
         .map(ServicesTarget::clients)
         .orElse(target);
   }
+
+  /**
+   * A service whose containers are nodes.
+   *
+   * @param hasPeers whether other services are of its kind, as db2 is for db1
+   * @param startsAtBoot whether Docker starts it after a reboot, whatever {@code depends_on} says
+   */
+  record Service(
+      String name,
+      List<String> nodes,
+      boolean hasPeers,
+      boolean startsAtBoot,
+      boolean hasFixedAddress) {}
+
+  /** Returns the services that get faults; none if the target is not a Compose file. */
+  static List<Service> servicesOf(Target target) {
+    return TargetAbilities.of(target)
+        .find(ServicesTarget.class)
+        .map(ServicesTarget::services)
+        .orElse(List.of());
+  }
+
+  List<Service> services();
+
+  Optional<TestSuite> suite();
 
   Target clients();
 

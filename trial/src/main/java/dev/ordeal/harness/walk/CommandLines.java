@@ -1,7 +1,9 @@
 package dev.ordeal.harness.walk;
 
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.TestCommand.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,14 @@ public final class CommandLines {
         " ", step.waits() ? RUN : START, step.command().container(), step.command().name());
   }
 
-  static WalkStep.Run read(String line) {
+  static String of(WalkStep.RunSuite step) {
+    return (step.waits() ? RUN : START) + " tests";
+  }
+
+  static WalkStep read(String line) {
+    if (line.matches("\\w+ +tests")) {
+      return new WalkStep.RunSuite(line.startsWith(RUN));
+    }
     Matcher form = FORM.matcher(line);
     if (!form.matches()) {
       throw new IllegalArgumentException(
@@ -45,6 +54,22 @@ public final class CommandLines {
 
   /** Returns why a step cannot follow these, in a scenario of this target. */
   public static Optional<String> refusal(Target target, List<WalkStep> before, WalkStep step) {
+    if (step instanceof WalkStep.Move
+        && !ServicesTarget.servicesOf(target).stream()
+            .filter(each -> !each.hasFixedAddress())
+            .flatMap(each -> each.nodes().stream())
+            .toList()
+            .containsAll(step.nodes())) {
+      return Optional.of(
+          "only a service of a Compose file can move, and not one with 'ipv4_address'");
+    }
+    if (TestSuite.of(target).isPresent() && step instanceof WalkStep.Run) {
+      return Optional.of("with the setting 'tests', write 'run tests' or 'start tests'");
+    }
+    if (TestSuite.of(target).isEmpty()
+        && (step instanceof WalkStep.RunSuite || step instanceof WalkStep.Move)) {
+      return Optional.of("this step needs the setting 'tests' in the line 'target'");
+    }
     if (!TestCommandsTarget.isIn(target)) {
       return step instanceof WalkStep.Run
           ? Optional.of("this step needs the target " + TestCommandsTarget.NAME)

@@ -35,6 +35,7 @@ public final class StepText {
           "upgrade",
           "rollback",
           "restart",
+          "move",
           "remove",
           "add",
           "replace",
@@ -93,6 +94,12 @@ public final class StepText {
     }
     if (step instanceof WalkStep.Run run) {
       return CommandLines.of(run);
+    }
+    if (step instanceof WalkStep.RunSuite run) {
+      return CommandLines.of(run);
+    }
+    if (step instanceof WalkStep.Move) {
+      return "move " + nodes;
     }
     if (step instanceof WalkStep.Fast) {
       return "fast";

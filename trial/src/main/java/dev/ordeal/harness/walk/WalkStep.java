@@ -32,6 +32,7 @@ public sealed interface WalkStep {
   default boolean needsJavaPrograms() {
     return this instanceof AtEvent
         || this instanceof PauseClients
+        || this instanceof Move
         || action() instanceof Reset
         || (action() instanceof Out out && out.way() == Way.VANISH)
         || (this instanceof Scheduled line
@@ -172,6 +173,17 @@ public sealed interface WalkStep {
     @Override
     public Run with(List<String> others) {
       return this;
+    }
+  }
+
+  /** Starts the ordinary tests of a Compose file, and may wait for their end. They may fail. */
+  record RunSuite(boolean waits) implements Pinned {}
+
+  /** Restarts containers gracefully, each with a new address. */
+  record Move(List<String> nodes) implements WalkStep {
+    @Override
+    public Move with(List<String> others) {
+      return new Move(others);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.walk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -12,8 +13,9 @@ import java.util.stream.Stream;
  * @param roundsMax it ends after so many rounds, if the time limit does not come first
  * @param faults the faults that it may use
  * @param load how many writes the nodes that are out miss in one of its rounds
+ * @param cell its number among the {@link RecoveryTrials}, if it is one of them
  */
-public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) {
+public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, OptionalInt cell) {
   /** How it chooses its steps. */
   public enum Kind {
     ROUNDS,
@@ -59,9 +61,15 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) 
   public static final int SMALL_LOAD = 100;
 
   static final String WRITES = "[1-9]\\d{0,5}";
+  private static final String CELL = "cell:";
   private static final String LOAD = "load:";
 
   private static final List<String> USUAL = List.of("kill", "partition");
+
+  /** Creates a walk that is not part of a recovery table. */
+  public WalkText(int roundsMax, List<String> faults, Kind kind, int load) {
+    this(roundsMax, faults, kind, load, OptionalInt.empty());
+  }
 
   /** Creates a walk that draws its rounds. */
   public WalkText(int roundsMax, List<String> faults) {
@@ -82,6 +90,9 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) 
           case TIMED -> TIMED;
         };
     String all = faults.isEmpty() ? word : word + "," + String.join(",", faults);
+    if (cell.isPresent()) {
+      return all + "," + CELL + cell.getAsInt();
+    }
     return load == 0 ? all : all + "," + LOAD + load;
   }
 
@@ -102,12 +113,15 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) 
     List<String> faults = new ArrayList<>();
     Optional<String> walk = Optional.empty();
     int load = 0;
+    OptionalInt cell = OptionalInt.empty();
     for (String each : text.split(",", -1)) {
       String word = each.strip();
       if (word.equals(WALK) || word.startsWith(WALK + ":") || word.startsWith(WALK + "@")) {
         walk = Optional.of(word);
       } else if (word.matches(LOAD + WRITES)) {
         load = Integer.parseInt(word.substring(LOAD.length()));
+      } else if (word.matches(CELL + "\\d{1,9}")) {
+        cell = OptionalInt.of(Integer.parseInt(word.substring(CELL.length())));
       } else {
         faults.add(word);
       }
@@ -131,7 +145,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load) 
           case TIMED -> Kind.TIMED;
           default -> Kind.ROUNDS;
         };
-    return Optional.of(new WalkText(rounds(walk.get()), faults, kind, load));
+    return Optional.of(new WalkText(rounds(walk.get()), faults, kind, load, cell));
   }
 
   /** Returns whether a fault is a variant that weakens nodes or links, but takes no node out. */

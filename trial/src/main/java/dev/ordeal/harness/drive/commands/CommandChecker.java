@@ -42,6 +42,11 @@ public final class CommandChecker implements Checker {
     long passed = runs.stream().filter(call -> call.outcome() == Call.Outcome.OK).count();
     long errors = runs.stream().filter(call -> call.outcome() == Call.Outcome.FAIL).count();
     Findings findings = Findings.of(name(), runs.size(), runs.size() - passed - errors, 0);
+    if (runs.stream().anyMatch(call -> CommandHistory.SUITE.equals(call.operation().key()))) {
+      return RecoveryResult.in(history)
+          .map(result -> ofRecovery(result, history, findings))
+          .orElse(new Verdict.Unknown("The trial ended before the tests could show a recovery."));
+    }
     Optional<Call> failed =
         Stream.concat(calls(history, ASSERT), runs.stream())
             .filter(call -> call.outcome() == Call.Outcome.FAIL)
@@ -61,6 +66,28 @@ public final class CommandChecker implements Checker {
         Phrases.count(passed, "test command") + " passed, and no assertion failed.",
         findings,
         List.of());
+  }
+
+  private static Verdict ofRecovery(RecoveryResult result, History history, Findings findings) {
+    return switch (result.outcome()) {
+      case RECOVERED, RECOVERED_AFTER_CRASH ->
+          new Verdict.Valid(result.words(), findings, List.of());
+      case UNCLEAR, UNUSABLE_TESTS -> new Verdict.Unknown(result.words());
+      case BROKEN ->
+          new Verdict.Invalid(
+              result.words(),
+              findings,
+              null,
+              new Anomaly(
+                  result.cause(),
+                  result.words(),
+                  calls(history, TestCommandsTarget.RUN)
+                      .filter(call -> call.outcome() == Call.Outcome.FAIL)
+                      .reduce((earlier, later) -> later)
+                      .stream()
+                      .map(call -> new Anomaly.Involved("failed", call))
+                      .toList()));
+    };
   }
 
   private static Verdict invalid(Call call, Findings findings) {

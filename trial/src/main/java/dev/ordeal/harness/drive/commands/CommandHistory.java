@@ -8,6 +8,7 @@ import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.report.secret.Secrets;
 import java.util.BitSet;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** Writes the history that a {@link CommandChecker} reads. */
@@ -16,6 +17,9 @@ final class CommandHistory {
 
   /** A command that has begun. */
   record Begun(TestCommand command, int process) {}
+
+  /** The key of a run of ordinary tests. */
+  static final String SUITE = "tests";
 
   private final Recorder recorder;
 
@@ -47,6 +51,23 @@ final class CommandHistory {
         code == 0 ? null : error);
   }
 
+  /** Records the start of ordinary tests, and returns their process. */
+  int beginSuite(String container) {
+    return invoke(new Operation(TestCommandsTarget.RUN, SUITE, null), container);
+  }
+
+  void endSuite(int process, String container, String output, Optional<String> error) {
+    complete(
+        process,
+        error.isEmpty() ? EventType.OK : EventType.FAIL,
+        new Operation(
+            TestCommandsTarget.RUN,
+            SUITE,
+            output.substring(Math.max(0, output.length() - OUTPUT_CHARS))),
+        container,
+        error.orElse(null));
+  }
+
   void killed(Begun begun, String why) {
     end(begun, EventType.INFO, null, why);
   }
@@ -65,6 +86,13 @@ final class CommandHistory {
 
   void doubt(String sentence) {
     note(new Operation(CommandChecker.DOUBT, null, null), EventType.INFO, sentence);
+  }
+
+  void recovered(RecoveryResult result) {
+    note(
+        result.asOperation(),
+        result.outcome() == RecoveryResult.Outcome.BROKEN ? EventType.FAIL : EventType.OK,
+        null);
   }
 
   void reached(SortedMap<String, Boolean> reached) {

@@ -193,7 +193,9 @@ public final class CommandRunner {
   private Begun start(TestCommand command) {
     Begun begun = history.begin(command);
     Containers.Execution execution =
-        sdk.containers().of(command).run(TestCommandsTarget.TEMPLATES + "/" + command.name());
+        sdk.containers()
+            .of(command)
+            .run(List.of(TestCommandsTarget.TEMPLATES + "/" + command.name()));
     started.add(command);
     running.put(begun, execution);
     execution

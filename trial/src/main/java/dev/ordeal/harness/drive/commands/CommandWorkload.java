@@ -28,8 +28,15 @@ public record CommandWorkload(Settings settings) implements Unlisted {
           Duration.ofMinutes(5),
           "How long a trial waits for setup_complete");
 
+  public static final Setting<Duration> RECOVERY_LIMIT =
+      new Setting<>(
+          "recovery-limit",
+          ValueType.duration(),
+          Duration.ofMinutes(3),
+          "How soon after the last fault ordinary tests must pass again");
+
   public CommandWorkload() {
-    this(Settings.of(LIMIT, SETUP_LIMIT));
+    this(Settings.of(LIMIT, SETUP_LIMIT, RECOVERY_LIMIT));
   }
 
   @Override

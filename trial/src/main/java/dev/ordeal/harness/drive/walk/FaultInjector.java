@@ -163,6 +163,19 @@ public class FaultInjector {
     stopped.run();
   }
 
+  void move(String node, Runnable then) {
+    whileStopped(
+        node,
+        start -> {
+          note(
+              "move",
+              List.of(node),
+              "its address is now " + ((SimulatedPrograms) deployment).move(node));
+          start.run();
+        },
+        then);
+  }
+
   /** Runs an operator's action, and passes on its observed effect. */
   void act(OperatorAction action, Consumer<Evidence.Effect> then) {
     int number = ++numbers;

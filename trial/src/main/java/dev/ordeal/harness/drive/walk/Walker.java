@@ -2,7 +2,7 @@ package dev.ordeal.harness.drive.walk;
 
 import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.drive.RunningTrial;
-import dev.ordeal.harness.drive.commands.CommandRunner;
+import dev.ordeal.harness.drive.commands.StepRunner;
 import dev.ordeal.harness.drive.walk.WalkClients.Request;
 import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
@@ -47,7 +47,7 @@ public final class Walker implements Walk.Position {
   private final Traps traps;
   private final FaultInjector faults;
   private final WalkClients clients;
-  private final Optional<CommandRunner> commands;
+  private final Optional<StepRunner> commands;
   private final Walk walk;
   private final Walk.Steps steps;
   private final RequestRetrier retrier;
@@ -72,7 +72,7 @@ public final class Walker implements Walk.Position {
   private int turn;
 
   /** Prepares a walk; with {@code commands}, these take the place of its clients. */
-  public Walker(RunningTrial trial, Traps traps, Walk walk, Optional<CommandRunner> commands) {
+  public Walker(RunningTrial trial, Traps traps, Walk walk, Optional<StepRunner> commands) {
     this.commands = commands;
     this.trial = trial;
     this.traps = traps;
@@ -224,8 +224,10 @@ public final class Walker implements Walk.Position {
       long until = trial.recorder().schedulerTime(later(pause.nanos()));
       ((SimulatedPrograms) trial.deployment()).pauseClients(until);
       trial.scheduler().schedule(until, then);
-    } else if (step instanceof WalkStep.Run run) {
-      commands.orElseThrow().take(run, then);
+    } else if (step instanceof WalkStep.Run || step instanceof WalkStep.RunSuite) {
+      commands.orElseThrow().take(step, then);
+    } else if (step instanceof WalkStep.Move) {
+      each(step.nodes(), faults::move, then);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Load load) {

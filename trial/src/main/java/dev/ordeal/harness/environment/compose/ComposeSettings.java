@@ -24,6 +24,11 @@ final class ComposeSettings {
       text("client-services", "NAMES", "Services that clients talk to");
   static final Setting<String> JOBS =
       text("jobs", "NAMES", "Services that must have ended before a trial begins");
+  static final Setting<String> TESTS =
+      text(
+          ComposeTarget.TESTS,
+          "TESTS",
+          "Tests that judge recovery: SERVICE, 'SERVICE: COMMAND' or " + SuiteChoice.HEALTH_CHECKS);
   static final Setting<String> IMAGES =
       text("images", "DIGESTS", "Images with which the trial was recorded");
   static final Setting<String> CONFIG =
@@ -35,6 +40,7 @@ final class ComposeSettings {
           NODES,
           SERVING,
           JOBS,
+          TESTS,
           ChosenImage.SETTING,
           UpgradableTarget.UPGRADE_TO,
           IMAGES,

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.compose;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.harness.environment.Environment;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.ContainerTarget;
@@ -21,7 +22,9 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.target.UpgradableTarget;
+import dev.ordeal.harness.world.Service;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
@@ -52,6 +55,9 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   public static final List<String> OPTIONS =
       List.of(DockerEnvironment.COMPOSE, DockerEnvironment.SERVICES);
 
+  /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
+  public static final String TESTS = "tests";
+
   private final Target clients;
   private final Settings given;
   private final Settings own;
@@ -60,6 +66,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   private final ComposeLayout layout;
   private final ComposeImages images;
   private final List<Port> ports;
+  private final Optional<TestSuite> suite;
+
+  /** The system as it starts, with the container of its tests idle. */
+  private final ComposeSystem started;
 
   private ComposeTarget(Target clients, Settings given) {
     this.clients = clients;
@@ -74,6 +84,16 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
                 image ->
                     ofFile.replacing(servingReplicas(), image, snapshot.otherImages().get(image)))
             .orElse(ofFile);
+    suite =
+        ComposeSettings.given(given, ComposeSettings.TESTS)
+            .map(value -> suiteChoice().read(value, layout.jobs()));
+    if (suite.isPresent() && !TestCommandsTarget.isIn(clients)) {
+      throw new IllegalArgumentException(
+          "tests take the place of a target's clients: leave out --target");
+    }
+    JsonNode config = snapshot.tree();
+    suite.ifPresent(tests -> tests.makeIdle(config));
+    started = suite.isPresent() ? ComposeSystem.of(config) : system;
     String upgrade =
         ComposeSettings.given(given, UPGRADE_TO)
             .map(
@@ -198,6 +218,7 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   /** Says which container each node is, and what the simulation leaves out. */
   public List<String> notes() {
     List<String> notes = new ArrayList<>(List.of(layout.inWords()));
+    suite.map(TestSuite::note).ifPresent(notes::add);
     notes.addAll(snapshot.notes());
     List<String> inMemory =
         system.paths(layout.nodes().values(), images::of, MountSource.InMemory.class::isInstance);
@@ -268,7 +289,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   @Override
   public ContainerSpec container(NodeView view, Volumes volumes) {
-    return system.container(layout.all().get(view.node()), images::of, volumes);
+    return started.container(
+        started.replicas().get(system.replicas().indexOf(layout.all().get(view.node()))),
+        images::of,
+        volumes);
   }
 
   @Override
@@ -289,6 +313,38 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   @Override
   public List<String> servingNodes() {
     return layout.serving();
+  }
+
+  @Override
+  public List<Service> services() {
+    Map<String, List<String>> kinds = layout.group(layout.nodes().keySet(), ComposeService::kind);
+    return layout.group(layout.nodes().keySet(), ComposeService::name).values().stream()
+        .map(
+            nodes -> {
+              ComposeService service = layout.nodes().get(nodes.get(0)).service();
+              return new Service(
+                  service.name(),
+                  nodes,
+                  !kinds.get(service.kind()).equals(nodes),
+                  service.restartPolicy().afterSuccess(),
+                  !service.keys().path("networks").findValues("ipv4_address").isEmpty());
+            })
+        .toList();
+  }
+
+  @Override
+  public Optional<TestSuite> suite() {
+    return suite;
+  }
+
+  /** Returns the command with which the user can run the ordinary tests. */
+  public String suiteOnDocker() {
+    return SuiteChoice.onDocker(
+        snapshot.files(), own.get(ComposeSettings.TESTS), suite.orElseThrow());
+  }
+
+  SuiteChoice suiteChoice() {
+    return new SuiteChoice(system, images);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.docker.TestServices;
 import dev.ordeal.harness.target.Port;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,14 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
   public static Target decide(
       ComposeTarget target, Optional<String> date, Function<Target, List<ServiceState>> survey) {
     if (TestCommandsTarget.isIn(target)
-        && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()) {
-      TestServices.require(
-          target.snapshot().tree(), new ComposeImages(target.snapshot().digests())::of);
+        && ComposeSettings.given(target.settings(), ComposeSettings.SERVING).isEmpty()
+        && target.suite().isEmpty()
+        && !TestServices.anyIn(
+            target.snapshot().tree(), new ComposeImages(target.snapshot().digests())::of)) {
+      return decide(
+          (ComposeTarget) target.with(Map.of(ComposeTarget.TESTS, target.suiteChoice().guess())),
+          date,
+          survey);
     }
     if (!areOpen(target)) {
       return target;
@@ -67,8 +73,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
    * Returns whether all containers have shown what they are, so that a longer wait changes nothing.
    */
   public boolean areClear() {
-    return states.stream()
-        .allMatch(state -> state.finished() || state.hasTestCommands() || serves(state));
+    return states.stream().allMatch(state -> state.finished() || runsTests(state) || serves(state));
   }
 
   /** Returns whether some container serves clients, and no other one may still be a job at work. */
@@ -76,8 +81,15 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
     return states.stream().anyMatch(this::serves)
         && states.stream()
             .allMatch(
-                state ->
-                    state.finished() || state.hasTestCommands() || !state.openPorts().isEmpty());
+                state -> state.finished() || runsTests(state) || !state.openPorts().isEmpty());
+  }
+
+  private boolean runsTests(ServiceState state) {
+    return state.hasTestCommands()
+        || target
+            .suite()
+            .flatMap(TestSuite::ownService)
+            .equals(Optional.of(target.layout().all().get(state.host()).service().name()));
   }
 
   private boolean serves(ServiceState state) {
@@ -100,7 +112,7 @@ public record ServiceRoles(ComposeTarget target, List<ServiceState> states) {
       return provisional(target);
     }
     if (ComposeSettings.given(target.settings(), ComposeSettings.NODES).isEmpty()) {
-      List<ComposeService> testing = servicesWith(ServiceState::hasTestCommands).toList();
+      List<ComposeService> testing = servicesWith(this::runsTests).toList();
       List<ComposeService> running =
           nodes.stream().filter(service -> !jobs.contains(service)).toList();
       nodes =

@@ -55,8 +55,8 @@ record CommandContainer(
   }
 
   @Override
-  public Containers.Execution run(String program) {
-    return new CommandExecution(this, program);
+  public Containers.Execution run(List<String> command) {
+    return new CommandExecution(this, command);
   }
 
   /** The replicas of a service share its folder, so the first that is asked gets all lines. */

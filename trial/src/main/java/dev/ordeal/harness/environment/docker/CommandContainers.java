@@ -3,9 +3,11 @@ package dev.ordeal.harness.environment.docker;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.target.TestSuite;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import org.testcontainers.containers.ContainerState;
 
@@ -14,9 +16,12 @@ final class CommandContainers implements AutoCloseable {
   private final OwnProject project;
   private final HelperContainers helpers;
   private final SdkFolders folders;
+  private final Optional<TestSuite> suite;
   private final ExecutorService workers = DockerEnvironment.workers();
 
-  CommandContainers(OwnProject project, HelperContainers helpers) throws EnvironmentException {
+  CommandContainers(OwnProject project, HelperContainers helpers, Optional<TestSuite> suite)
+      throws EnvironmentException {
+    this.suite = suite;
     this.project = project;
     this.helpers = helpers;
     try {
@@ -30,8 +35,12 @@ final class CommandContainers implements AutoCloseable {
     return new EnvironmentException("cannot create a folder for SDK output: " + e, e);
   }
 
-  /** Lets every service write its SDK output to this machine. */
-  void addOutputTo(ComposeConfig config) throws EnvironmentException {
+  /**
+   * Lets every service write its SDK output to this machine, and keeps ordinary tests from starting
+   * by themselves.
+   */
+  void prepare(ComposeConfig config) throws EnvironmentException {
+    suite.ifPresent(tests -> tests.makeIdle(config.root()));
     for (Map.Entry<String, ObjectNode> each : config.services().entrySet()) {
       ObjectNode service = each.getValue();
       try {

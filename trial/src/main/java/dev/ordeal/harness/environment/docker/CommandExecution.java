@@ -46,9 +46,9 @@ final class CommandExecution implements Containers.Execution {
   private final StringBuilder output = new StringBuilder();
   private volatile boolean isKilled;
 
-  CommandExecution(CommandContainer container, String program) {
+  CommandExecution(CommandContainer container, List<String> command) {
     this.container = container;
-    inBackground(() -> exit.complete(new Exit(run(program), output.toString())));
+    inBackground(() -> exit.complete(new Exit(run(command), output.toString())));
   }
 
   private interface Task {
@@ -68,11 +68,11 @@ final class CommandExecution implements Containers.Execution {
             });
   }
 
-  private OptionalInt run(String program) throws IOException, InterruptedException {
+  private OptionalInt run(List<String> command) throws IOException, InterruptedException {
     String startedAt = state().getStartedAt();
     container.folders().add(container.service(), name);
     try {
-      int code = exec(program);
+      int code = exec(command);
       boolean mayBeFault = CODES_OF_ENGINE.contains(code) && !isKilled;
       return mayBeFault && hasStopped(startedAt) ? OptionalInt.empty() : OptionalInt.of(code);
     } catch (ConflictException stoppedOrPaused) {
@@ -85,7 +85,7 @@ final class CommandExecution implements Containers.Execution {
     }
   }
 
-  private int exec(String program) throws IOException, InterruptedException {
+  private int exec(List<String> command) throws IOException, InterruptedException {
     DockerClient client = container.client();
     Map<String, String> variables = Containers.sdkVariables(Containers.SDK_FOLDER + "/" + name);
     String exec =
@@ -94,7 +94,7 @@ final class CommandExecution implements Containers.Execution {
             .withAttachStdout(true)
             .withAttachStderr(true)
             .withEnv(variables.entrySet().stream().map(Object::toString).toList())
-            .withCmd(program)
+            .withCmd(command.toArray(String[]::new))
             .exec()
             .getId();
     try (Tail tail = new Tail()) {

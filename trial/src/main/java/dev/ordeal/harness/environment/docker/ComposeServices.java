@@ -12,6 +12,7 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.workload.settings.Nearest;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -164,7 +165,7 @@ final class ComposeServices {
       HelperContainers helpers =
           new HelperContainers(engine, new Labels(plan.cluster(), HarnessId.own()), progress);
       if (TestCommandsTarget.isIn(target)) {
-        commands = Optional.of(new CommandContainers(own, helpers));
+        commands = Optional.of(new CommandContainers(own, helpers, TestSuite.of(target)));
       }
       List<String> notes =
           start(file.get(), engine.endpoint().orElseThrow(), own, helpers, commands, progress);
@@ -230,7 +231,7 @@ final class ComposeServices {
     DataCopies copies = new DataCopies(own, helpers, sharing, progress);
     mounts.copy(copies, compose.folder());
     if (commands.isPresent()) {
-      commands.get().addOutputTo(config);
+      commands.get().prepare(config);
     }
     compose.up(engine, own.name(), config, line -> progress.at("starting " + compose, line));
     return Stream.concat(compose.notes().stream(), copies.note().stream()).toList();

@@ -17,9 +17,19 @@ public final class TestServices {
 
   private TestServices() {}
 
-  /** Refuses the {@link ResolvedCompose#tree} of a file without test commands, in one line. */
-  public static void require(JsonNode tree, Function<String, CachedImage> images) {
-    usualNodes(tree, images);
+  /** Returns whether a service of a {@link ResolvedCompose#tree} has test commands. */
+  public static boolean anyIn(JsonNode tree, Function<String, CachedImage> images) {
+    JsonNode services = tree.path("services");
+    return services
+        .propertyStream()
+        .map(Map.Entry::getKey)
+        .anyMatch(
+            name -> !isJob(name, services) && hasCommands(services.path(name), images.apply(name)));
+  }
+
+  private static boolean hasCommands(JsonNode service, CachedImage image) {
+    return image.files().attributes().keySet().stream().anyMatch(COMMAND.asMatchPredicate())
+        || service.path("volumes").valueStream().anyMatch(TestServices::bringsCommands);
   }
 
   /**
@@ -40,21 +50,14 @@ public final class TestServices {
             .toList();
     List<String> withCommands =
         lasting.stream()
-            .filter(
-                name ->
-                    images.apply(name).files().attributes().keySet().stream()
-                            .anyMatch(COMMAND.asMatchPredicate())
-                        || services
-                            .path(name)
-                            .path("volumes")
-                            .valueStream()
-                            .anyMatch(TestServices::bringsCommands))
+            .filter(name -> hasCommands(services.path(name), images.apply(name)))
             .toList();
     List<String> others = lasting.stream().filter(name -> !withCommands.contains(name)).toList();
     if (withCommands.isEmpty()) {
       throw new IllegalArgumentException(
           "--compose needs --target, whose client tests the services, since none of them has test commands in "
-              + TEMPLATES);
+              + TEMPLATES
+              + "; 'explore' can judge by ordinary tests");
     }
     return others.isEmpty() ? lasting : others;
   }

@@ -17,6 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,6 +37,7 @@ final class ComposeUp {
   private final ComposeTarget target;
   private final Map<String, Replica> replicas;
   private final Function<String, JvmMachine> machines;
+  private final Set<Integer> usedAddresses = new TreeSet<>();
   private Optional<String> failure = Optional.empty();
 
   ComposeUp(SimulationLoop loop, ComposeTarget target, Function<String, JvmMachine> machines) {
@@ -58,7 +62,37 @@ final class ComposeUp {
         Optional.ofNullable(replicas.get(host.name()))
             .map(target.networks()::address)
             .orElse(target.networks().gateway());
+    usedAddresses.add(address.bits());
     host.network().setAddress(address.inet(), address.prefixBits());
+  }
+
+  String move(Host host) {
+    ComposeNetworks.Address address = target.networks().address(replicas.get(host.name()));
+    while (!usedAddresses.add(address.bits())) {
+      address = new ComposeNetworks.Address(address.bits() + 1, address.prefixBits());
+    }
+    host.network().setAddress(address.inet(), address.prefixBits());
+    return address.inet().getHostAddress();
+  }
+
+  /** Under ordinary tests, a crash is a failure only if the stack stays broken. */
+  boolean isJudgedByRecovery() {
+    return target.suite().isPresent();
+  }
+
+  List<String> crashesSince(long nanos) {
+    Map<String, String> first = new TreeMap<>();
+    replicas.forEach(
+        (host, replica) ->
+            machines
+                .apply(host)
+                .crashSince(nanos)
+                .ifPresent(
+                    how ->
+                        first.putIfAbsent(
+                            replica.service().name(),
+                            replica.service().name() + " crashed with " + how)));
+    return List.copyOf(first.values());
   }
 
   List<String> notes() {

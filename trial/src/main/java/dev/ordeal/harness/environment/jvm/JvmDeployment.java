@@ -518,6 +518,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   private boolean isOfSystem(ProgramDefect defect) {
     boolean isAtStart = defect.atNanos() < firstReadyAt.orElse(Long.MAX_VALUE);
     return machines.containsKey(defect.host())
+        && !(defect.kind() == ProgramDefect.Kind.CRASH
+            && compose.filter(ComposeUp::isJudgedByRecovery).isPresent())
         && !machines.get(defect.host()).damage().excuses(defect)
         && !(isAtStart && machines.get(defect.host()).restartsAfterFailure());
   }
@@ -530,6 +532,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public List<Container> containers() {
     return compose.map(services -> services.containers(commands.sdk())).orElse(List.of());
+  }
+
+  @Override
+  public String move(String node) {
+    return compose.orElseThrow().move(hosts.get(node));
+  }
+
+  @Override
+  public List<String> crashesSince(long nanos) {
+    return compose.map(services -> services.crashesSince(nanos)).orElse(List.of());
   }
 
   @Override

@@ -22,8 +22,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** A simulated host that runs one node of a target, as its launch command says. */
@@ -49,6 +51,7 @@ final class JvmMachine implements Machine {
   /** A log of process starts and unprompted exits, which the history does not record. */
   private final StringBuilder lives = new StringBuilder();
 
+  private final NavigableMap<Long, String> crashes = new TreeMap<>();
   private final NodeDamage damage = new NodeDamage();
   private boolean keptDown;
   private boolean isService;
@@ -151,6 +154,10 @@ final class JvmMachine implements Machine {
         && halted
         && !damage.hasHappened()
         && host.disk().trouble().affectedCalls() == diskErrorsAtStart;
+  }
+
+  Optional<String> crashSince(long nanos) {
+    return crashes.tailMap(nanos).values().stream().findFirst();
   }
 
   Optional<String> restartsInWords() {
@@ -357,6 +364,9 @@ final class JvmMachine implements Machine {
     Optional<String> cause = logsLastExceptions && code != 0 ? lastException() : Optional.empty();
     noteLife(ProcessMark.simulatedExit(code, cause));
     lastWords = "exit code " + code;
+    if (isService && code != 0) {
+      crashes.put(loop.now(), lastWords + lastException().map(": "::concat).orElse(""));
+    }
     damage.exited();
     command.container().ifPresent(container -> restarts.ended(container.restart(), code));
     if (!restarts.isPending()) {

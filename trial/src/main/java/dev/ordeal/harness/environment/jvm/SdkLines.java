@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.linux.Mount;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ final class SdkLines {
   private final Map<String, Mount> mounts = new HashMap<>();
 
   SdkLines(Target target) {
-    isReadByDriver = TestCommandsTarget.isIn(target);
+    isReadByDriver = TestCommandsTarget.isIn(target) && TestSuite.of(target).isEmpty();
   }
 
   /** Returns the container of a host with the file and the variables for that output. */

@@ -54,14 +54,14 @@ record SimulatedContainer(Host host, String service, Optional<String> node, SdkL
   }
 
   @Override
-  public Containers.Execution run(String program) {
+  public Containers.Execution run(List<String> command) {
     if (!host.isRunning() || host.isPaused()) {
       return new Started(
           CompletableFuture.completedFuture(new Containers.Exit(OptionalInt.empty(), "")),
           () -> {});
     }
     CompletableFuture<Integer> ended = new CompletableFuture<>();
-    Execution execution = new LinuxHost(host).exec(new Exec(List.of(program)), ended::complete);
+    Execution execution = new LinuxHost(host).exec(new Exec(command), ended::complete);
     return new Started(ended.thenApply(code -> exit(execution)), execution::kill);
   }
 

@@ -1,0 +1,137 @@
+package dev.ordeal.harness.drive.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioException;
+import dev.ordeal.harness.scenario.ScenarioReader;
+import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Judges {@code samples/recovery}, as it is and with other tests. */
+@Tag("slow")
+class RecoveryCheckTests {
+  private static final String BUGGY = "../samples/recovery/compose.yml";
+  private static final String FIXED = BUGGY + ",../samples/recovery/fixed.yml";
+  private static final String SMOKE = "bash /app/smoke.sh";
+  private static final TrialSimulator SIMULATOR = new TrialSimulator();
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void find_the_tools() {
+    TestEngine.engine();
+    Needs.jdk25(SimulatorJvm::find);
+  }
+
+  @AfterAll
+  static void end_the_worker() {
+    SIMULATOR.close();
+  }
+
+  private static Scenario scenario(String files, String tests, String steps)
+      throws ScenarioException {
+    return ScenarioReader.read(
+        """
+        target test-commands compose="%s" services="counter,web" client-services="counter,web" tests="%s"
+        workload test-commands setup-limit="3s" recovery-limit="4s"
+        nodes 2
+        %s"""
+            .formatted(files, tests, steps.replace("; ", "\n")),
+        Registry.load(),
+        new SimEnvironment());
+  }
+
+  static Stream<Arguments> cases() {
+    return Stream.of(
+        arguments(
+            BUGGY,
+            "tests",
+            "kill counter",
+            "INVALID No recovery: .*no answer from the counter. They passed once web was restarted."),
+        arguments(
+            FIXED, "tests", "kill counter; run tests; back n1", "VALID The tests passed again.*"),
+        arguments(
+            FIXED,
+            "tests: echo oh; false",
+            "kill web",
+            "UNKNOWN The tests fail without any fault: .*code 1: oh."),
+        arguments(
+            FIXED,
+            "tests: mkdir /once",
+            "kill web",
+            "UNKNOWN The tests are flaky or cannot run twice.*"),
+        arguments(
+            FIXED,
+            "tests: mkdir /lock && " + SMOKE + " && rmdir /lock",
+            "kill web; run tests",
+            "UNKNOWN .*their own interrupted run.*"),
+        arguments(
+            FIXED, "tests: " + SMOKE + " || sleep infinity", "kill web; run tests", "VALID .*"),
+        arguments(
+            FIXED,
+            "tests: [ -e /old ] || getent hosts web >/old; getent hosts web | cmp /old",
+            "move web; wait 4s",
+            "INVALID .*No restart helped."),
+        arguments(
+            FIXED, "web: getent hosts web | grep -wF $(hostname -i)", "move web", "VALID .*"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void only_a_stack_that_stays_broken_fails(
+      String files, String tests, String steps, String expected) throws Exception {
+    Verdict verdict = ScenarioTrial.run(scenario(files, tests, steps), SIMULATOR).verdict();
+
+    assertThat(verdict.status() + " " + verdict.reason()).matches(expected);
+  }
+
+  @Test
+  void a_scenario_is_written_with_the_names_of_services() throws Exception {
+    assertThat(ScenarioText.of(scenario(BUGGY, "tests", "start tests; kill n2 counter"), List.of()))
+        .contains("\nstart tests\nkill web counter\n");
+  }
+
+  @Test
+  void a_migration_is_not_taken_for_the_tests_and_two_suites_need_a_choice() throws IOException {
+    Path more =
+        Files.writeString(
+            folder.resolve("more.yml"),
+            """
+        services:
+          e2e: &job {image: 'debian:bookworm-slim'}
+          test-db: *job
+          migrate-test: *job
+        """);
+    Trial trial = Trial.named("two").target(new TestCommandsTarget()).on(new SimEnvironment());
+
+    assertThatThrownBy(
+            () -> trial.environmentSettings(Map.of("compose", BUGGY + "," + more)).plan())
+        .hasMessageStartingWith("the services e2e, tests all look like tests");
+  }
+}

@@ -1,0 +1,40 @@
+package dev.ordeal.report.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.report.search.RecoveryCell.State;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RecoveryTableTests {
+  private static RecoveryCell cell(String service, State state, long millis) {
+    return new RecoveryCell(service, "outage", state, millis, "words");
+  }
+
+  @Test
+  void a_cell_keeps_its_worst_trial_in_any_order() {
+    List<RecoveryCell> one = List.of(cell("db", State.NEVER, 1), cell("web", State.RECOVERED, 10));
+    List<RecoveryCell> other =
+        List.of(cell("db", State.RECOVERED, 9), cell("web", State.RECOVERED, 2_500));
+
+    assertThat(RecoveryCell.merged(one, other))
+        .isEqualTo(RecoveryCell.merged(other, one))
+        .map(RecoveryCell::text)
+        .containsExactly("NEVER", "3 s");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RECOVERED, UNTESTED, false",
+    "UNTESTED, UNTESTED, true",
+    "RECOVERED, UNCLEAR, true",
+    "RECOVERED, CRASH, false"
+  })
+  void an_unclear_cell_or_tests_that_notice_no_outage_are_no_pass(
+      State db, State web, boolean isDoubtful) {
+    assertThat(new RecoveryTable(List.of(cell("db", db, 0), cell("web", web, 0))).isDoubtful())
+        .isEqualTo(isDoubtful);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.ordeal.harness.drive.commands;
+
+import dev.ordeal.harness.drive.RunningTrial;
+import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.report.secret.Secrets;
+import dev.ordeal.workload.settings.Durations;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Runs ordinary tests, one run at a time, and records each of their commands. */
+final class SuiteRunner {
+  private static final int LINES_OF_ERROR = 3;
+  private static final int ERROR_CHARS = 300;
+
+  /** A run that has ended; it has passed if it has no error. */
+  record Run(long beganNanos, long nanos, Optional<String> error) {}
+
+  private record Part(String name, Containers.Container container, List<String> command) {}
+
+  private final Scheduler scheduler;
+  private final CommandHistory history;
+  private final List<Part> parts = new ArrayList<>();
+  private final Deque<Runnable> queue = new ArrayDeque<>();
+
+  SuiteRunner(RunningTrial trial, CommandHistory history) {
+    this.scheduler = trial.scheduler();
+    this.history = history;
+    for (TestSuite.Command command : TestSuite.of(trial.target()).orElseThrow().commands()) {
+      new TestContainers((Containers) trial.deployment())
+          .byName()
+          .forEach(
+              (name, container) -> {
+                if (container.service().equals(command.service())) {
+                  parts.add(new Part(name, container, command.words()));
+                }
+              });
+    }
+  }
+
+  /** Runs the tests once earlier runs have ended. A command that exceeds the limit is killed. */
+  void run(Duration limit, Consumer<Run> then) {
+    queue.add(
+        () -> {
+          long began = scheduler.now();
+          runFrom(
+              0,
+              limit,
+              error -> {
+                queue.remove();
+                Optional.ofNullable(queue.peek()).ifPresent(Runnable::run);
+                then.accept(new Run(began, scheduler.now() - began, error));
+              });
+        });
+    if (queue.size() == 1) {
+      queue.element().run();
+    }
+  }
+
+  private void runFrom(int index, Duration limit, Consumer<Optional<String>> then) {
+    Part part = parts.get(index);
+    int process = history.beginSuite(part.name);
+    Containers.Execution execution = part.container.run(part.command);
+    AtomicBoolean hasEnded = new AtomicBoolean();
+    BiConsumer<String, Optional<String>> end =
+        (output, problem) -> {
+          if (hasEnded.getAndSet(true)) {
+            return;
+          }
+          String shown = Secrets.masked(output).strip();
+          Optional<String> error =
+              problem.map(words -> "the command in " + part.name + " " + words + lastLines(shown));
+          history.endSuite(process, part.name, shown, error);
+          if (error.isPresent() || index + 1 == parts.size()) {
+            then.accept(error);
+          } else {
+            runFrom(index + 1, limit, then);
+          }
+        };
+    // A command in a paused container does not end when it is killed, so the timer ends the run.
+    Scheduler.Timer timer =
+        scheduler.schedule(
+            scheduler.now() + limit.toNanos(),
+            () -> {
+              execution.kill();
+              end.accept("", Optional.of("did not end within " + Durations.text(limit)));
+            });
+    execution
+        .exit()
+        .whenComplete(
+            (exit, failure) ->
+                scheduler.execute(
+                    () -> {
+                      timer.cancel();
+                      if (failure == null) {
+                        end.accept(exit.output(), problem(exit));
+                      } else if (!hasEnded.get()) {
+                        throw new IllegalStateException(
+                            "the tests could not be run: " + failure.getMessage(), failure);
+                      }
+                    }));
+  }
+
+  private static Optional<String> problem(Containers.Exit exit) {
+    if (exit.code().isEmpty()) {
+      return Optional.of("found its container stopped");
+    }
+    return Optional.of(exit.code().getAsInt())
+        .filter(code -> code != 0)
+        .map(code -> "exited with code " + code);
+  }
+
+  private static String lastLines(String output) {
+    List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
+    String text =
+        String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES_OF_ERROR), lines.size()))
+            .replaceAll("[\\s\\p{Cntrl}]+", " ");
+    return text.isEmpty() ? "" : ": " + text.substring(Math.max(0, text.length() - ERROR_CHARS));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.ordeal.harness.explore;
+
+import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.drive.commands.RecoveryResult;
+import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.runner.SimulatedTrial;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.TestSuite;
+import dev.ordeal.harness.walk.RecoveryTrials;
+import dev.ordeal.harness.walk.ServiceFault;
+import dev.ordeal.harness.walk.WalkText;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Searches a stack that ordinary tests judge: it takes the {@link RecoveryTrials} in their order.
+ */
+public final class RecoveryStrategy implements Strategy {
+  private final ExplorationSpace space;
+  private final Corpus corpus;
+  private final long seed;
+  private final RecoveryTrials trials;
+  private final Set<RecoveryTrials.Cell> failed = new HashSet<>();
+  private final Deque<Integer> repeats = new ArrayDeque<>();
+  private int next;
+
+  RecoveryStrategy(ExplorationSpace space, Corpus corpus, long seed) {
+    this.space = space;
+    this.corpus = corpus;
+    this.seed = seed;
+    this.trials = trials(space).orElseThrow();
+  }
+
+  /** Returns the trials of a space; empty if it has no ordinary tests, or no fault of the table. */
+  public static Optional<RecoveryTrials> trials(ExplorationSpace space) {
+    return TestSuite.of(space.target())
+        .filter(any -> !space.walkFaults().isEmpty())
+        .map(any -> RecoveryTrials.of(space.target(), faults(space)))
+        .filter(all -> !all.cells().isEmpty());
+  }
+
+  /**
+   * Returns the first trials for a stack with a target or test commands: a plain kill of each
+   * service that has no peers. Walks are made for majorities, and get to these late.
+   */
+  public static List<SeedPath> firstKills(ExplorationSpace space, long seed) {
+    List<ServicesTarget.Service> all = ServicesTarget.servicesOf(space.target());
+    boolean fits =
+        all.size() > 1 && space.isPlanned() && space.faults().contains(ServiceFault.KILL.fault());
+    return IntStream.range(0, fits ? all.size() : 0)
+        .filter(number -> !all.get(number).hasPeers())
+        .mapToObj(number -> new SeedPath(seed, List.of(number), SeedPath.Kind.CELL))
+        .toList();
+  }
+
+  private static List<String> faults(ExplorationSpace space) {
+    if (TestSuite.of(space.target()).isEmpty()) {
+      return List.of(ServiceFault.KILL.fault());
+    }
+    return Stream.of(ServiceFault.values())
+        .map(ServiceFault::fault)
+        .distinct()
+        .filter(
+            each ->
+                space.isGeneral()
+                    || space.faults().contains(each)
+                    || space.faults().contains(each.split(":", -1)[0]))
+        .filter(each -> space.size(1) > 1 || !each.equals(ServiceFault.CUT.fault()))
+        .toList();
+  }
+
+  /** Returns the number of a path's trial. */
+  public static int number(SeedPath path) {
+    return path.changes().get(0);
+  }
+
+  static TrialPlan plan(ExplorationSpace space, SeedPath path) {
+
+    Environment world =
+        new SimEnvironment().with(Map.of(WorldSettings.SHORTCUTS, true)).with(space.world());
+    return new WalkParameters(
+            space.size(1), faults(space), 1, space.target(), world, path.seed() + number(path), 0)
+        .plan(
+            space,
+            new WalkText(1, faults(space), WalkText.Kind.ROUNDS, 0, OptionalInt.of(number(path))));
+  }
+
+  @Override
+  public synchronized SeedPath next() {
+    return corpus
+        .nextEarlier()
+        .orElseGet(
+            () ->
+                new SeedPath(
+                    seed,
+                    List.of(repeats.isEmpty() ? nextNumber() : repeats.remove()),
+                    SeedPath.Kind.CELL));
+  }
+
+  /** A cell that has failed gets no further trial, while there are others. */
+  private int nextNumber() {
+    while (trials.round(next) == RecoveryTrials.Round.UNDISTURBED
+        || (failed.contains(trials.cell(next)) && failed.size() < trials.cells().size())) {
+      next++;
+    }
+    return next++;
+  }
+
+  @Override
+  public Choice trial(SeedPath path) {
+    return new Choice(path, path.plan(space));
+  }
+
+  @Override
+  public synchronized void learn(SeedPath path, SimulatedTrial run) {
+    if (path.kind() != SeedPath.Kind.CELL
+        || trials.round(number(path)) == RecoveryTrials.Round.WITH_ANOTHER) {
+      return;
+    }
+    boolean isUnclear =
+        RecoveryResult.in(run.history())
+            .filter(result -> result.outcome() == RecoveryResult.Outcome.UNCLEAR)
+            .isPresent();
+    boolean isFirst =
+        (isUnclear || run.verdict().status() == Verdict.Status.INVALID)
+            && failed.add(trials.cell(number(path)));
+    if (isFirst && isUnclear) {
+      repeats.add(trials.undisturbed(number(path)));
+    }
+  }
+
+  @Override
+  public int states() {
+    return 0;
+  }
+
+  @Override
+  public boolean isFixed(String setting) {
+    return space.world().containsKey(setting);
+  }
+}

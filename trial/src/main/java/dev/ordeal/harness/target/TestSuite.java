@@ -1,0 +1,35 @@
+package dev.ordeal.harness.target;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The ordinary tests of a Compose file, which know nothing of faults.
+ *
+ * <p>This type is internal.
+ *
+ * @param commands run one after the other; the tests pass if all exit with 0
+ * @param ownService the service that exists only to run them
+ * @param note tells the user which tests these are
+ */
+public record TestSuite(List<Command> commands, Optional<String> ownService, String note) {
+  /** A command, which runs in each container of its service. */
+  public record Command(String service, List<String> words) {}
+
+  /** Returns the tests of a target that has neither clients nor test commands. */
+  public static Optional<TestSuite> of(Target target) {
+    return TargetAbilities.of(target).find(ServicesTarget.class).flatMap(ServicesTarget::suite);
+  }
+
+  /** Changes a Compose configuration so that the tests' own container only waits for commands. */
+  public void makeIdle(JsonNode config) {
+    if (ownService.isPresent()
+        && config.path("services").path(ownService.get()) instanceof ObjectNode service) {
+      service.remove("command");
+      service.putArray("entrypoint").add("sleep").add(Integer.toString(Integer.MAX_VALUE));
+      service.putObject("healthcheck").put("disable", true);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package dev.ordeal.harness.walk;
+
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * The numbered trials that ask whether a stack recovers. Each round has a trial for each cell of
+ * the recovery table.
+ */
+public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> cells) {
+  /** A fault of a service. */
+  public record Cell(ServicesTarget.Service service, ServiceFault fault) {}
+
+  /** How a round injects its faults. */
+  public enum Round {
+    IDLE,
+    /** No test runs until long after the fault, so none can be interrupted. */
+    UNDISTURBED,
+    AMID_TESTS,
+    TWICE,
+    WITH_ANOTHER
+  }
+
+  private static final List<Round> REPEATED =
+      List.of(Round.AMID_TESTS, Round.TWICE, Round.WITH_ANOTHER);
+  private static final int FIRST_REPEATED = 2;
+
+  /** A pause lasts from 1 ms to 4 s, since nothing tells how long tests or a start take. */
+  private static final int PAUSE_LENGTHS = 12;
+
+  private static final long MILLI = 1_000_000;
+
+  /** Returns the trials that need only these faults. */
+  public static RecoveryTrials of(Target target, List<String> faults) {
+    List<ServicesTarget.Service> all = ServicesTarget.servicesOf(target);
+    return new RecoveryTrials(
+        all,
+        Stream.of(ServiceFault.values())
+            .filter(fault -> faults.contains(fault.fault()))
+            .flatMap(
+                fault ->
+                    all.stream()
+                        .filter(each -> fault.canHit(each, all))
+                        .map(each -> new Cell(each, fault)))
+            .toList());
+  }
+
+  public Cell cell(int number) {
+    if (cells.isEmpty()) {
+      throw new IllegalArgumentException(
+          "this trial needs --compose, and a fault that can hit one of its services, such as kill");
+    }
+    return cells.get(number % cells.size());
+  }
+
+  public Round round(int number) {
+    int round = number / cells.size();
+    return round < FIRST_REPEATED
+        ? Round.values()[round]
+        : REPEATED.get((round - FIRST_REPEATED) % REPEATED.size());
+  }
+
+  /** Returns the number of the {@link Round#UNDISTURBED} trial of the same cell. */
+  public int undisturbed(int number) {
+    return cells.size() + number % cells.size();
+  }
+
+  /**
+   * Returns the steps of a trial.
+   *
+   * @param limit the time that the stack gets to recover
+   */
+  public List<WalkStep> steps(int number, long seed, Duration limit) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<WalkStep> steps = new ArrayList<>(steps(cell(number)));
+    long shortest = MILLI << random.nextInt(PAUSE_LENGTHS);
+    WalkStep pause = new WalkStep.Wait(random.nextLong(shortest, 2 * shortest) / MILLI * MILLI);
+    switch (round(number)) {
+      case IDLE -> {}
+      case UNDISTURBED -> {
+        steps.removeIf(WalkStep.RunSuite.class::isInstance);
+        steps.add(new WalkStep.Wait(limit.toNanos()));
+      }
+      case AMID_TESTS -> steps.addAll(0, List.of(new WalkStep.RunSuite(false), pause));
+      case TWICE -> {
+        steps.add(pause);
+        steps.addAll(steps(cell(number)));
+      }
+      case WITH_ANOTHER -> steps.addAll(1, steps(cell(random.nextInt(cells.size()))));
+    }
+    return steps;
+  }
+
+  /** Returns a walk that kills a service just after a request, for clients or test commands. */
+  public Walk killAfterWrite(int number, List<String> serving) {
+    List<WalkStep> steps =
+        new ArrayList<>(List.of(new WalkStep.Write(serving), new WalkStep.Wait(100 * MILLI)));
+    steps.addAll(ServiceFault.KILL.steps(cell(number).service, services));
+    return new ProbeSteps(steps);
+  }
+
+  private List<WalkStep> steps(Cell cell) {
+    return cell.fault.steps(cell.service, services);
+  }
+}
