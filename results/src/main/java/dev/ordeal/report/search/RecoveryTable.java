@@ -1,12 +1,12 @@
 package dev.ordeal.report.search;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
 import dev.ordeal.report.search.RecoveryCell.State;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The recovery of a stack, with a row for each service and a column for each fault.
@@ -49,7 +49,13 @@ public record RecoveryTable(List<RecoveryCell> cells) {
             each ->
                 !List.of(State.RECOVERED, State.NO_EFFECT, State.NOT_TRIED).contains(each.state()))
         .sorted(Comparator.comparing(RecoveryCell::state).reversed())
-        .collect(Collectors.groupingBy(RecoveryCell::words, LinkedHashMap::new, Collectors.mapping(each -> each.service() + ", " + each.fault(), Collectors.joining("; ")))).forEach((words, places) -> lines.add(places + ": " + words));
+        .collect(
+            Collectors.groupingBy(
+                RecoveryCell::words,
+                LinkedHashMap::new,
+                Collectors.mapping(
+                    each -> each.service() + ", " + each.fault(), Collectors.joining("; "))))
+        .forEach((words, places) -> lines.add(places + ": " + words));
     if (count(State.NOT_TRIED) > 0) {
       lines.add("%d of %d cells were not tried.".formatted(count(State.NOT_TRIED), cells.size()));
     }
