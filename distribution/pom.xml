@@ -136,6 +136,32 @@
                     <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/AbstractS*</exclude>
                     <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/Striped*</exclude>
                     <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/CycleDetecting*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/base/CaseFormat*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/base/Functions*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/AbstractBiMap*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/CompactHashMap*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/ConcurrentHashMultiset*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/DenseImmutableTable*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/EnumMultiset*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/ImmutableSortedMultiset*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/ImmutableTable*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/MinMaxPriorityQueue*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/TreeBasedTable*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/collect/TreeTraverser*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/hash/BloomFilter*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/io/Files*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/io/MoreFiles*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/io/TempFileCreator*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/math/Quantiles*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/net/InetAddresses*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/net/MediaType*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/primitives/Immutable*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/ExecutionSequencer*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/util/concurrent/Monitor*</exclude>
+                    <exclude>org/HdrHistogram/packedarray/**</exclude>
+                    <exclude>ch/qos/logback/core/testUtil/**</exclude>
+                    <exclude>io/netty/handler/ipfilter/**</exclude>
+                    <exclude>io/netty/handler/codec/marshalling/**</exclude>
                     <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.cjs.js</exclude>
                     <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.esm.js</exclude>
