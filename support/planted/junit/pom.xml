@@ -30,7 +30,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
-      <artifactId>harness</artifactId>
+      <artifactId>systems</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -41,8 +41,9 @@
     </dependency>
     <dependency>
       <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers-junit-jupiter</artifactId>
-      <version>2.0.5</version>
+      <artifactId>testcontainers</artifactId>
+      <!-- samples/containers has version 2. -->
+      <version>1.21.4</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
