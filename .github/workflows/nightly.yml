@@ -111,7 +111,9 @@ jobs:
         run: sudo --preserve-env env "PATH=$PATH" .ci/sample nightly
       - name: Compare the installed command with the source tree
         if: ${{ !cancelled() }}
-        run: sudo --preserve-env env "PATH=$PATH" .ci/same-installed
+        run: |
+          sudo apt-get install -y --no-install-recommends mariadb-server galera-4 rsync rabbitmq-server
+          sudo --preserve-env env "PATH=$PATH" .ci/same-installed
 
   # A seed must give the same trial in any JVM, or a failure could not be repeated.
   repeated:
