@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -136,6 +137,18 @@ class LinuxProgramTests {
         .contains("a possible cause: the simulation has no /proc/kallsyms");
     assertThat(Files.readString(log))
         .contains(") \"10.0.0.1:7\" = ECONNREFUSED\n", ") \"/node/none\" = ENOENT\n");
+  }
+
+  @Test
+  void only_python_sources_show_their_real_times(@TempDir Path folder) throws Exception {
+    FileTime time = FileTime.fromMillis(1_234_000);
+    Path source = Files.setLastModifiedTime(Files.createFile(folder.resolve("a.py")), time);
+    Path other = Files.setLastModifiedTime(Files.createFile(folder.resolve("a.txt")), time);
+
+    assertThat(
+            Script.run("exec n1 stat -c %Y " + source, "exec n2 stat -c %Y " + other, "wait 100"))
+        .contains("n1: 1234", "n2 ended with 0")
+        .doesNotContain("n2: 1234");
   }
 
   @Test

@@ -22,8 +22,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -51,6 +53,12 @@ public final class HostKernel extends Kernel {
 
   private static final long LONGEST_RUN_SECONDS =
       Unsimulated.get(() -> Long.getLong("ordeal.longest-native-step", 10));
+
+  /** Stepping through a thread is slow, so a program that has never spun may compute this long. */
+  private static final long FIRST_PROBE_NANOS = 400_000_000;
+
+  /** Kept between simulations: a thread rests at the same place whenever its spin is noticed. */
+  private static final Set<String> SEEN_SPINNING = new HashSet<>();
 
   private final ThreadLoop loop;
   private final SimulatedProcess owner;
@@ -244,7 +252,7 @@ public final class HostKernel extends Kernel {
       return true;
     }
     if (usedNanos <= TimeUnit.SECONDS.toNanos(LONGEST_RUN_SECONDS)) {
-      return SpinProbe.spins(task.tracee()) || PollingLoop.polls(task.tracee(), usedNanos);
+      return spins(task, usedNanos);
     }
     task.setBusyLoop(BusyLoop.find(task.tracee()));
     if (!isInBusyLoop(task)) {
@@ -254,6 +262,18 @@ public final class HostKernel extends Kernel {
         "on %s, a thread of %s was made to rest in a busy loop; how often it went round may differ when the seed runs again"
             .formatted(name(), task.process().name()));
     return true;
+  }
+
+  private static boolean spins(Task task, long usedNanos) {
+    String program = task.process().name();
+    if (usedNanos < FIRST_PROBE_NANOS && !SEEN_SPINNING.contains(program)) {
+      return false;
+    }
+    boolean spins = SpinProbe.spins(task.tracee()) || PollingLoop.polls(task.tracee(), usedNanos);
+    if (spins) {
+      SEEN_SPINNING.add(program);
+    }
+    return spins;
   }
 
   private static boolean isInBusyLoop(Task task) {

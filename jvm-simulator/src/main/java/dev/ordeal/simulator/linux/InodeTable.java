@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -196,13 +197,24 @@ final class InodeTable {
         before
             .map(old -> file.size < old.size ? Math.min(old.reserved, file.size) : old.reserved)
             .orElse(0L);
-    file.changedNanos = before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
+    file.changedNanos =
+        showsRealTime(name)
+            ? Files.getLastModifiedTime(path, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.NANOSECONDS)
+            : before.map(old -> old.changedNanos).orElse(disk.times().lastChange(key));
     if (name.isWritable() && !file.isFolder()) {
       // The disk has a name of its own for each file that it follows.
       file.links = (int) real.get("nlink") - (disk.changes().follows(key) ? 1 : 0);
       byKey.put(key, file);
     }
     return Optional.of(file);
+  }
+
+  /**
+   * Python compiles a module at every start unless its source has the time that the .pyc file
+   * names. Other real times stay hidden, because they differ between machines.
+   */
+  private static boolean showsRealTime(RealPath name) {
+    return name.area() == RealPath.Area.OUTSIDE && name.text().endsWith(".py");
   }
 
   /** A private file of the real machine stays so, and a device stays open to all. */
