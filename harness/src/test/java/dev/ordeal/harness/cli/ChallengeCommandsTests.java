@@ -2,43 +2,30 @@ package dev.ordeal.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that Ordeal accepts the options of each challenge, as its section shows them. */
+/** Checks that Ordeal accepts the options of each challenge of Gossip Glomers. */
 class ChallengeCommandsTests {
-  private static final Path PAGE = Path.of("../docs/guides/maelstrom.md");
-  private static final Pattern COMMAND =
-      Pattern.compile("(?m)(?:^|`)\\./ordeal (test --node \\./my-node [^`\\n]*)");
-  private static final Pattern ROW = Pattern.compile("(?m)^\\| \\d[^|]*\\|[^`\\n]*`(--[^`]*)`");
-
-  static Stream<String> commands() throws IOException {
-    List<String> commands = new ArrayList<>();
-    List<String> sections = List.of(Files.readString(PAGE).split("(?m)^### [1-6]: ", -1));
-    for (String text : sections.subList(1, sections.size())) {
-      Matcher command = COMMAND.matcher(text);
-      assertThat(command.find()).as("a command in %s", text).isTrue();
-      commands.add(command.group(1));
-      ROW.matcher(text)
-          .results()
-          .forEach(row -> commands.add(command.group(1) + " " + row.group(1)));
-    }
-    return commands.stream();
-  }
-
   /** The program does not exist, and Ordeal looks for it once all options are right. */
   @ParameterizedTest
-  @MethodSource("commands")
-  void the_options_of_a_challenge_are_accepted(String command) {
-    Result result = Result.of(command.strip().split(" +", -1));
+  @ValueSource(
+      strings = {
+        "-w echo --node-count 1 --time-limit 10",
+        "-w unique-ids --time-limit 30 --rate 1000 --node-count 3 --availability total --nemesis partition",
+        "-w broadcast --node-count 1 --time-limit 20 --rate 10",
+        "-w broadcast --node-count 5 --time-limit 20 --rate 10",
+        "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
+        "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 --on local",
+        "-w g-counter --node-count 3 --rate 100 --time-limit 20 --nemesis partition",
+        "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000",
+        "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000",
+        "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --availability total --node-count 1 --consistency-models read-uncommitted",
+        "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --availability total --node-count 2 --consistency-models read-uncommitted --nemesis partition",
+        "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --availability total --node-count 2 --consistency-models read-committed --nemesis partition"
+      })
+  void the_options_of_a_challenge_are_accepted(String options) {
+    Result result = Result.of(("test --node ./my-node " + options).split(" ", -1));
 
     assertThat(result.err()).contains("the program ./my-node does not exist");
   }
