@@ -220,6 +220,11 @@ public final class Simulation implements AutoCloseable {
     loop.takeShortcuts();
   }
 
+  /** Returns whether {@link #takeShortcuts} has changed anything so far. */
+  public boolean hasUsedShortcut() {
+    return loop.hasUsedShortcut();
+  }
+
   /** Counts exceptions as work, so that a thread which retries without a pause soon must rest. */
   public void countExceptions() {
     loop.countExceptions();

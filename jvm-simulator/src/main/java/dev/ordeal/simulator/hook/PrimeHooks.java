@@ -36,6 +36,7 @@ public final class PrimeHooks {
     if (loop == null || !loop.takesShortcuts()) {
       return BigInteger.probablePrime(bits, random);
     }
+    loop.usedShortcut();
     // Within a simulation, only equal random numbers give equal keys.
     return FOUND.computeIfAbsent(new Prime(bits, loop.indexOfDraw(random.nextLong())), Prime::find);
   }

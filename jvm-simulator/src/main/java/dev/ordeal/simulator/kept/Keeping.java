@@ -30,6 +30,7 @@ public final class Keeping {
   private static volatile KeptClasses[] all = {};
 
   private static boolean on;
+  private static boolean hasKept;
   private static boolean hasReused;
 
   private Keeping() {}
@@ -51,6 +52,7 @@ public final class Keeping {
       throws E {
     while (true) {
       on = ClassHeaders.areKnown();
+      hasKept = false;
       hasReused = false;
       try {
         T result = simulation.run();
@@ -88,6 +90,7 @@ public final class Keeping {
     if (!on || UNFIT.contains(source)) {
       return fresh.get();
     }
+    hasKept = true;
     KeptClasses kept = BY_HOST.get(host);
     if (kept == null || !kept.source().equals(source)) {
       ClassShapes shapes =
@@ -105,9 +108,14 @@ public final class Keeping {
     return kept.loader();
   }
 
-  /** Returns whether a process of the last {@link #run} got the classes of an earlier one. */
+  /** Returns whether a process of the present simulation has got classes that are kept. */
+  public static boolean hasKept() {
+    return on && hasKept;
+  }
+
+  /** Returns whether a process of the present simulation has got the classes of an earlier one. */
   public static boolean hasReused() {
-    return hasReused;
+    return on && hasReused;
   }
 
   /** Returns the classes of a loader; null unless they are kept. */

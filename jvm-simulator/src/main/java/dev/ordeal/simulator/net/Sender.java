@@ -42,6 +42,9 @@ final class Sender {
     ThreadLoop loop = CurrentLoop.get();
     if (loop.takesShortcuts()) {
       repetition.wrote(bytes, loop.now());
+      if (repetition.heldUntil() > loop.now()) {
+        loop.usedShortcut();
+      }
     }
   }
 

@@ -52,6 +52,7 @@ public final class ThreadLoop {
       }
       ThreadOwner owner = current.owner();
       long timeOut = shortcuts ? current.polling().timeOut(nanos, now) : nanos;
+      hasUsedShortcut |= timeOut != nanos;
       long at = later(owner.delayOf(timeOut));
       timeOutOfFirst = current.number() == 0 ? at : timeOutOfFirst;
       return timers.add(at, owner, body);
@@ -106,6 +107,7 @@ public final class ThreadLoop {
   private long now;
   private long beforeVisit;
   private boolean shortcuts;
+  private boolean hasUsedShortcut;
   private boolean countsExceptions;
   private boolean hasSuspended;
   private long timeOutOfFirst = Long.MAX_VALUE;
@@ -169,9 +171,19 @@ public final class ThreadLoop {
     return shortcuts;
   }
 
+  /** Notes that the run differs from one without {@link #takeShortcuts}. */
+  public void usedShortcut() {
+    hasUsedShortcut = true;
+  }
+
+  public boolean hasUsedShortcut() {
+    return hasUsedShortcut;
+  }
+
   /** Counts a look of the running thread at the clock, which may end its turn. */
   public void lookAtClock() {
     if (shortcuts && current.polling().look()) {
+      usedShortcut();
       Preemption.preempt();
     }
   }
@@ -614,6 +626,7 @@ public final class ThreadLoop {
     step(thread);
     long ticks = Load.STEP_TICKS + Preemption.worked();
     long rest = shortcuts && yielded ? thread.polling().rest(Preemption.wasPreempted(), now) : 0;
+    hasUsedShortcut |= rest > 0;
     load.worked(ticks, Preemption.onlyComputed(), rest, now);
     budget.spend(ticks, thread, now);
     if (VirtualThreads.isTerminated(thread.virtual())) {

@@ -4,6 +4,7 @@ import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** A deployment of simulated Java programs, which shows more of its nodes than others can. */
@@ -32,6 +33,11 @@ public interface SimulatedPrograms {
   /** Returns whether it is over budget by its steps, and not by a thread that never ends one. */
   default boolean isOutOfSteps() {
     return isOverBudget();
+  }
+
+  /** Returns the shortcuts that the run has used so far. */
+  default Set<Shortcut> usedShortcuts() {
+    return Set.of();
   }
 
   /** Returns how many system calls the Linux programs have made. */

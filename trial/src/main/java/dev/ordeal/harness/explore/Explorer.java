@@ -238,10 +238,7 @@ public final class Explorer {
         attempt(() -> compare(shortcuts::due));
       }
       if (isLastWithoutFinding() && concludes.getAsBoolean()) {
-        attempt(() -> compare(shortcuts::last));
-        if (progress().findings().isEmpty()) {
-          attempt(() -> compare(shortcuts::last));
-        }
+        attempt(this::compareLast);
       }
     } catch (RuntimeException | Error e) {
       // If the thread just ended, the exploration would report "nothing found".
@@ -301,8 +298,17 @@ public final class Explorer {
     }
   }
 
-  /** Runs an earlier trial without shortcuts. The first comparison ends even if the time is up. */
-  private void compare(Supplier<Optional<Sample>> choice)
+  private void compareLast() throws TrialException, IOException, InterruptedException {
+    if (compare(shortcuts::last) && progress().findings().isEmpty()) {
+      compareLast();
+    }
+  }
+
+  /**
+   * Runs an earlier trial without shortcuts, and returns whether there was one. The first
+   * comparison ends even if the time is up.
+   */
+  private boolean compare(Supplier<Optional<Sample>> choice)
       throws TrialException, IOException, InterruptedException {
     boolean mayAbort = shortcuts.hasCompared();
     Optional<Sample> sample =
@@ -313,6 +319,7 @@ public final class Explorer {
         settle(sample.get().trial(), exact);
       }
     }
+    return sample.isPresent();
   }
 
   private interface Step {

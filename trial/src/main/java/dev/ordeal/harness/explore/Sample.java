@@ -2,25 +2,20 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.scenario.RunOutcome;
+import java.util.Set;
 
-/** A run of a search, which may have taken shortcuts. */
-record Sample(Strategy.Choice trial, RunOutcome outcome, Classes classes) {
-  /** The classes of its Java programs. */
-  enum Classes {
-    NEW,
-    /** Kept for later processes, though no earlier one had used them. */
-    KEPT,
-    REUSED
-  }
+/** A run of a search, and the shortcuts that it has used. */
+record Sample(Strategy.Choice trial, RunOutcome outcome, Set<Shortcut> used) {
 
   /** Returns whether a plan's world slows polling and reuses keys. */
   static boolean hasWorldShortcuts(TrialPlan plan) {
     return Boolean.TRUE.equals(plan.environment().settings().get(WorldSettings.SHORTCUTS));
   }
 
-  boolean tookShortcuts() {
-    return classes != Classes.NEW || hasWorldShortcuts(outcome.plan());
+  boolean hasUsed(Shortcut shortcut) {
+    return used.contains(shortcut);
   }
 
   boolean isValid() {

@@ -7,7 +7,6 @@ import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
-import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
@@ -107,23 +105,19 @@ final class SearchRunner {
     TrialPlan plan = shortcuts.applyTo(trial.plan());
     boolean keeps = shortcuts.newClassesSince().isEmpty();
     if (keeps) {
-      AtomicBoolean isReused = new AtomicBoolean();
-      TrialSimulator keeping = check.simulator().keepingClasses(() -> isReused.set(true));
       try {
-        RunOutcome seen = RunOutcome.unconfirmed(plan, trial.runner().apply(keeping));
-        return new Sample(
-            trial, seen, isReused.get() ? Sample.Classes.REUSED : Sample.Classes.KEPT);
+        return check.sample(trial, plan, RunOutcome::unconfirmed);
       } catch (TrialException e) {
         if (e.kind() == TrialException.Kind.INTERRUPTED) {
           throw e;
         }
       }
     }
-    RunOutcome fresh = RunOutcome.unconfirmed(plan, trial.runner().apply(check.simulator()));
+    Sample fresh = check.sample(trial, plan, RunOutcome::unconfirmed, /* keepsClasses= */ false);
     if (keeps) {
       shortcuts.stopKeepingClasses(trial.path(), listener);
     }
-    return new Sample(trial, fresh, Sample.Classes.NEW);
+    return fresh;
   }
 
   /** Returns the outcome of an earlier run without shortcuts. */
@@ -175,9 +169,8 @@ final class SearchRunner {
                 + " that counts as a failure.");
       }
     }
-    Sample.Classes classes =
-        shortcuts.newClassesSince().isEmpty() ? Sample.Classes.KEPT : Sample.Classes.NEW;
-    RunOutcome waited = RunOutcome.of(plan, trial.runner().apply(check.quick()));
+    Sample sample = check.sample(trial, plan, RunOutcome::of);
+    RunOutcome waited = sample.outcome();
     List<String> late = waited.run().map(run -> run.course().lateRecoveries()).orElse(List.of());
     late.forEach(words -> listener.note(trial.path(), words));
     if (late.isEmpty() && waited.shows(seen.failure().orElseThrow())) {
@@ -185,9 +178,7 @@ final class SearchRunner {
           trial.path(), waited.run().orElseThrow().violations().get(0).violation().observed());
       return seen.onStall(OnStall.FAIL);
     }
-    return waited.failure().isPresent()
-        ? check.outcome(new Sample(trial, waited, classes), RunOutcome::of, listener)
-        : waited;
+    return waited.failure().isPresent() ? check.outcome(sample, RunOutcome::of, listener) : waited;
   }
 
   private static RunOutcome doubted(RunOutcome stalled, Doubt.Kind kind, String why) {

@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -10,12 +11,16 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioVariants;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
- * Runs a trial again without shortcuts, and turns off each that has changed its result.
+ * Runs a trial again without the shortcuts that it has used, and turns off each that has changed
+ * its result.
  *
  * @param isFixed whether the user has fixed a setting of the world
  * @param isAbandoned whether real time has ended a run, which then does not repeat
@@ -41,19 +46,40 @@ record ShortcutCheck(
     return shortcuts.newClassesSince().isEmpty() ? simulator.keepingClasses() : simulator;
   }
 
+  /** Runs a plan with the shortcuts that the search still takes. */
+  Sample sample(Strategy.Choice trial, TrialPlan plan, Running running) throws TrialException {
+    return sample(trial, plan, running, shortcuts.newClassesSince().isEmpty());
+  }
+
+  /** A run that cannot report its shortcuts counts as having used each that it was allowed. */
+  Sample sample(Strategy.Choice trial, TrialPlan plan, Running running, boolean keepsClasses)
+      throws TrialException {
+    Set<Shortcut> allowed = EnumSet.noneOf(Shortcut.class);
+    if (keepsClasses) {
+      allowed.add(Shortcut.KEPT_CLASSES);
+    }
+    if (Sample.hasWorldShortcuts(plan)) {
+      allowed.add(Shortcut.WORLD);
+    }
+    AtomicReference<Set<Shortcut>> used = new AtomicReference<>(allowed);
+    TrialSimulator chosen = keepsClasses ? simulator.keepingClasses() : simulator;
+    RunOutcome outcome = running.run(plan, trial.runner().apply(chosen.reporting(used::set)));
+    return new Sample(trial, outcome, used.get());
+  }
+
   /** Returns the outcome that counts in place of a sample's, which was run in this way. */
   RunOutcome outcome(Sample sample, Running running, SearchListener listener)
       throws TrialException {
     Strategy.Choice trial = sample.trial();
     RunOutcome seen = sample.outcome();
-    if (sample.classes() != Sample.Classes.NEW) {
-      RunOutcome fresh = running.run(seen.plan(), trial.runner().apply(simulator));
-      if (!isSame(seen, fresh)) {
+    if (sample.hasUsed(Shortcut.KEPT_CLASSES)) {
+      Sample fresh = sample(trial, seen.plan(), running, /* keepsClasses= */ false);
+      if (!isSame(seen, fresh.outcome())) {
         shortcuts.stopKeepingClasses(trial.path(), listener);
-        seen = fresh;
+        return outcome(fresh, running, listener);
       }
     }
-    if (!Sample.hasWorldShortcuts(seen.plan())) {
+    if (!sample.hasUsed(Shortcut.WORLD)) {
       return seen;
     }
     return seen.failure().isPresent()

@@ -1,19 +1,23 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The shortcuts that a search still takes, and its run to compare next with one that takes none.
- * There are two: kept classes, and the world's setting {@code shortcuts}. Thread-safe.
+ * Thread-safe.
  */
 public final class Shortcuts {
   /** A comparison costs several runs, so it waits until there are this many to choose from. */
@@ -21,10 +25,10 @@ public final class Shortcuts {
 
   private static final int COMPARE_EVERY = 200;
 
-  /** A pass rests on valid runs. State can leak only into reused classes, and only where used. */
+  /** A pass rests on valid runs. A shortcut can change only the code that a run has reached. */
   private final Comparator<Sample> mostTelling =
       Comparator.comparing(Sample::isValid)
-          .thenComparing(Sample::classes)
+          .thenComparing(sample -> sample.used().size())
           .thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
 
   private final BitSet comparedMessages = new BitSet();
@@ -33,7 +37,11 @@ public final class Shortcuts {
   private boolean hasWorldShortcuts = true;
   private Optional<Sample> next = Optional.empty();
   private Optional<Sample> required = Optional.empty();
-  private boolean hasCompared;
+  private final Set<Shortcut> compared = EnumSet.noneOf(Shortcut.class);
+
+  /** The best run for each shortcut that was used, but by no compared run. */
+  private final Map<Shortcut, Sample> unchecked = new EnumMap<>(Shortcut.class);
+
   private int uncompared;
   private boolean hasSamples;
   private boolean isOutdated;
@@ -54,7 +62,8 @@ public final class Shortcuts {
     hasSamples = false;
     next = Optional.empty();
     required = Optional.empty();
-    hasCompared = false;
+    compared.clear();
+    unchecked.clear();
     uncompared = 0;
     return true;
   }
@@ -114,17 +123,20 @@ public final class Shortcuts {
   synchronized void add(Sample sample) {
     // Another thread may have turned a shortcut off during this run.
     isOutdated |=
-        (sample.classes() != Sample.Classes.NEW && newClassesSince.isPresent())
-            || (Sample.hasWorldShortcuts(sample.outcome().plan()) && !hasWorldShortcuts);
-    if (sample.tookShortcuts()) {
-      hasSamples = true;
-    }
+        (sample.hasUsed(Shortcut.KEPT_CLASSES) && newClassesSince.isPresent())
+            || (sample.hasUsed(Shortcut.WORLD) && !hasWorldShortcuts);
+    hasSamples |= !sample.used().isEmpty();
     // The probe has a far larger budget than a trial.
-    if (sample.tookShortcuts() && sample.trial().path().kind() != SeedPath.Kind.PROBE) {
+    if (!sample.used().isEmpty() && sample.trial().path().kind() != SeedPath.Kind.PROBE) {
       uncompared++;
-      next =
-          next.filter(best -> mostTelling.compare(best, sample) > 0).or(() -> Optional.of(sample));
+      next = Optional.of(better(next.orElse(sample), sample));
+      sample.used().forEach(each -> unchecked.merge(each, sample, this::better));
+      unchecked.keySet().removeAll(compared);
     }
+  }
+
+  private Sample better(Sample earlier, Sample later) {
+    return mostTelling.compare(earlier, later) > 0 ? earlier : later;
   }
 
   /** Reserves the next comparison for the best run so far; later runs cannot replace it. */
@@ -134,27 +146,32 @@ public final class Shortcuts {
   }
 
   synchronized boolean hasCompared() {
-    return hasCompared;
+    return !compared.isEmpty();
   }
 
   /** Takes the run to compare, if it is time for that. */
   synchronized Optional<Sample> due() {
-    return take(uncompared >= (hasCompared ? COMPARE_EVERY : CHOICE));
+    return take(uncompared >= (hasCompared() ? COMPARE_EVERY : CHOICE));
   }
 
-  /** Takes a run to compare before the search passes; there may be two. */
+  /** Takes a run to compare before the search passes; there may be several. */
   synchronized Optional<Sample> last() {
     return take(true);
   }
 
   private Optional<Sample> take(boolean isWanted) {
-    Optional<Sample> taken = required.or(() -> next).filter(any -> isWanted && !isOutdated);
+    Optional<Sample> taken =
+        required
+            .or(() -> next)
+            .or(() -> unchecked.values().stream().findFirst())
+            .filter(any -> isWanted && !isOutdated);
     taken.ifPresent(
         sample -> {
           next = next.filter(any -> required.isPresent());
           required = Optional.empty();
           uncompared = 0;
-          hasCompared = true;
+          compared.addAll(sample.used());
+          unchecked.keySet().removeAll(compared);
           comparedMessages.or(messages(sample));
         });
     return taken;

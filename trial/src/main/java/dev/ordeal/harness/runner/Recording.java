@@ -7,6 +7,8 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.Shortcut;
+import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A simulated trial whose history is not checked yet. {@link SimulatedTrial} has the same parts.
@@ -27,7 +30,8 @@ record Recording(
     Trace trace,
     BitSet footprint,
     long begunAtNanos,
-    long endedAtNanos) {
+    long endedAtNanos,
+    Set<Shortcut> used) {
 
   /** Keeps the events in memory. */
   static final class Memory implements HistoryWriter {
@@ -68,7 +72,8 @@ record Recording(
           trace,
           deployment.footprint(),
           run.begunAtNanos(),
-          deployment.loop().now());
+          deployment.loop().now(),
+          deployment instanceof SimulatedPrograms programs ? programs.usedShortcuts() : Set.of());
     } catch (EnvironmentException e) {
       throw e.ofTrial();
     } catch (IOException e) {
@@ -80,7 +85,7 @@ record Recording(
   static Recording lost(Doubt.Kind kind, String why) {
     Course course = Course.of(List.of()).withDoubts(List.of(Doubt.givenUp(kind, why)));
     return new Recording(
-        new History(List.of()), course, new Trace("0".repeat(16), 0), new BitSet(), 0, 0);
+        new History(List.of()), course, new Trace("0".repeat(16), 0), new BitSet(), 0, 0, Set.of());
   }
 
   /** Checks the history. */

@@ -7,6 +7,7 @@ import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.HarnessId;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
@@ -29,6 +30,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -48,7 +51,7 @@ public final class TrialSimulator implements AutoCloseable {
 
   private final Pools workers;
   private final boolean keepsClasses;
-  private final Runnable whenReused;
+  private final Consumer<Set<Shortcut>> whenRun;
   private final Inspection inspection;
   private final TrialListener ofSlowTrials;
 
@@ -76,17 +79,17 @@ public final class TrialSimulator implements AutoCloseable {
   }
 
   private TrialSimulator(Pools workers, boolean keepsClasses, Inspection inspection) {
-    this(workers, keepsClasses, () -> {}, inspection, TrialListener.NONE);
+    this(workers, keepsClasses, used -> {}, inspection, TrialListener.NONE);
   }
 
   private TrialSimulator(
       Pools workers,
       boolean keepsClasses,
-      Runnable whenReused,
+      Consumer<Set<Shortcut>> whenRun,
       Inspection inspection,
       TrialListener ofSlowTrials) {
     this.ofSlowTrials = ofSlowTrials;
-    this.whenReused = whenReused;
+    this.whenRun = whenRun;
     this.inspection = inspection;
     this.workers = workers;
     this.keepsClasses = keepsClasses;
@@ -98,22 +101,41 @@ public final class TrialSimulator implements AutoCloseable {
    * failure counts only once it has repeated with new classes. Closing either closes both.
    */
   public TrialSimulator keepingClasses() {
-    return keepingClasses(() -> {});
+    return new TrialSimulator(workers, true, whenRun, inspection, ofSlowTrials);
   }
 
-  /** The same, and tells of each run in which a process got the classes of an earlier one. */
-  public TrialSimulator keepingClasses(Runnable whenReused) {
-    return new TrialSimulator(workers, true, whenReused, inspection, ofSlowTrials);
+  /**
+   * The same, and tells of each run in which a process got the classes of an earlier one.
+   *
+   * @deprecated use {@link #reporting}
+   */
+  @Deprecated
+  public TrialSimulator keepingClasses(Runnable onReuse) {
+    return keepingClasses()
+        .reporting(
+            used -> {
+              if (used.contains(Shortcut.REUSED_CLASSES)) {
+                onReuse.run();
+              }
+            });
+  }
+
+  /**
+   * Returns a view on the same workers whose {@code run} reports the shortcuts that it has used. It
+   * reports nothing unless a worker has returned a history.
+   */
+  public TrialSimulator reporting(Consumer<Set<Shortcut>> used) {
+    return new TrialSimulator(workers, keepsClasses, used, inspection, ofSlowTrials);
   }
 
   /** Returns a view on the same workers whose trials are inspected. */
   public TrialSimulator with(Inspection other) {
-    return new TrialSimulator(workers, keepsClasses, whenReused, other, ofSlowTrials);
+    return new TrialSimulator(workers, keepsClasses, whenRun, other, ofSlowTrials);
   }
 
   /** Returns a view on the same workers whose {@code run} tells the progress of a slow trial. */
   public TrialSimulator telling(TrialListener listener) {
-    return new TrialSimulator(workers, keepsClasses, whenReused, inspection, listener);
+    return new TrialSimulator(workers, keepsClasses, whenRun, inspection, listener);
   }
 
   /** A trial to run. */
@@ -236,16 +258,15 @@ public final class TrialSimulator implements AutoCloseable {
                   trial, history.toString(), keepsClasses && !Debugging.isOn()),
               WorkerChannel.Searched.class,
               ofSlowTrials);
-      if (answer.reusedClasses()) {
-        whenReused.run();
-      }
+      whenRun.accept(answer.used());
       return new Recording(
           JsonlHistory.read(history),
           answer.course(),
           answer.trace(),
           BitSet.valueOf(answer.footprint().stream().mapToLong(Long::longValue).toArray()),
           answer.begunAtNanos(),
-          answer.endedAtNanos());
+          answer.endedAtNanos(),
+          answer.used());
     } catch (TrialException e) {
       if (worker.isStuckAfterSwitch()) {
         return Recording.lost(Doubt.Kind.SWITCH_STUCK, Switch.STUCK + ".");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.compose.ServiceState;
@@ -21,6 +22,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The messages between a {@link SimulatorWorker} and its JVM, a line each. They have a socket of
@@ -80,7 +82,7 @@ final class WorkerChannel {
       List<Long> footprint,
       long begunAtNanos,
       long endedAtNanos,
-      boolean reusedClasses)
+      Set<Shortcut> used)
       implements Message {}
 
   /** Asks for the {@link SimulatedState} of a trial at a time of the simulation. */

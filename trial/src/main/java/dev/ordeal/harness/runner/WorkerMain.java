@@ -227,7 +227,7 @@ final class WorkerMain implements TrialListener {
         LongStream.of(recording.footprint().toLongArray()).boxed().toList(),
         recording.begunAtNanos(),
         recording.endedAtNanos(),
-        search.keepsClasses() && Keeping.hasReused());
+        recording.used());
   }
 
   @Override

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.history.History;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ComparisonChoiceTests {
@@ -31,13 +33,15 @@ class ComparisonChoiceTests {
   }
 
   private Sample add(int messages, long events) {
+    return add(messages, events, Set.of(Shortcut.KEPT_CLASSES));
+  }
+
+  private Sample add(int messages, long events, Set<Shortcut> used) {
     SeedPath path = SeedPath.ofWalk(1);
     TrialPlan plan = path.plan(space);
     Sample sample =
         new Sample(
-            new Strategy.Choice(path, plan),
-            RunOutcome.of(plan, run(messages, events)),
-            Sample.Classes.REUSED);
+            new Strategy.Choice(path, plan), RunOutcome.of(plan, run(messages, events)), used);
     shortcuts.add(sample);
     return sample;
   }
@@ -49,6 +53,23 @@ class ComparisonChoiceTests {
     add(110, 80_000);
 
     assertThat(shortcuts.last()).containsSame(worthIt);
+    assertThat(shortcuts.last()).isEmpty();
+  }
+
+  @Test
+  void a_run_that_used_no_shortcut_is_not_compared() {
+    add(100, 10_000, Set.of());
+
+    assertThat(shortcuts.last()).isEmpty();
+  }
+
+  @Test
+  void each_used_shortcut_is_compared_before_a_pass() {
+    Sample slowed = add(1, 10_000, Set.of(Shortcut.WORLD));
+    Sample best = add(100, 10_000);
+
+    assertThat(shortcuts.last()).containsSame(best);
+    assertThat(shortcuts.last()).containsSame(slowed);
     assertThat(shortcuts.last()).isEmpty();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
@@ -19,6 +20,7 @@ import dev.ordeal.testing.Needs;
 import dev.ordeal.workload.SetWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,22 +103,39 @@ class ShortcutSearchTests {
     assertThat(commands.get(0).contains("--set shortcuts=false")).isEqualTo(isSetOff);
   }
 
+  private static TrialPlan plan(String with) {
+    return Trial.named("sensitive")
+        .target(new SensitiveTarget(with))
+        .on(new SimEnvironment().with(Map.of("shortcuts", true)))
+        .workload(Registry.load().workload(SetWorkload.NAME))
+        .nodes(1)
+        .nemesis("none")
+        .timeLimit(Duration.ofSeconds(1))
+        .rate(10)
+        .seed(1)
+        .plan();
+  }
+
+  @Test
+  void a_run_reports_only_the_shortcuts_that_it_has_used() throws Exception {
+    List<Set<Shortcut>> used = new ArrayList<>();
+    TrialSimulator reporting = SIMULATOR.reporting(used::add);
+
+    reporting.keepingClasses().run(plan("nothing"));
+    reporting.run(plan("slow"));
+    reporting.run(plan("nothing"));
+
+    assertThat(used.get(0)).contains(Shortcut.KEPT_CLASSES).doesNotContain(Shortcut.WORLD);
+    assertThat(used.get(1)).containsExactly(Shortcut.WORLD);
+    assertThat(used.get(2)).isEmpty();
+  }
+
   @ParameterizedTest
   @Tag("nightly")
   @CsvSource({"new, true", "exact, true", "kept, false", "nothing, false"})
   void a_recheck_answers_as_without_shortcuts(String with, boolean fails) throws Exception {
-    TrialPlan plan =
-        Trial.named("sensitive")
-            .target(new SensitiveTarget(with))
-            .on(new SimEnvironment().with(Map.of("shortcuts", true)))
-            .workload(Registry.load().workload(SetWorkload.NAME))
-            .nodes(1)
-            .nemesis("none")
-            .timeLimit(Duration.ofSeconds(1))
-            .rate(10)
-            .seed(1)
-            .plan();
-    Scenario scenario = RunOutcome.of(plan, SIMULATOR::run).scenario();
+
+    Scenario scenario = RunOutcome.of(plan(with), SIMULATOR::run).scenario();
 
     Recheck runs =
         new Recheck.Runner(1, 1, Deadline.after(Duration.ofHours(1), () -> false), SIMULATOR)

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.HarnessId;
 import dev.ordeal.harness.environment.NodeFiles;
 import dev.ordeal.harness.environment.ObservedViolation;
+import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.environment.TrialLoop;
@@ -32,6 +33,7 @@ import dev.ordeal.simulator.Simulation;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.simulator.event.ProgramDefect;
 import dev.ordeal.simulator.event.ProgramEvent;
+import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.linux.MachineAdvice;
 import dev.ordeal.simulator.race.RaceReport;
@@ -57,6 +59,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A simulated cluster of Java and Linux programs, from its launch until it is closed. */
@@ -418,6 +421,19 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public List<String> missedSwitches() {
     return world.races().missed(races());
+  }
+
+  @Override
+  public Set<Shortcut> usedShortcuts() {
+    return Stream.of(Shortcut.values()).filter(this::hasUsed).collect(Collectors.toSet());
+  }
+
+  private boolean hasUsed(Shortcut shortcut) {
+    return switch (shortcut) {
+      case KEPT_CLASSES -> Keeping.hasKept();
+      case REUSED_CLASSES -> Keeping.hasReused();
+      case WORLD -> simulation.hasUsedShortcut();
+    };
   }
 
   @Override

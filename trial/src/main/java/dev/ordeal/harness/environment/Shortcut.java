@@ -1,0 +1,15 @@
+package dev.ordeal.harness.environment;
+
+/**
+ * A way in which a simulated run has saved work. A search checks that none changes a result.
+ *
+ * <p>This type is internal.
+ */
+public enum Shortcut {
+  /** A process had classes that are kept for later ones. */
+  KEPT_CLASSES,
+  /** A process got the classes of an earlier one. */
+  REUSED_CLASSES,
+  /** The world's setting {@code shortcuts} changed something, such as the pace of polling. */
+  WORLD
+}
