@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** A fault whose victims are chosen: how to inject it into a cluster and how to heal it. */
@@ -25,6 +26,14 @@ public interface FaultInjection {
 
   /** Injects the fault and completes with the observed effect. */
   CompletionStage<Evidence> inject(Cluster cluster);
+
+  /**
+   * Returns an effect that has shown only since the fault was injected. It is asked before the
+   * fault heals.
+   */
+  default Optional<Evidence> effectSoFar() {
+    return Optional.empty();
+  }
 
   /**
    * Heals the fault and completes with the observed effect. Healing a fault that was never injected

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cli;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
+import dev.ordeal.harness.environment.compose.NoTestsException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.BugMatrix;
@@ -158,6 +159,11 @@ final class ExploreCommand implements Callable<Integer> {
             "--coverage cannot be combined with several planted bugs");
       }
       return matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
+    } catch (NoTestsException e) {
+      spec.commandLine()
+          .getErr()
+          .printf("unknown: %s%nOr add a smoke test:%n%s", e.getMessage(), e.example().indent(2));
+      return ExitCode.UNKNOWN;
     } catch (IllegalArgumentException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     } catch (EnvironmentException e) {

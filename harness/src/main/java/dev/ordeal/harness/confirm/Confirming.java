@@ -128,7 +128,9 @@ public final class Confirming {
   private Stream<Move.Begin> begins() {
     return replayPlan.moves().made().stream()
         .filter(Move.Begin.class::isInstance)
-        .map(Move.Begin.class::cast);
+        .map(Move.Begin.class::cast)
+        // Under test commands a reset is a step, and needs nothing of the nemesis.
+        .filter(begin -> !(isOfCommands() && begin.fault().family().equals("reset")));
   }
 
   /** Returns whether the nodes are the user's containers, whose disks and commands are not ours. */

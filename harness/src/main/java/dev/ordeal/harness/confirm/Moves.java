@@ -1,6 +1,7 @@
 package dev.ordeal.harness.confirm;
 
 import dev.ordeal.harness.drive.Victims;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.History;
@@ -87,6 +88,9 @@ record Moves(List<Move> made, List<Move.Call> unanswered) {
     if (!(event.operation().value() instanceof Map<?, ?> json)
         || !(json.get("strike") instanceof Number strike)) {
       return; // This event lists the nodes that never recover; real nodes cannot replay it.
+    }
+    if (List.of(WalkStep.Move.WORD, WalkStep.FailDns.WORD).contains(json.get("fault"))) {
+      return; // Only test commands have these, and their containers take the scenario's steps.
     }
     if (event.operation().f().startsWith("stop-")) {
       made.add(new Move.End(event.time(), event.index(), strike.intValue()));

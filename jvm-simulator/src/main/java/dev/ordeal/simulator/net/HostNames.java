@@ -15,6 +15,8 @@ public final class HostNames {
   private final HostNetwork host;
   private Optional<Attachment> attachment = Optional.empty();
   private BooleanSupplier runs = () -> true;
+  private boolean dropsQueries;
+  private long droppedQueries;
 
   HostNames(HostNetwork host) {
     this.host = host;
@@ -32,6 +34,24 @@ public final class HostNames {
         .flatMap(own -> own.extraHosts().entrySet().stream())
         .map(entry -> entry.getValue().getHostAddress() + "\t" + entry.getKey() + "\n")
         .collect(Collectors.joining());
+  }
+
+  /**
+   * Sets whether the name server ignores this host, and starts the count of ignored queries anew.
+   */
+  public void dropQueries(boolean drops) {
+    dropsQueries = drops;
+    droppedQueries = 0;
+  }
+
+  public long droppedQueries() {
+    return droppedQueries;
+  }
+
+  /** Counts a query if it is to be dropped, and returns whether it is. */
+  boolean dropQuery() {
+    droppedQueries += dropsQueries ? 1 : 0;
+    return dropsQueries;
   }
 
   boolean sees(HostNetwork other) {

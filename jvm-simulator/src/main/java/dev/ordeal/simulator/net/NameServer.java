@@ -39,9 +39,9 @@ public final class NameServer {
     return address.getPort() == PORT && address.getAddress().getHostAddress().equals(ADDRESS);
   }
 
-  /** Returns the response; empty if the datagram is no query. */
+  /** Returns the response; empty if the datagram is not a query, or a fault drops it. */
   public static Optional<byte[]> answer(HostNetwork asking, byte[] query) {
-    if (query.length < HEADER_BYTES) {
+    if (query.length < HEADER_BYTES || asking.names().dropQuery()) {
       return Optional.empty();
     }
     ByteBuffer in = ByteBuffer.wrap(query).position(HEADER_BYTES);

@@ -25,6 +25,7 @@ final class FaultWords {
           case "vanish" -> "Let " + what + " vanish, without a word to its peers";
           case "wipe" -> "Kill and wipe " + what;
           case "pause" -> "Pause " + what;
+          case "fail-dns" -> "Drop the name look-ups of " + what;
           case "reset" -> "Reset the connections of " + what;
           case "partition" -> "Cut the network, " + what;
           default -> "Begin the " + fault.fault() + " fault, " + what;

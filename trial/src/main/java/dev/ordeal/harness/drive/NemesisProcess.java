@@ -255,8 +255,12 @@ public final class NemesisProcess {
     value.put("what", injection.what());
     value.putAll(injection.details());
     if (unobserved.remove(number)) {
-      simulated
-          .flatMap(machines -> machines.effectSoFar(injection, Victims.of(injection)))
+      injection
+          .effectSoFar()
+          .or(
+              () ->
+                  simulated.flatMap(
+                      machines -> machines.effectSoFar(injection, Victims.of(injection))))
           .filter(seen -> seen.status() == Evidence.Status.INSTALLED)
           .ifPresent(seen -> value.put("effect", masked(seen).toJson()));
     }

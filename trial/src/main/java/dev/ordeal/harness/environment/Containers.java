@@ -32,6 +32,18 @@ public interface Containers {
   /** Returns all containers, nodes or not, with the replicas of a service in their order. */
   List<Container> containers();
 
+  /** Gives a stopped node an address that no container has had, and returns it. */
+  String move(String node);
+
+  /** Resets a node's connections to other hosts, and returns how many there were. */
+  int resetConnections(String node);
+
+  /** Sets whether a node's DNS queries get no answer. */
+  void dropLookUps(String node, boolean drops);
+
+  /** Returns how many queries were dropped since that was last turned on. */
+  long droppedLookUps(String node);
+
   /** A container, across its restarts. */
   interface Container {
     String service();
@@ -46,6 +58,9 @@ public interface Containers {
     List<String> executables(String folder);
 
     boolean hasFile(String path);
+
+    /** Returns whether other hosts can connect to this TCP port. */
+    boolean listens(int port);
 
     /** Starts a command with the container's user, variables and folder. */
     Execution run(List<String> command);

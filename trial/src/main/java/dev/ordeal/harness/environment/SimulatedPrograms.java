@@ -121,11 +121,6 @@ public interface SimulatedPrograms {
     return false;
   }
 
-  /** Gives a stopped container of a Compose file an address that none has had, and returns it. */
-  default String move(String node) {
-    throw new UnsupportedOperationException("only containers get new addresses");
-  }
-
   /** Describes the first crash of each service of a Compose file since a time of the loop. */
   default List<String> crashesSince(long nanos) {
     return List.of();

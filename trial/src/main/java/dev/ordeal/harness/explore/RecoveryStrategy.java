@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -51,25 +52,30 @@ public final class RecoveryStrategy implements Strategy {
 
   /**
    * Returns the first trials for a stack with a target or test commands: a plain kill of each
-   * service that has no peers. Walks are made for majorities, and get to these late.
+   * service that has no peers, and then its other faults. Walks are made for majorities, and get to
+   * these late.
    */
-  public static List<SeedPath> firstKills(ExplorationSpace space, long seed) {
+  public static List<SeedPath> firstTrials(ExplorationSpace space, long seed) {
     List<ServicesTarget.Service> all = ServicesTarget.servicesOf(space.target());
     boolean fits =
         all.size() > 1 && space.isPlanned() && space.faults().contains(ServiceFault.KILL.fault());
-    return IntStream.range(0, fits ? all.size() : 0)
-        .filter(number -> !all.get(number).hasPeers())
+    return IntStream.range(0, fits ? 2 * all.size() : 0)
+        .filter(number -> !all.get(number % all.size()).hasPeers())
         .mapToObj(number -> new SeedPath(seed, List.of(number), SeedPath.Kind.CELL))
         .toList();
   }
 
   private static List<String> faults(ExplorationSpace space) {
-    if (TestSuite.of(space.target()).isEmpty()) {
-      return List.of(ServiceFault.KILL.fault());
-    }
+    // A target says which faults it survives, and may need a restart after a full disk.
+    Predicate<String> isPromised =
+        fault ->
+            TestSuite.of(space.target()).isPresent()
+                || !WalkText.FAULTS.contains(fault)
+                || (WalkText.WAYS.contains(fault) && space.walkFaults().contains(fault));
     return Stream.of(ServiceFault.values())
         .map(ServiceFault::fault)
         .distinct()
+        .filter(isPromised)
         .filter(
             each ->
                 space.isGeneral()

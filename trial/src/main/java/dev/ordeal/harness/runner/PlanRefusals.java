@@ -221,6 +221,8 @@ final class PlanRefusals {
     if (!hasEvents && walk instanceof Walk.Listed listed) {
       return listed.steps().stream()
           .filter(WalkStep::needsJavaPrograms)
+          .filter(
+              step -> !(step instanceof WalkStep.Reset && TestCommandsTarget.isIn(plan.target())))
           .findFirst()
           .map(
               step ->

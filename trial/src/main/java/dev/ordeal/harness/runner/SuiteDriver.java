@@ -33,10 +33,8 @@ final class SuiteDriver implements Driver {
 
     int number =
         text.cell().orElseGet(() -> new SplittableRandom(plan.seed()).nextInt(Integer.MAX_VALUE));
-    return new Walk.Listed(
-        trials.steps(
-            number, plan.seed(), plan.workload().settings().get(CommandWorkload.RECOVERY_LIMIT)),
-        true);
+    return trials.walk(
+        number, plan.seed(), plan.workload().settings().get(CommandWorkload.RECOVERY_LIMIT));
   }
 
   @Override

@@ -141,9 +141,10 @@ public record TrialScript(
                 text.get().cell().isEmpty()
                     ? random
                     : RecoveryTrials.of(plan.target(), text.get().faults())
-                        .killAfterWrite(
+                        .afterWrites(
                             text.get().cell().getAsInt(),
-                            RoleTarget.servingClients(plan.target(), nodes));
+                            RoleTarget.servingClients(plan.target(), nodes),
+                            !TestCommandsTarget.isIn(plan.target()));
             case PROBE -> ProbeSteps.of(nodes, groups, text.get(), isUnknown);
             case TIMED -> new TimedWalk(random, plan.interval().toNanos());
           };

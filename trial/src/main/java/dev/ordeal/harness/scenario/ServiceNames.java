@@ -18,6 +18,7 @@ record ServiceNames(List<ServicesTarget.Service> services) {
           "back",
           "restart",
           "move",
+          "fail-dns",
           "reset",
           "fill-disk",
           "fail-fsync");

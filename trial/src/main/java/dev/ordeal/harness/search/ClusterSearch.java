@@ -170,7 +170,7 @@ public final class ClusterSearch {
         probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
     probe.ifPresent(done -> progress.learned(done, space));
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
-    first.addAll(RecoveryStrategy.firstKills(space, plan.bounds().firstSeed()));
+    first.addAll(RecoveryStrategy.firstTrials(space, plan.bounds().firstSeed()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
     Corpus corpus = new Corpus(plan.bounds().firstSeed(), plan.step(), first);
     if (hasBudget()) {

@@ -10,13 +10,25 @@ import java.util.Optional;
  *
  * <p>This type is internal.
  *
- * @param commands run one after the other; the tests pass if all exit with 0
+ * @param checks made one after the other; the tests pass if all do
  * @param ownService the service that exists only to run them
+ * @param isOfHealth whether they are health checks and ports, which must tolerate being interrupted
  * @param note tells the user which tests these are
  */
-public record TestSuite(List<Command> commands, Optional<String> ownService, String note) {
-  /** A command, which runs in each container of its service. */
-  public record Command(String service, List<String> words) {}
+public record TestSuite(
+    List<Check> checks, Optional<String> ownService, boolean isOfHealth, String note) {
+  /** A check of each container of a service. */
+  public sealed interface Check {
+    String service();
+  }
+
+  /** A command that must exit with 0. */
+  public record Command(String service, List<String> words) implements Check {}
+
+  /**
+   * One of these ports must be open. Files often publish others that are not, as for a debugger.
+   */
+  public record OpenPort(String service, List<Integer> ports) implements Check {}
 
   /** Returns the tests of a target that has neither clients nor test commands. */
   public static Optional<TestSuite> of(Target target) {

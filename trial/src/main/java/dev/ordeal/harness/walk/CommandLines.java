@@ -66,12 +66,11 @@ public final class CommandLines {
     if (TestSuite.of(target).isPresent() && step instanceof WalkStep.Run) {
       return Optional.of("with the setting 'tests', write 'run tests' or 'start tests'");
     }
-    if (TestSuite.of(target).isEmpty()
-        && (step instanceof WalkStep.RunSuite || step instanceof WalkStep.Move)) {
+    if (TestSuite.of(target).isEmpty() && step instanceof WalkStep.RunSuite) {
       return Optional.of("this step needs the setting 'tests' in the line 'target'");
     }
     if (!TestCommandsTarget.isIn(target)) {
-      return step instanceof WalkStep.Run
+      return step instanceof WalkStep.Run || step.needsContainers()
           ? Optional.of("this step needs the target " + TestCommandsTarget.NAME)
           : Optional.empty();
     }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -22,12 +23,14 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
     /** No test runs until long after the fault, so none can be interrupted. */
     UNDISTURBED,
     AMID_TESTS,
+    /** Faults that take no node out cannot wait for an event, and come amid the tests again. */
+    AT_EVENT,
     TWICE,
     WITH_ANOTHER
   }
 
   private static final List<Round> REPEATED =
-      List.of(Round.AMID_TESTS, Round.TWICE, Round.WITH_ANOTHER);
+      List.of(Round.AMID_TESTS, Round.AT_EVENT, Round.TWICE, Round.WITH_ANOTHER);
   private static final int FIRST_REPEATED = 2;
 
   /** A pause lasts from 1 ms to 4 s, since nothing tells how long tests or a start take. */
@@ -71,37 +74,62 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
   }
 
   /**
-   * Returns the steps of a trial.
+   * Returns the walk of a trial.
    *
    * @param limit the time that the stack gets to recover
    */
-  public List<WalkStep> steps(int number, long seed, Duration limit) {
+  public Walk walk(int number, long seed, Duration limit) {
     SplittableRandom random = new SplittableRandom(seed);
     List<WalkStep> steps = new ArrayList<>(steps(cell(number)));
     long shortest = MILLI << random.nextInt(PAUSE_LENGTHS);
     WalkStep pause = new WalkStep.Wait(random.nextLong(shortest, 2 * shortest) / MILLI * MILLI);
+    if (round(number) == Round.AT_EVENT && steps.get(0) instanceof WalkStep.Out out) {
+      return new FaultAtEvent(out, steps.subList(1, steps.size()), random.nextLong());
+    }
     switch (round(number)) {
       case IDLE -> {}
       case UNDISTURBED -> {
         steps.removeIf(WalkStep.RunSuite.class::isInstance);
         steps.add(new WalkStep.Wait(limit.toNanos()));
       }
-      case AMID_TESTS -> steps.addAll(0, List.of(new WalkStep.RunSuite(false), pause));
+      case AMID_TESTS, AT_EVENT -> steps.addAll(0, List.of(new WalkStep.RunSuite(false), pause));
       case TWICE -> {
         steps.add(pause);
         steps.addAll(steps(cell(number)));
       }
       case WITH_ANOTHER -> steps.addAll(1, steps(cell(random.nextInt(cells.size()))));
     }
-    return steps;
+    return new Walk.Listed(steps, true);
   }
 
-  /** Returns a walk that kills a service just after a request, for clients or test commands. */
-  public Walk killAfterWrite(int number, List<String> serving) {
-    List<WalkStep> steps =
-        new ArrayList<>(List.of(new WalkStep.Write(serving), new WalkStep.Wait(100 * MILLI)));
-    steps.addAll(ServiceFault.KILL.steps(cell(number).service, services));
-    return new ProbeSteps(steps);
+  /**
+   * Returns a walk for clients or test commands, whose faults each follow a request. The first
+   * trials kill a service each; a later one gives a service all its other faults.
+   *
+   * @param hasClients clients keep the addresses of their nodes, so those cannot change
+   */
+  public Walk afterWrites(int number, List<String> serving, boolean hasClients) {
+    List<Cell> own =
+        number < services.size()
+            ? List.of(cell(number))
+            : cells.stream()
+                .filter(
+                    each ->
+                        each.service.equals(services.get(number % services.size()))
+                            && each.fault != ServiceFault.KILL)
+                // A late start restarts the other services, which would mend earlier damage.
+                .sorted(Comparator.comparing(each -> each.fault != ServiceFault.STARTS_LATE))
+                .toList();
+    List<WalkStep> all = new ArrayList<>();
+    for (Cell each : own) {
+      if (!hasClients || steps(each).stream().noneMatch(WalkStep::needsContainers)) {
+        all.addAll(List.of(new WalkStep.Write(serving), new WalkStep.Wait(100 * MILLI)));
+        all.addAll(steps(each));
+      }
+    }
+    all.replaceAll(
+        step -> step instanceof WalkStep.RunSuite ? new WalkStep.Send(true, serving) : step);
+    return new ProbeSteps(all);
   }
 
   private List<WalkStep> steps(Cell cell) {

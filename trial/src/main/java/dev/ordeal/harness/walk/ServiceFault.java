@@ -17,6 +17,7 @@ public enum ServiceFault {
   CUT("partition"),
   PAUSE("pause"),
   RESET("reset"),
+  NO_DNS("partition"),
   FULL_DISK("disk:full");
 
   private static final WalkStep SHORT = new WalkStep.Wait(1_000_000_000L);
@@ -35,14 +36,14 @@ public enum ServiceFault {
   }
 
   public String words() {
-    return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return this == NO_DNS ? "no DNS" : name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   boolean canHit(ServicesTarget.Service service, List<ServicesTarget.Service> all) {
     return switch (this) {
       case NEW_ADDRESS -> !service.hasFixedAddress();
       case STARTS_LATE -> !bootedBefore(service, all).isEmpty();
-      case CUT -> all.size() > 1;
+      case CUT, NO_DNS -> all.size() > 1;
       default -> true;
     };
   }
@@ -66,6 +67,7 @@ public enum ServiceFault {
       case RESTART -> List.of(new WalkStep.Operate(WalkStep.Procedure.RESTART, nodes));
       case NEW_ADDRESS -> List.of(new WalkStep.Move(nodes));
       case RESET -> List.of(new WalkStep.Reset(nodes));
+      case NO_DNS -> lasting(new WalkStep.FailDns(nodes), new WalkStep.Fast());
       case OUTAGE -> lasting(kill, back);
       case CUT -> lasting(new WalkStep.Out(Way.CUT, nodes), back);
       case PAUSE -> lasting(new WalkStep.Out(Way.PAUSE, nodes), back);

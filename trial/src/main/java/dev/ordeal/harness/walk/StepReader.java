@@ -153,7 +153,8 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
         }
         yield new WalkStep.Load(nodes(first, words), Integer.parseInt(count));
       }
-      case "move" -> new WalkStep.Move(nodes(first, words));
+      case WalkStep.FailDns.WORD -> new WalkStep.FailDns(nodes(first, words));
+      case WalkStep.Move.WORD -> new WalkStep.Move(nodes(first, words));
       case "back" -> new WalkStep.Back(nodes(first, words));
       case "reset" -> new WalkStep.Reset(nodes(first, words));
       case "wait" -> new WalkStep.Wait(TimeText.nanos(String.join(" ", words)));

@@ -35,7 +35,8 @@ public final class StepText {
           "upgrade",
           "rollback",
           "restart",
-          "move",
+          WalkStep.Move.WORD,
+          WalkStep.FailDns.WORD,
           "remove",
           "add",
           "replace",
@@ -99,7 +100,10 @@ public final class StepText {
       return CommandLines.of(run);
     }
     if (step instanceof WalkStep.Move) {
-      return "move " + nodes;
+      return WalkStep.Move.WORD + " " + nodes;
+    }
+    if (step instanceof WalkStep.FailDns) {
+      return WalkStep.FailDns.WORD + " " + nodes;
     }
     if (step instanceof WalkStep.Fast) {
       return "fast";

@@ -32,11 +32,17 @@ public sealed interface WalkStep {
   default boolean needsJavaPrograms() {
     return this instanceof AtEvent
         || this instanceof PauseClients
-        || this instanceof Move
         || action() instanceof Reset
         || (action() instanceof Out out && out.way() == Way.VANISH)
         || (this instanceof Scheduled line
             && line.trigger().filter(Trigger.AtEvent.class::isInstance).isPresent());
+  }
+
+  /**
+   * Returns whether only the containers of a Compose file with tests or test commands can take it.
+   */
+  default boolean needsContainers() {
+    return this instanceof Move || this instanceof FailDns;
   }
 
   /** Returns whether clients take it. */
@@ -181,9 +187,21 @@ public sealed interface WalkStep {
 
   /** Restarts containers gracefully, each with a new address. */
   record Move(List<String> nodes) implements WalkStep {
+    public static final String WORD = "move";
+
     @Override
     public Move with(List<String> others) {
       return new Move(others);
+    }
+  }
+
+  /** Drops the DNS queries of containers, until a {@link Fast}. */
+  record FailDns(List<String> nodes) implements WalkStep {
+    public static final String WORD = "fail-dns";
+
+    @Override
+    public FailDns with(List<String> others) {
+      return new FailDns(others);
     }
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.docker.TestEngine;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
@@ -15,7 +16,9 @@ import dev.ordeal.harness.scenario.ScenarioException;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Judges {@code samples/recovery}, as it is and with other tests. */
@@ -98,8 +102,13 @@ class RecoveryCheckTests {
             "tests: [ -e /old ] || getent hosts web >/old; getent hosts web | cmp /old",
             "move web; wait 4s",
             "INVALID .*No restart helped."),
+        arguments(FIXED, "web: getent hosts web | grep -wF $(hostname -i)", "move web", "VALID .*"),
         arguments(
-            FIXED, "web: getent hosts web | grep -wF $(hostname -i)", "move web", "VALID .*"));
+            FIXED,
+            "web: [ ! -e /lost ] && RES_OPTIONS=timeout:1 getent hosts counter || ! touch /lost",
+            "fail-dns web; run tests; fast",
+            "UNKNOWN .*No restart helped.*"),
+        arguments(FIXED, "web: getent hosts counter", "fail-dns web; run tests; fast", "VALID .*"));
   }
 
   @ParameterizedTest
@@ -133,5 +142,62 @@ class RecoveryCheckTests {
     assertThatThrownBy(
             () -> trial.environmentSettings(Map.of("compose", BUGGY + "," + more)).plan())
         .hasMessageStartingWith("the services e2e, tests all look like tests");
+  }
+
+  private Target chosen(String services) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("compose.yml"),
+            "x-idle: &idle {image: 'debian:bookworm-slim', command: sleep 999}\nservices:\n"
+                + services.indent(2));
+    return TrialSimulator.withRoles(
+        ComposeTarget.configured(new TestCommandsTarget(), Map.of("compose", file.toString())));
+  }
+
+  @Test
+  void tests_behind_a_profile_start_with_their_dependencies_and_nothing_else() throws IOException {
+    Target target =
+        chosen(
+            """
+            web: *idle
+            mail: {<<: *idle, profiles: [ci]}
+            drop-tables: {<<: *idle, profiles: [ci]}
+            e2e: {<<: *idle, profiles: [ci], depends_on: [mail]}
+            """);
+
+    assertThat(TestSuite.of(target).orElseThrow().ownService()).contains("e2e");
+    assertThat(ComposeTarget.of(target).orElseThrow().snapshot().digests())
+        .containsOnlyKeys("web", "mail", "e2e");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ports: ['127.0.0.1::9229', '127.0.0.1::7000'] | counter does not listen on port 7000 or 9229
+          healthcheck: {test: [CMD, bash, -c, ': </dev/tcp/counter/7000']} | Connection refused
+          """)
+  void without_tests_a_service_that_never_listens_again_fails(String judge, String error)
+      throws Exception {
+    Path more =
+        Files.writeString(
+            folder.resolve("more.yml"),
+            """
+            services:
+              counter:
+                command: sh -c 'mkdir /lock && exec perl /app/counter.pl; sleep 999'
+                %s
+            """
+                .formatted(judge));
+
+    Verdict verdict =
+        ScenarioTrial.run(
+                scenario(FIXED + "," + more + ",without:tests", "health-checks", "kill counter"),
+                SIMULATOR)
+            .verdict();
+
+    assertThat(verdict.status()).as(verdict.reason()).isEqualTo(Verdict.Status.INVALID);
+    assertThat(verdict.reason()).contains(error);
   }
 }

@@ -5,6 +5,7 @@ import dev.ordeal.harness.drive.commands.RecoveryResult.Outcome;
 import dev.ordeal.harness.drive.commands.SuiteRunner.Run;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.report.secret.Secrets;
@@ -182,7 +183,9 @@ public final class RecoveryCheck implements StepRunner {
    * No restart has helped, so the cause is in files: the stack's damage, or the tests' leftovers.
    */
   private void blameStoredState(String words, String error) {
-    boolean wereUndisturbed = firstFailedAt.orElseThrow() - healedNanos >= limit.toNanos() / 2;
+    boolean wereUndisturbed =
+        TestSuite.of(trial.target()).orElseThrow().isOfHealth()
+            || firstFailedAt.orElseThrow() - healedNanos >= limit.toNanos() / 2;
     whenDone(
         trial.deployment().unready(trial.deployment().cluster().nodes()),
         down -> {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Runs ordinary tests, one run at a time, and records each of their commands. */
 final class SuiteRunner {
@@ -24,7 +25,7 @@ final class SuiteRunner {
   /** A run that has ended; it has passed if it has no error. */
   record Run(long beganNanos, long nanos, Optional<String> error) {}
 
-  private record Part(String name, Containers.Container container, List<String> command) {}
+  private record Part(String name, Containers.Container container, TestSuite.Check check) {}
 
   private final Scheduler scheduler;
   private final CommandHistory history;
@@ -34,13 +35,13 @@ final class SuiteRunner {
   SuiteRunner(RunningTrial trial, CommandHistory history) {
     this.scheduler = trial.scheduler();
     this.history = history;
-    for (TestSuite.Command command : TestSuite.of(trial.target()).orElseThrow().commands()) {
+    for (TestSuite.Check check : TestSuite.of(trial.target()).orElseThrow().checks()) {
       new TestContainers((Containers) trial.deployment())
           .byName()
           .forEach(
               (name, container) -> {
-                if (container.service().equals(command.service())) {
-                  parts.add(new Part(name, container, command.words()));
+                if (container.service().equals(check.service())) {
+                  parts.add(new Part(name, container, check));
                 }
               });
     }
@@ -68,7 +69,7 @@ final class SuiteRunner {
   private void runFrom(int index, Duration limit, Consumer<Optional<String>> then) {
     Part part = parts.get(index);
     int process = history.beginSuite(part.name);
-    Containers.Execution execution = part.container.run(part.command);
+
     AtomicBoolean hasEnded = new AtomicBoolean();
     BiConsumer<String, Optional<String>> end =
         (output, problem) -> {
@@ -76,8 +77,7 @@ final class SuiteRunner {
             return;
           }
           String shown = Secrets.masked(output).strip();
-          Optional<String> error =
-              problem.map(words -> "the command in " + part.name + " " + words + lastLines(shown));
+          Optional<String> error = problem.map(words -> words + lastLines(shown));
           history.endSuite(process, part.name, shown, error);
           if (error.isPresent() || index + 1 == parts.size()) {
             then.accept(error);
@@ -85,6 +85,32 @@ final class SuiteRunner {
             runFrom(index + 1, limit, then);
           }
         };
+    if (part.check instanceof TestSuite.OpenPort open) {
+      Optional<String> problem =
+          open.ports().stream().anyMatch(part.container::listens)
+              ? Optional.empty()
+              : Optional.of(
+                  part.name
+                      + " does not listen on port "
+                      + open.ports().stream()
+                          .map(String::valueOf)
+                          .collect(Collectors.joining(" or ")));
+      scheduler.execute(() -> end.accept("", problem));
+    } else {
+      await(
+          part.container.run(((TestSuite.Command) part.check).words()),
+          limit,
+          (output, problem) ->
+              end.accept(output, problem.map(words -> "the command in " + part.name + " " + words)),
+          hasEnded);
+    }
+  }
+
+  private void await(
+      Containers.Execution execution,
+      Duration limit,
+      BiConsumer<String, Optional<String>> end,
+      AtomicBoolean hasEnded) {
     // A command in a paused container does not end when it is killed, so the timer ends the run.
     Scheduler.Timer timer =
         scheduler.schedule(

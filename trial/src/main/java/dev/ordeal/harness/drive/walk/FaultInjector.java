@@ -3,8 +3,8 @@ package dev.ordeal.harness.drive.walk;
 import dev.ordeal.harness.drive.NemesisProcess;
 import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.Victims;
+import dev.ordeal.harness.environment.Containers;
 import dev.ordeal.harness.environment.Deployment;
-import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
 import dev.ordeal.harness.environment.machine.MachineCluster;
 import dev.ordeal.harness.walk.InjectionText;
@@ -168,12 +168,21 @@ public class FaultInjector {
         node,
         start -> {
           note(
-              "move",
+              WalkStep.Move.WORD,
               List.of(node),
-              "its address is now " + ((SimulatedPrograms) deployment).move(node));
+              "its address is now " + ((Containers) deployment).move(node));
           start.run();
         },
         then);
+  }
+
+  void failDns(String node, Runnable then) {
+    Join all = new Join(then);
+    String place = INJECTED + "DNS of " + node;
+    if (!inForce.containsKey(place)) {
+      begin(place, new DnsFault((Containers) deployment, node), all);
+    }
+    all.run();
   }
 
   /** Runs an operator's action, and passes on its observed effect. */
@@ -227,7 +236,7 @@ public class FaultInjector {
       injectAny(any.injection(), then);
     } else {
       int count =
-          fault.nodes().stream().mapToInt(((SimulatedPrograms) deployment)::resetConnections).sum();
+          fault.nodes().stream().mapToInt(((Containers) deployment)::resetConnections).sum();
       if (count > 0) {
         note("reset", fault.nodes(), count + " connections were reset");
       }

@@ -228,6 +228,8 @@ public final class Walker implements Walk.Position {
       commands.orElseThrow().take(step, then);
     } else if (step instanceof WalkStep.Move) {
       each(step.nodes(), faults::move, then);
+    } else if (step instanceof WalkStep.FailDns) {
+      each(step.nodes(), faults::failDns, then);
     } else if (step instanceof WalkStep.Write) {
       ask(step.nodes(), clients.change(), "write", served -> then.run());
     } else if (step instanceof WalkStep.Load load) {

@@ -13,10 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A service, whose keys override the settings of its image. */
 public record ComposeService(String name, JsonNode keys) {
+  private static final Pattern TCP_PORT = Pattern.compile("(?:.*:)?(\\d{1,5})(-\\d+)?(/tcp)?");
+
   /** The conditions of {@code depends_on}. */
   public enum Condition {
     SERVICE_STARTED,
@@ -92,6 +96,23 @@ public record ComposeService(String name, JsonNode keys) {
         text("domainname"),
         keys.path("tty").asBoolean(),
         keys.path("stdin_open").asBoolean());
+  }
+
+  /** Returns the container's TCP ports that are published; of a range, the first. */
+  List<Integer> publishedPorts() {
+    return keys.path("ports")
+        .valueStream()
+        .map(
+            port ->
+                port.isObject()
+                    ? port.path("target").asText() + "/" + port.path("protocol").asText("tcp")
+                    : port.asText())
+        .map(TCP_PORT::matcher)
+        .filter(Matcher::matches)
+        .map(port -> Integer.valueOf(port.group(1)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   List<Exec> startHooks() {

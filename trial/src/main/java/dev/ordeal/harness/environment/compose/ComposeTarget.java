@@ -91,9 +91,15 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
       throw new IllegalArgumentException(
           "tests take the place of a target's clients: leave out --target");
     }
-    JsonNode config = snapshot.tree();
-    suite.ifPresent(tests -> tests.makeIdle(config));
-    started = suite.isPresent() ? ComposeSystem.of(config) : system;
+    started =
+        suite
+            .map(
+                tests -> {
+                  JsonNode config = snapshot.tree();
+                  tests.makeIdle(config);
+                  return ComposeSystem.of(config);
+                })
+            .orElse(system);
     String upgrade =
         ComposeSettings.given(given, UPGRADE_TO)
             .map(
@@ -179,8 +185,15 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   private static ComposeTarget create(Target clients, Settings merged) {
     Map<String, Object> ofClients = ComposeSettings.ofClients(merged);
+    Settings own = ComposeSettings.own(merged);
     return new ComposeTarget(
-        ofClients.isEmpty() ? clients : clients.with(ofClients), ComposeSettings.own(merged));
+        ofClients.isEmpty() ? clients : clients.with(ofClients),
+        ComposeSettings.given(own, ComposeSettings.TESTS)
+            .map(
+                tests ->
+                    own.with(
+                        ComposeSettings.FILES, SuiteChoice.filesFor(tests, read(clients, own))))
+            .orElse(own));
   }
 
   @Override
@@ -339,12 +352,11 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   /** Returns the command with which the user can run the ordinary tests. */
   public String suiteOnDocker() {
-    return SuiteChoice.onDocker(
-        snapshot.files(), own.get(ComposeSettings.TESTS), suite.orElseThrow());
+    return suiteChoice().onDocker(own.get(ComposeSettings.TESTS), suite.orElseThrow());
   }
 
   SuiteChoice suiteChoice() {
-    return new SuiteChoice(system, images);
+    return new SuiteChoice(ComposeFile.parse(snapshot.files()), system, images);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.compose;
 
+import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.container.ContainerSpec;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.docker.ComposeFile;
@@ -15,12 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the tests in a Compose file, and reads the setting {@code tests}. */
-record SuiteChoice(ComposeSystem system, ComposeImages images) {
+record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages images) {
   static final String HEALTH_CHECKS = "health-checks";
 
   /** Only the last word counts, since test-db and test-migrations are not tests. */
   private static final Pattern NAME =
-      Pattern.compile("(.*[-_.])?((smoke)?tests?|tester|test[-_]?runner|e2e|smoke|specs?|sut)");
+      Pattern.compile(
+          "(.*[-_.])?((smoke)?tests?|tester|test[-_]?runner|e2e|smoke|specs?|sut|pytest|cypress|playwright|newman)");
 
   private static final Pattern PREPARES = Pattern.compile("migrat|seed|setup|init|fixture");
 
@@ -30,32 +32,63 @@ record SuiteChoice(ComposeSystem system, ComposeImages images) {
    * @throws IllegalArgumentException with one line, if the user must choose
    */
   String guess() {
-    List<String> found =
-        system.services().stream().filter(this::looksLikeTests).map(ComposeService::name).toList();
+    List<String> active = likeTests(system.services());
+    List<String> found = active.isEmpty() ? likeTests(ofAllProfiles(file)) : active;
     if (found.size() > 1) {
       throw new IllegalArgumentException(
           "the services %s all look like tests: choose one, as in --set tests=%s"
               .formatted(String.join(", ", found), found.get(0)));
     }
     if (found.isEmpty() && healthChecks(system.services().stream()).isEmpty()) {
-      throw new IllegalArgumentException(
-          "--compose needs --target, or tests to judge by: name their service with --set tests=SERVICE (COMPOSE_PROFILES turns its profile on), or give a command, as in --set 'tests=%s: curl -f localhost'"
-              .formatted(system.services().get(0).name()));
+      throw new NoTestsException(
+          system.services().stream()
+              .filter(each -> !isAwaited(each, system.services()))
+              .findFirst()
+              .orElse(system.services().get(0))
+              .name());
     }
     return found.isEmpty() ? HEALTH_CHECKS : found.get(0);
   }
 
-  private boolean looksLikeTests(ComposeService service) {
+  /** Returns the files, with the service of the setting turned on if its profile is off. */
+  static String filesFor(String value, ComposeSnapshot snapshot) {
+    String name = value.split(":", 2)[0].strip();
+    return value.equals(HEALTH_CHECKS) || snapshot.digests().containsKey(name)
+        ? snapshot.files()
+        : ComposeFile.parse(snapshot.files()).with(name).toString();
+  }
+
+  private static List<ComposeService> ofAllProfiles(ComposeFile file) {
+    try {
+      return file.ofAllProfiles().entrySet().stream()
+          .map(each -> new ComposeService(each.getKey(), each.getValue()))
+          .toList();
+    } catch (EnvironmentException e) {
+      throw new IllegalArgumentException(
+          "cannot look for tests in all profiles, so name them with --set tests=SERVICE or tests=%s: %s"
+              .formatted(HEALTH_CHECKS, e.getMessage()),
+          e);
+    }
+  }
+
+  private static List<String> likeTests(List<ComposeService> all) {
+    return all.stream()
+        .filter(each -> looksLikeTests(each, all))
+        .map(ComposeService::name)
+        .toList();
+  }
+
+  private static boolean looksLikeTests(ComposeService service, List<ComposeService> all) {
     String name = service.name().toLowerCase(Locale.ROOT);
     return NAME.matcher(name).matches()
         && !PREPARES.matcher(name).find()
-        && !isAwaited(service)
+        && !isAwaited(service, all)
         && !service.restartPolicy().afterSuccess()
         && service.keys().path("ports").isEmpty();
   }
 
-  private boolean isAwaited(ComposeService service) {
-    return system.services().stream()
+  private static boolean isAwaited(ComposeService service, List<ComposeService> all) {
+    return all.stream()
         .flatMap(other -> other.dependencies().stream())
         .anyMatch(each -> each.service().equals(service.name()));
   }
@@ -67,19 +100,21 @@ record SuiteChoice(ComposeSystem system, ComposeImages images) {
    */
   TestSuite read(String value, List<String> jobs) {
     if (value.equals(HEALTH_CHECKS)) {
-      List<TestSuite.Command> checks =
+      List<TestSuite.Check> checks =
           healthChecks(system.services().stream().filter(each -> !jobs.contains(each.name())));
       if (checks.isEmpty()) {
         throw new IllegalArgumentException(
-            "tests: no running service has a health check; give SERVICE or 'SERVICE: COMMAND'");
+            "tests: no running service has a health check or a published port; give SERVICE or 'SERVICE: COMMAND'");
       }
       return new TestSuite(
           checks,
           Optional.empty(),
-          "only the health checks of %s judge recovery. That shows little, since a service can be healthy and fail every request: name your tests with --set tests=SERVICE or --set 'tests=SERVICE: COMMAND'"
+          true,
+          "only the health checks and published ports of %s judge recovery. That shows little, since a service can be healthy and fail every request: name your tests with --set tests=SERVICE or --set 'tests=SERVICE: COMMAND'"
               .formatted(
                   checks.stream()
-                      .map(TestSuite.Command::service)
+                      .map(TestSuite.Check::service)
+                      .distinct()
                       .collect(Collectors.joining(", "))));
     }
     String[] parts = value.split(":", 2);
@@ -95,19 +130,19 @@ record SuiteChoice(ComposeSystem system, ComposeImages images) {
                             + Nearest.unknown(
                                 "service",
                                 name,
-                                system.services().stream().map(ComposeService::name).toList())
-                            + "; COMPOSE_PROFILES turns a profile on"));
-    if (parts.length == 2 ? parts[1].isBlank() : isAwaited(service)) {
+                                system.services().stream().map(ComposeService::name).toList())));
+    if (parts.length == 2 ? parts[1].isBlank() : isAwaited(service, system.services())) {
       throw new IllegalArgumentException(
           "tests: expected a service that no other depends on, or '%s: COMMAND', found '%s'"
               .formatted(name, value));
     }
-    boolean isOwn = parts.length == 1 || looksLikeTests(service);
+    boolean isOwn = parts.length == 1 || looksLikeTests(service, system.services());
     List<String> words =
         parts.length == 2 ? List.of("sh", "-c", parts[1].strip()) : spec(service).command();
     return new TestSuite(
         List.of(new TestSuite.Command(name, words)),
         Optional.of(name).filter(any -> isOwn),
+        false,
         "%s service %s judges recovery. All its runs share one container%s"
             .formatted(
                 parts.length == 2 ? "your command in" : "the command of",
@@ -115,12 +150,14 @@ record SuiteChoice(ComposeSystem system, ComposeImages images) {
                 isOwn ? ", which runs 'sleep' meanwhile" : ""));
   }
 
-  static String onDocker(String files, String value, TestSuite suite) {
+  String onDocker(String value, TestSuite suite) {
     String compose =
-        ComposeFile.parse(files).files().stream()
+        file.files().stream()
             .map(file -> " -f " + Shell.quoted(file.toString()))
             .collect(Collectors.joining("", "docker compose", ""));
-    TestSuite.Command first = suite.commands().get(0);
+    if (suite.isOfHealth() || !(suite.checks().get(0) instanceof TestSuite.Command first)) {
+      return compose + " up --wait";
+    }
     String command =
         value.equals(first.service())
             ? value
@@ -133,12 +170,16 @@ record SuiteChoice(ComposeSystem system, ComposeImages images) {
             : compose + " up --wait && " + compose + " exec " + command);
   }
 
-  private List<TestSuite.Command> healthChecks(Stream<ComposeService> services) {
+  private List<TestSuite.Check> healthChecks(Stream<ComposeService> services) {
     return services
-        .flatMap(
+        .<TestSuite.Check>flatMap(
             service ->
-                spec(service).healthCheck().stream()
-                    .map(check -> new TestSuite.Command(service.name(), check.command())))
+                Stream.concat(
+                    Stream.of(service.publishedPorts())
+                        .filter(ports -> !ports.isEmpty())
+                        .map(ports -> new TestSuite.OpenPort(service.name(), ports)),
+                    spec(service).healthCheck().stream()
+                        .map(check -> new TestSuite.Command(service.name(), check.command()))))
         .toList();
   }
 

@@ -115,12 +115,27 @@ final class BorrowedContainers {
   synchronized void started(String node) {
     try {
       if (!isClosed) {
-        loans.stream().filter(loan -> loan.node().equals(node)).forEach(this::hasMoved);
+        hasMoved(loan(node));
         links.ifPresent(BorrowedLinks::follow);
       }
     } catch (RuntimeException e) { // The next fault tries again, and reports it.
       log.warn("cannot restore the packet rules of {}: {}", node, EngineError.of(e));
     }
+  }
+
+  /** Gives a stopped node new addresses, and returns them. */
+  synchronized String move(String node) {
+    loan(node).move(loans);
+    return String.join(", ", loan(node).addresses().values());
+  }
+
+  /** Runs a command in a node's network, and returns its output. A stopped node has no network. */
+  List<String> inNetwork(String node, String... command) {
+    return loan(node).started().isEmpty() ? List.of() : loan(node).inNetwork(helpers, command);
+  }
+
+  private Loan loan(String node) {
+    return loans.stream().filter(loan -> loan.node().equals(node)).findFirst().orElseThrow();
   }
 
   private boolean hasMoved(Loan loan) {

@@ -104,6 +104,28 @@ final class BorrowedDeployment implements Deployment, Containers {
   }
 
   @Override
+  public String move(String node) {
+    return borrowed.move(node);
+  }
+
+  @Override
+  public int resetConnections(String node) {
+    return borrowed.inNetwork(node, NodeNetwork.PROGRAM, "reset").size();
+  }
+
+  @Override
+  public void dropLookUps(String node, boolean drops) {
+    borrowed.inNetwork(node, NodeNetwork.PROGRAM, "dns", drops ? "drop" : "pass");
+  }
+
+  @Override
+  public long droppedLookUps(String node) {
+    return borrowed.inNetwork(node, NodeNetwork.PROGRAM, "dns", "count").stream()
+        .mapToLong(Long::parseLong)
+        .sum();
+  }
+
+  @Override
   public Cluster cluster() {
     return cluster;
   }

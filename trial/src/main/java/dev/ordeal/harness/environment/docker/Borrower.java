@@ -299,7 +299,7 @@ record Borrower(
         .toList();
   }
 
-  private static boolean accepts(HostPort address, Duration limit) {
+  static boolean accepts(HostPort address, Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     do {
       try (Socket socket = new Socket()) {

@@ -3,8 +3,10 @@ package dev.ordeal.harness.environment.docker;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
 import dev.ordeal.harness.environment.Containers;
+import dev.ordeal.harness.target.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,12 @@ record CommandContainer(
     } catch (IOException e) {
       throw new IllegalStateException("cannot read %s of %s: %s".formatted(path, service, e), e);
     }
+  }
+
+  @Override
+  public boolean listens(int port) {
+    return Loan.addresses(client.inspectContainerCmd(id).exec()).values().stream()
+        .anyMatch(host -> Borrower.accepts(new HostPort(host, port), Duration.ZERO));
   }
 
   @Override

@@ -8,10 +8,14 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.report.secret.Secrets;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -62,6 +66,22 @@ record ComposeConfig(ObjectNode root) {
       }
     }
     return rest;
+  }
+
+  /** Returns these services and those that they depend on, directly or not. */
+  Set<String> neededBy(List<String> services) {
+    Set<String> needed = new TreeSet<>();
+    Deque<String> open = new ArrayDeque<>(services);
+    while (!open.isEmpty()) {
+      String name = open.remove();
+      if (needed.add(name)) {
+        for (String key : List.of("depends_on", "links", "volumes_from")) {
+          texts(root.path("services").path(name).path(key))
+              .forEach(other -> open.add(serviceIn(other.replaceFirst("=$", ""))));
+        }
+      }
+    }
+    return needed;
   }
 
   private static String serviceIn(String reference) {

@@ -30,8 +30,11 @@ import java.util.stream.Stream;
  *
  * @param files at least one
  * @param leftOut the services that are not started
+ * @param added the services that are started although their profile is off, with those that they
+ *     depend on
  */
-public record ComposeFile(List<Path> files, List<String> leftOut) {
+public record ComposeFile(List<Path> files, List<String> leftOut, List<String> added) {
+  private static final String WITH = "with:";
   private static final String WITHOUT = "without:";
   private static final List<List<String>> PROGRAMS =
       List.of(List.of("docker", "compose"), List.of("docker-compose"));
@@ -43,30 +46,58 @@ public record ComposeFile(List<Path> files, List<String> leftOut) {
   public ComposeFile {
     files = List.copyOf(files);
     leftOut = List.copyOf(leftOut);
+    added = List.copyOf(added);
   }
 
   /** Has all services. */
   public ComposeFile(List<Path> files) {
-    this(files, List.of());
+    this(files, List.of(), List.of());
   }
 
-  /** Reads the value of {@code --compose}, such as {@code a.yml,b.yml,without:agent}. */
+  /** Reads the value of {@code --compose}, such as {@code a.yml,b.yml,without:agent,with:tests}. */
   public static ComposeFile parse(String text) {
     List<String> words = List.of(text.split(" *, *", -1));
-    if (words.get(0).startsWith(WITHOUT)) {
+    if (!isFile(words.get(0))) {
       throw new IllegalArgumentException("--compose needs a file first, as in compose.yml," + text);
     }
     return new ComposeFile(
-        words.stream().filter(word -> !word.startsWith(WITHOUT)).map(Path::of).toList(),
-        words.stream()
-            .filter(word -> word.startsWith(WITHOUT))
-            .map(word -> word.substring(WITHOUT.length()))
-            .toList());
+        words.stream().filter(ComposeFile::isFile).map(Path::of).toList(),
+        after(WITHOUT, words),
+        after(WITH, words));
+  }
+
+  private static boolean isFile(String word) {
+    return !word.startsWith(WITHOUT) && !word.startsWith(WITH);
+  }
+
+  private static List<String> after(String prefix, List<String> words) {
+    return words.stream()
+        .filter(word -> word.startsWith(prefix))
+        .map(word -> word.substring(prefix.length()))
+        .toList();
+  }
+
+  /** Returns a copy that starts this service too. */
+  public ComposeFile with(String service) {
+    return new ComposeFile(
+        files, leftOut, Stream.concat(added.stream(), Stream.of(service)).toList());
+  }
+
+  /** Returns the keys of the services of all profiles, unless they are left out. */
+  public Map<String, ObjectNode> ofAllProfiles() throws EnvironmentException {
+    Value config = read("ordeal", true);
+    return ComposeConfig.of(
+            config,
+            config.entries().get("services").entries().keySet().stream()
+                .filter(name -> !leftOut.contains(name))
+                .toList())
+        .services();
   }
 
   /** Returns a copy that leaves these services out too. */
   public ComposeFile without(List<String> services) {
-    return new ComposeFile(files, Stream.concat(leftOut.stream(), services.stream()).toList());
+    return new ComposeFile(
+        files, Stream.concat(leftOut.stream(), services.stream()).toList(), added);
   }
 
   /**
@@ -82,7 +113,7 @@ public record ComposeFile(List<Path> files, List<String> leftOut) {
   Map<String, Value> services(Value config) throws EnvironmentException {
     Value all = config.entries().get("services");
     Map<String, Value> services = new TreeMap<>(all == null ? Map.of() : all.entries());
-    for (String service : leftOut) {
+    for (String service : Stream.concat(leftOut.stream(), added.stream()).toList()) {
       if (!services.containsKey(service)) {
         throw EnvironmentException.refusal(
             this + ": " + Nearest.unknown("service", service, List.copyOf(services.keySet())));
@@ -91,13 +122,15 @@ public record ComposeFile(List<Path> files, List<String> leftOut) {
     leftOut.forEach(services::remove);
     if (services.values().stream().anyMatch(each -> !profiles(each).isEmpty())) {
       List<String> active = activeProfiles();
+      Set<String> needed = ComposeConfig.of(config, services.keySet()).neededBy(added);
       services
-          .values()
+          .entrySet()
           .removeIf(
               each ->
-                  !profiles(each).isEmpty()
+                  !needed.contains(each.getKey())
+                      && !profiles(each.getValue()).isEmpty()
                       && !active.contains("*")
-                      && Collections.disjoint(profiles(each), active));
+                      && Collections.disjoint(profiles(each.getValue()), active));
     }
     if (services.isEmpty()) {
       throw EnvironmentException.refusal(this + " has no services");
@@ -107,6 +140,10 @@ public record ComposeFile(List<Path> files, List<String> leftOut) {
 
   /** Returns the output of {@code compose config} for a project. */
   Value read(String project) throws EnvironmentException {
+    return read(project, !added.isEmpty());
+  }
+
+  private Value read(String project, boolean hasAllProfiles) throws EnvironmentException {
     for (Path file : files) {
       if (!Files.isRegularFile(file)) {
         throw EnvironmentException.refusal("cannot read " + file + ": there is no such file");
@@ -117,7 +154,11 @@ public record ComposeFile(List<Path> files, List<String> leftOut) {
     if (tooLarge.isPresent()) {
       throw EnvironmentException.refusal(tooLarge.get());
     }
-    Value config = Yaml.parse(toString(), config(command(project), ""));
+    List<String> command = command(project);
+    if (hasAllProfiles) {
+      command.addAll(List.of("--profile", "*"));
+    }
+    Value config = Yaml.parse(toString(), config(command, ""));
     secrets.learnContents(config);
     return config;
   }
@@ -395,7 +436,11 @@ public record ComposeFile(List<Path> files, List<String> leftOut) {
   public String toString() {
     return String.join(
         ",",
-        Stream.concat(files.stream().map(Path::toString), leftOut.stream().map(WITHOUT::concat))
+        Stream.of(
+                files.stream().map(Path::toString),
+                leftOut.stream().map(WITHOUT::concat),
+                added.stream().map(WITH::concat))
+            .flatMap(each -> each)
             .toList());
   }
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A container that Ordeal did not create, and its original state: running, with these addresses.
@@ -34,7 +35,7 @@ record Loan(
   static final String CONTAINER = "dev.ordeal.borrowed";
   private static final String ADDRESS = "dev.ordeal.address.";
   private static final String RULES = "dev.ordeal.rules";
-  private static final Duration RELEASE_LIMIT = Duration.ofSeconds(20);
+  private static final Duration COMMAND_LIMIT = Duration.ofSeconds(20);
 
   /** The maximum number of free addresses that {@link #start} occupies; more are not worth it. */
   private static final int MOST_OCCUPIED = 32;
@@ -174,6 +175,43 @@ record Loan(
     return false;
   }
 
+  /**
+   * Makes the next start use addresses above those of all other containers, running or borrowed.
+   */
+  void move(List<Loan> all) {
+    addresses.replaceAll(
+        (network, old) -> {
+          long next =
+              1
+                  + Stream.concat(
+                          client
+                              .inspectNetworkCmd()
+                              .withNetworkId(network)
+                              .exec()
+                              .getContainers()
+                              .values()
+                              .stream()
+                              .map(Network.ContainerNetworkConfig::getIpv4Address),
+                          all.stream()
+                              .flatMap(each -> Stream.ofNullable(each.addresses.get(network))))
+                      .mapToLong(Loan::number)
+                      .max()
+                      .orElseThrow();
+          return "%s.%s.%s.%s"
+              .formatted(next >> 24, (next >> 16) & 255, (next >> 8) & 255, next & 255);
+        });
+  }
+
+  /** Runs a command of the helper's image in the container's network, and returns its output. */
+  List<String> inNetwork(HelperContainers helpers, String... command) {
+    String helper = helpers.inside(container, node, List.of("sleep", "infinity"));
+    try {
+      return new Exec(client).run(helper, COMMAND_LIMIT, List.of(command));
+    } finally {
+      helpers.remove(helper);
+    }
+  }
+
   /** Returns an IPv4 address as a number, without the length of its prefix. */
   private static long number(String address) {
     long number = 0;
@@ -199,12 +237,7 @@ record Loan(
       client.unpauseContainerCmd(container).exec();
     }
     if (getsRules) {
-      String helper = helpers.inside(container, node, List.of("sleep", "infinity"));
-      try {
-        new Exec(client).run(helper, RELEASE_LIMIT, List.of(NodeNetwork.PROGRAM, "release"));
-      } finally {
-        helpers.remove(helper);
-      }
+      inNetwork(helpers, NodeNetwork.PROGRAM, "release");
     }
   }
 }

@@ -556,6 +556,16 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
+  public void dropLookUps(String node, boolean drops) {
+    hosts.get(node).network().names().dropQueries(drops);
+  }
+
+  @Override
+  public long droppedLookUps(String node) {
+    return hosts.get(node).network().names().droppedQueries();
+  }
+
+  @Override
   public List<String> crashesSince(long nanos) {
     return compose.map(services -> services.crashesSince(nanos)).orElse(List.of());
   }

@@ -54,6 +54,11 @@ record SimulatedContainer(Host host, String service, Optional<String> node, SdkL
   }
 
   @Override
+  public boolean listens(int port) {
+    return host.isRunning() && host.network().openPorts().contains(port);
+  }
+
+  @Override
   public Containers.Execution run(List<String> command) {
     if (!host.isRunning() || host.isPaused()) {
       return new Started(

@@ -15,6 +15,8 @@
 #   heard NONCE PORT         prints "heard ADDRESS COUNT MICROS", with the travel time of the fastest
 #                            probe, and "dropped ADDRESS PACKETS"
 #   forward ADDRESS          sends TCP connections to other addresses of this node to ADDRESS
+#   reset                    resets the TCP connections to other hosts, and prints a line for each
+#   dns drop|pass|count      drops the queries to Docker's name server, ends that, or prints their number
 #   await ADDRESS PORT SECONDS         exits with 0 as soon as a connection is accepted
 #
 # Delays are made here, in a packet queue of our own (nfnetlink_queue), and not with `tc netem`. The
@@ -398,6 +400,21 @@ sub forward {
         or die "this kernel cannot forward ports in containers\n";
 }
 
+sub reset_connections {
+    exec qw(ss -KHtn state established not dst 127.0.0.0/8 and not dst [::1]) or die "ss: $!\n";
+}
+
+sub dns {
+    my ($verb) = @_;
+    my $rule = 'INPUT -d 127.0.0.11 -j DROP';
+    for my $tool (qw(iptables-nft iptables-legacy)) {
+        return if $verb eq 'drop' && run_quietly("$tool -w 5 -I $rule");
+        return if $verb eq 'pass' && run_quietly("$tool -w 5 -D $rule");
+        print map { /^\s*(\d+).* DROP .* 127\.0\.0\.11\b/ ? "$1\n" : () } `$tool -w 5 -nvxL INPUT` if $verb eq 'count';
+    }
+    die "this kernel has no packet rules in containers\n" if $verb eq 'drop';
+}
+
 sub await {
     my ($address, $port, $seconds) = @_;
     my $deadline = time + $seconds;
@@ -413,5 +430,5 @@ $SIG{PIPE} = 'IGNORE';    # the other side may be gone
 my ($verb, @rest) = @ARGV;
 my %verbs = (
     hold => \&hold, rules => \&rules, send => \&send_probes, heard => \&heard, await => \&await,
-    forward => \&forward, release => \&release);
-($verbs{$verb // ''} || die "usage: ordeal-network hold|rules|send|heard|forward|await|release ...\n")->(@rest);
+    forward => \&forward, release => \&release, reset => \&reset_connections, dns => \&dns);
+($verbs{$verb // ''} || die "usage: ordeal-network hold|rules|send|heard|forward|await|release|reset|dns ...\n")->(@rest);
