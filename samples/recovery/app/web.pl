@@ -6,6 +6,7 @@ my $server = IO::Socket::INET->new(LocalPort => 8000, Listen => 16, ReuseAddr =>
 my $counter;
 while (my $visitor = $server->accept) {
   $counter ||= IO::Socket::INET->new(PeerAddr => 'counter:7000', Timeout => 2);
+  $counter->sockopt(SO_RCVTIMEO, pack 'l!l!', 2, 0) if $counter && $ENV{RECONNECT};
   my $number = $counter && print($counter "next\n") && <$counter>;
   undef $counter if !$number && $ENV{RECONNECT};
   print $visitor $number ? "visitor $number" : "error: no answer from the counter\n";

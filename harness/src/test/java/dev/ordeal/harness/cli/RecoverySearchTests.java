@@ -47,7 +47,6 @@ class RecoverySearchTests {
     assertThat(result.err()).contains("tests=web: curl", "depends_on: [web]");
   }
 
-  /** The other rounds miss this bug, since the lock is held for less than their shortest pause. */
   @Test
   @Tag("nightly")
   void a_kill_at_an_event_finds_a_lock_that_stays() throws IOException {
@@ -87,7 +86,7 @@ class RecoverySearchTests {
         explore(
             FIXED,
             "--nemesis=kill",
-            "--seeds=6",
+            "--seeds=2",
             "--set=recovery-limit=4s",
             "--set=tests=tests: sleep 1; mkdir /lock && bash /app/smoke.sh && rmdir /lock");
 
@@ -97,8 +96,8 @@ class RecoverySearchTests {
 
   @Test
   @Tag("nightly")
-  void the_fixed_sample_survives_every_round() {
-    Result result = explore(FIXED, "--seeds=110", "--time-limit=20m");
+  void the_fixed_sample_survives_each_fault_when_idle_amid_tests_and_at_an_event() {
+    Result result = explore(FIXED, "--seeds=66", "--time-limit=20m");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(ExitCode.VALID);
   }

@@ -96,6 +96,11 @@ class RecoveryCheckTests {
             "kill web; run tests",
             "UNKNOWN .*their own interrupted run.*"),
         arguments(
+            FIXED,
+            "tests: sleep 1; mkdir /lock && " + SMOKE + " && rmdir /lock",
+            "kill counter; back counter; wait 4s",
+            "UNKNOWN .*their own interrupted run.*"),
+        arguments(
             FIXED, "tests: " + SMOKE + " || sleep infinity", "kill web; run tests", "VALID .*"),
         arguments(
             FIXED,

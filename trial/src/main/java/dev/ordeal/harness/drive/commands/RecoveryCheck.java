@@ -14,7 +14,7 @@ import dev.ordeal.workload.settings.Settings;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -45,8 +45,8 @@ public final class RecoveryCheck implements StepRunner {
   private boolean hasPassed;
   private boolean passedInFault;
 
-  /** When the first run began that failed after the faults had begun. */
-  private OptionalLong firstFailedAt = OptionalLong.empty();
+  /** The first run that failed after the faults had begun. */
+  private Optional<Run> firstFailed = Optional.empty();
 
   public RecoveryCheck(RunningTrial trial, Settings settings, Runnable endTrial) {
     this.trial = trial;
@@ -72,7 +72,7 @@ public final class RecoveryCheck implements StepRunner {
           usualNanos = second.nanos();
           runLimit = SLACK.plusSeconds(3 * usualNanos / SECOND);
           faultsFromNanos = now();
-          firstFailedAt = OptionalLong.empty();
+          firstFailed = Optional.empty();
           then.run();
         },
         error ->
@@ -183,9 +183,13 @@ public final class RecoveryCheck implements StepRunner {
    * No restart has helped, so the cause is in files: the stack's damage, or the tests' leftovers.
    */
   private void blameStoredState(String words, String error) {
+    Run first = firstFailed.orElseThrow();
+    // Even a late run can be interrupted, by a stale connection. Later runs then fail in another
+    // way.
     boolean wereUndisturbed =
         TestSuite.of(trial.target()).orElseThrow().isOfHealth()
-            || firstFailedAt.orElseThrow() - healedNanos >= limit.toNanos() / 2;
+            || (first.beganNanos() - healedNanos >= limit.toNanos() / 2
+                && withoutNumbers(first.error().orElseThrow()).equals(withoutNumbers(error)));
     whenDone(
         trial.deployment().unready(trial.deployment().cluster().nodes()),
         down -> {
@@ -193,8 +197,7 @@ public final class RecoveryCheck implements StepRunner {
             end(
                 Outcome.BROKEN,
                 "No recovery: " + words + " No restart helped.",
-                "no recovery, "
-                    + error.replaceAll("\\S*\\d\\S*", "").replaceAll("\\s+", " ").strip());
+                "no recovery, " + withoutNumbers(error));
           } else {
             end(
                 Outcome.UNCLEAR,
@@ -203,6 +206,10 @@ public final class RecoveryCheck implements StepRunner {
                 "");
           }
         });
+  }
+
+  private static String withoutNumbers(String error) {
+    return error.replaceAll("\\S*\\d\\S*", "").replaceAll("\\s+", " ").strip();
   }
 
   private <T> void whenDone(CompletionStage<T> work, Consumer<T> then) {
@@ -248,8 +255,8 @@ public final class RecoveryCheck implements StepRunner {
     tests.run(
         runLimit,
         done -> {
-          if (done.error().isPresent() && firstFailedAt.isEmpty()) {
-            firstFailedAt = OptionalLong.of(done.beganNanos());
+          if (done.error().isPresent() && firstFailed.isEmpty()) {
+            firstFailed = Optional.of(done);
           }
           then.accept(done);
         });
