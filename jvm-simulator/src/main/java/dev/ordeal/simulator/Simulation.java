@@ -220,6 +220,14 @@ public final class Simulation implements AutoCloseable {
     loop.takeShortcuts();
   }
 
+  /** Returns whether the caller may leave work out, and if so notes that as a used shortcut. */
+  public boolean tryShortcut() {
+    if (loop.takesShortcuts()) {
+      loop.usedShortcut();
+    }
+    return loop.takesShortcuts();
+  }
+
   /** Returns whether {@link #takeShortcuts} has changed anything so far. */
   public boolean hasUsedShortcut() {
     return loop.hasUsedShortcut();

@@ -26,12 +26,13 @@ public final class Keeping {
   /** Why the present simulation must be repeated. */
   private static final List<String> OBSTACLES = new ArrayList<>();
 
+  private static final Set<String> KEEPING = new HashSet<>();
+  private static final Set<String> REUSING = new HashSet<>();
+
   /** The values of {@link #BY_HOST}, for the JDK's threads and its innermost methods. */
   private static volatile KeptClasses[] all = {};
 
   private static boolean on;
-  private static boolean hasKept;
-  private static boolean hasReused;
 
   private Keeping() {}
 
@@ -52,8 +53,7 @@ public final class Keeping {
       throws E {
     while (true) {
       on = ClassHeaders.areKnown();
-      hasKept = false;
-      hasReused = false;
+
       try {
         T result = simulation.run();
         if (OBSTACLES.isEmpty()) {
@@ -65,6 +65,8 @@ public final class Keeping {
         }
       } finally {
         on = false;
+        KEEPING.clear();
+        REUSING.clear();
         BY_HOST.values().removeIf(kept -> UNFIT.contains(kept.source()));
         all = BY_HOST.values().toArray(new KeptClasses[0]);
         // Static fields lead to the whole simulation.
@@ -90,7 +92,7 @@ public final class Keeping {
     if (!on || UNFIT.contains(source)) {
       return fresh.get();
     }
-    hasKept = true;
+    KEEPING.add(host);
     KeptClasses kept = BY_HOST.get(host);
     if (kept == null || !kept.source().equals(source)) {
       ClassShapes shapes =
@@ -103,19 +105,19 @@ public final class Keeping {
       BY_HOST.put(host, kept);
       all = BY_HOST.values().toArray(new KeptClasses[0]);
     } else {
-      hasReused = true;
+      REUSING.add(host);
     }
     return kept.loader();
   }
 
-  /** Returns whether a process of the present simulation has got classes that are kept. */
-  public static boolean hasKept() {
-    return on && hasKept;
+  /** Returns the hosts of the present simulation whose classes are kept. */
+  public static Set<String> keepingHosts() {
+    return Set.copyOf(KEEPING);
   }
 
-  /** Returns whether a process of the present simulation has got the classes of an earlier one. */
-  public static boolean hasReused() {
-    return on && hasReused;
+  /** Returns those on which a process has got the classes of an earlier one. */
+  public static Set<String> reusingHosts() {
+    return Set.copyOf(REUSING);
   }
 
   /** Returns the classes of a loader; null unless they are kept. */

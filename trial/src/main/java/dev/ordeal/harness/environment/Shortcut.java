@@ -6,9 +6,11 @@ package dev.ordeal.harness.environment;
  * <p>This type is internal.
  */
 public enum Shortcut {
-  /** A process had classes that are kept for later ones. */
+  /** The clients had classes that are kept for later runs. */
+  CLIENT_CLASSES,
+  /** A node or a test had classes that are kept for later processes. */
   KEPT_CLASSES,
-  /** A process got the classes of an earlier one. */
+  /** A node or a test got the classes of an earlier one. */
   REUSED_CLASSES,
   /** The world's setting {@code shortcuts} changed something, such as the pace of polling. */
   WORLD

@@ -18,6 +18,10 @@ record Sample(Strategy.Choice trial, RunOutcome outcome, Set<Shortcut> used) {
     return used.contains(shortcut);
   }
 
+  boolean hasKeptClasses() {
+    return hasUsed(Shortcut.KEPT_CLASSES) || hasUsed(Shortcut.CLIENT_CLASSES);
+  }
+
   boolean isValid() {
     return outcome.run().filter(run -> run.verdict().status() == Verdict.Status.VALID).isPresent();
   }

@@ -72,7 +72,12 @@ record ShortcutCheck(
       throws TrialException {
     Strategy.Choice trial = sample.trial();
     RunOutcome seen = sample.outcome();
-    if (sample.hasUsed(Shortcut.KEPT_CLASSES)) {
+    // Linux nodes are costly to repeat, and the run without the world's shortcuts has new classes.
+    boolean isOneRepeatEnough =
+        sample.isValid()
+            && sample.hasUsed(Shortcut.WORLD)
+            && !sample.hasUsed(Shortcut.KEPT_CLASSES);
+    if (sample.hasKeptClasses() && !isOneRepeatEnough) {
       Sample fresh = sample(trial, seen.plan(), running, /* keepsClasses= */ false);
       if (!isSame(seen, fresh.outcome())) {
         shortcuts.stopKeepingClasses(trial.path(), listener);

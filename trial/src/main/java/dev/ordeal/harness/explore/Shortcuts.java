@@ -123,7 +123,7 @@ public final class Shortcuts {
   synchronized void add(Sample sample) {
     // Another thread may have turned a shortcut off during this run.
     isOutdated |=
-        (sample.hasUsed(Shortcut.KEPT_CLASSES) && newClassesSince.isPresent())
+        (sample.hasKeptClasses() && newClassesSince.isPresent())
             || (sample.hasUsed(Shortcut.WORLD) && !hasWorldShortcuts);
     hasSamples |= !sample.used().isEmpty();
     // The probe has a far larger budget than a trial.

@@ -6,6 +6,7 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.TargetAbilities;
 import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.workload.settings.Durations;
@@ -38,7 +39,21 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
 
   /** Returns whether a search in this space begins with a probe. */
   public static boolean fits(ExplorationSpace space) {
-    return space.isOfJavaPrograms() && !space.walkFaults().isEmpty() && !space.hasTestCommands();
+    return space.isOfJavaPrograms() && !space.walkFaults().isEmpty() && !isSkipped(space);
+  }
+
+  /**
+   * Test commands make no writes to probe with. And the start that showed the roles of a stack is
+   * enough if it has no leader to look for and no majority to keep.
+   */
+  static boolean isSkipped(ExplorationSpace space) {
+    return space.hasTestCommands()
+        || TargetAbilities.of(space.target())
+            .find(ServicesTarget.class)
+            .filter(stack -> stack.servingNodes().size() == 1)
+            .map(ServicesTarget::nodesOfRoles)
+            .filter(roles -> roles.size() > 1 && roles.stream().allMatch(nodes -> nodes.size() < 3))
+            .isPresent();
   }
 
   /** Runs it. All searches of a space use the same seeds, so that they agree on what they learn. */

@@ -112,6 +112,10 @@ public record SystemProfile(
         != Survives.NOTHING;
   }
 
+  private static List<List<String>> groups(ExplorationSpace space) {
+    return space.target().groups(space.target().nodeNames(space.size(3)));
+  }
+
   private Survives survives(ExplorationSpace space) {
     if (isPromised(space) || losses.isEmpty()) {
       return Survives.AS_PROMISED;
@@ -120,11 +124,7 @@ public record SystemProfile(
       return Survives.NOTHING;
     }
     Target target = space.target();
-    int largest =
-        target.groups(target.nodeNames(space.size(3))).stream()
-            .mapToInt(List::size)
-            .max()
-            .orElse(1);
+    int largest = groups(space).stream().mapToInt(List::size).max().orElse(1);
     if (losses.stream().allMatch(Loss::isSurvived)
         && losses.stream().anyMatch(loss -> loss.out == largest - 1)) {
       return Survives.ALL_BUT_ONE;
@@ -195,10 +195,16 @@ public record SystemProfile(
               .collect(Collectors.joining(", "))
           + "; other losses cost too much to probe, so only the target's promise or --set survives counts";
     }
+    List<String> single =
+        groups(space).stream()
+            .filter(group -> group.size() == 1)
+            .map(group -> group.get(0))
+            .toList();
     boolean mustServe = Liveness.DEFAULT.with(space.world()).isPromised(space.target(), 1, 1);
     return (survives(space) == Survives.ALL_BUT_ONE
             ? "the loss of all replicas but one"
             : "the loss of any one replica")
+        + (single.isEmpty() ? "" : ", but there is no replica of " + String.join(", ", single))
         + (mustServe ? "" : "; it must answer only while all nodes run");
   }
 }

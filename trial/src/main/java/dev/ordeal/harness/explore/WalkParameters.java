@@ -148,7 +148,8 @@ record WalkParameters(
   }
 
   private static Environment world(ExplorationSpace space, SplittableRandom random) {
-    if (space.hasTestCommands()) { // No probe has measured what they cost.
+    if (SystemProbe.isSkipped(space)) {
+      // No probe has measured what they cost.
       return SimEnvironment.drawnForPrograms(random)
           .with(Map.of(WorldSettings.STEPS, ProgramWorld.DEFAULT.steps()));
     }

@@ -31,7 +31,7 @@ public enum ContainerSetting {
       Treatment.SIMULATED,
       "healthcheck.{test,disable,interval,timeout,retries,start_period,start_interval}",
       "Healthcheck",
-      "runs all the time, in virtual time"),
+      "runs in virtual time; with `shortcuts=true`, until its first success"),
   ORDER(
       Treatment.SIMULATED,
       "depends_on.*.{condition,required,restart} links",

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * virtual time, and no trial sees what an earlier one left in static fields.
  */
 public final class FreshTarget {
+  static final String CLIENTS = "clients";
+
   private static final String ORDEAL = "dev.ordeal.";
 
   /** A built-in target can be a role of another one. */
@@ -77,7 +79,7 @@ public final class FreshTarget {
     List<Path> classPath =
         Stream.concat(libraries.stream(), ClassPath.ofThisProgram().entries().stream()).toList();
     ProgramClasses classes =
-        ProgramClasses.of("clients", classPath, type.getClassLoader(), new Shared(own));
+        ProgramClasses.of(CLIENTS, classPath, type.getClassLoader(), new Shared(own));
     try {
       return file.isPresent()
           ? file.get()

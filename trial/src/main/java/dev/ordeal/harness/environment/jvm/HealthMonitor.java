@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs a container's health check by Docker's rules, from one start of the container until its end.
+ * With shortcuts it stops at the first success, since only {@code depends_on} reads the result.
  */
 final class HealthMonitor {
   enum Health {
@@ -61,7 +62,7 @@ final class HealthMonitor {
   }
 
   private void run() {
-    if (stopped) {
+    if (stopped || (health == Health.HEALTHY && loop.tryShortcut())) {
       return;
     }
     if (host.isPaused()) {

@@ -130,7 +130,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
           ComposeTarget.of(target)
               .map(services -> new ComposeUp(loop, services, everyMachine::get));
       addHosts(nodes);
-      String own = isTest ? TestBed.HOST : "clients";
+      String own = isTest ? TestBed.HOST : FreshTarget.CLIENTS;
       this.clientHost = simulation.addHost(own, directory.nodeDirectory(own));
       clientHost.disk().neverLosesPower();
       world.prepare(clientHost);
@@ -430,8 +430,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
 
   private boolean hasUsed(Shortcut shortcut) {
     return switch (shortcut) {
-      case KEPT_CLASSES -> Keeping.hasKept();
-      case REUSED_CLASSES -> Keeping.hasReused();
+      case CLIENT_CLASSES -> Keeping.keepingHosts().contains(FreshTarget.CLIENTS);
+      case KEPT_CLASSES -> !Set.of(FreshTarget.CLIENTS).containsAll(Keeping.keepingHosts());
+      case REUSED_CLASSES -> !Set.of(FreshTarget.CLIENTS).containsAll(Keeping.reusingHosts());
       case WORLD -> simulation.hasUsedShortcut();
     };
   }

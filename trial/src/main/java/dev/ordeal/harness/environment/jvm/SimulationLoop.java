@@ -29,6 +29,10 @@ final class SimulationLoop implements TrialLoop, MachineWorld {
   }
 
   /** Needs no record: whatever a fault changes shows in the steps of the threads. */
+  boolean tryShortcut() {
+    return simulation.tryShortcut();
+  }
+
   @Override
   public void note(String what, String where, long detail) {}
 

@@ -8,18 +8,25 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.LaunchProgress;
 import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.ExplorationSpace;
+import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 import dev.ordeal.harness.scenario.ScenarioSource;
 import dev.ordeal.harness.scenario.ScenarioText;
+import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.search.Deadline;
+import dev.ordeal.harness.search.Recheck;
+import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import dev.ordeal.testing.Prerequisite;
@@ -257,6 +264,50 @@ class ComposeSimulationTests {
                 .formatted(project));
 
     assertThat(logOf(run(trial(file)))).containsPattern("drwxrwx--- \\d+ 1000 0 ");
+  }
+
+  /** From its second run on, the health check deletes the registers. */
+  @Test
+  @Tag("nightly")
+  void a_search_finds_the_damage_of_a_health_check_that_its_shortcut_stops() throws Exception {
+    Path file =
+        file(
+            """
+            services:
+              store:
+                image: debian:bookworm-slim
+                command: perl /files/store.pl 8080
+                volumes: ["%s/files:/files:ro"]
+                healthcheck: {test: "mkdir /checked || rm -f /srv/k*", interval: 5s}
+            """
+                .formatted(project));
+    Scenario scenario =
+        new Scenario(
+                trial(file).environmentSettings(Map.of("shortcuts", true)).plan(),
+                List.of(),
+                List.of(),
+                Optional.empty())
+            .withSteps(
+                List.of(new WalkStep.Write(List.of("n1")), new WalkStep.Wait(12_000_000_000L)));
+
+    Recheck checked =
+        new Recheck.Runner(1, 1, Deadline.after(Duration.ofHours(1), () -> false), SIMULATOR)
+            .all(scenario, 1, Optional.empty());
+
+    assertThat(ScenarioTrial.run(scenario, SIMULATOR).verdict().status())
+        .isEqualTo(Verdict.Status.VALID);
+    assertThat(checked.example().orElseThrow().failure().isWrongAnswer()).isTrue();
+  }
+
+  @Test
+  void a_stack_without_a_majority_is_not_probed_after_its_roles_are_known() {
+    TrialPlan plan = trial().plan();
+
+    assertThat(
+            SystemProbe.fits(
+                ExplorationSpace.of(
+                    plan.target(), plan.workload(), Registry.load().faults(), "all")))
+        .isFalse();
   }
 
   @Test
