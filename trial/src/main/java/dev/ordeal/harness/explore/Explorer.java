@@ -66,10 +66,13 @@ public final class Explorer {
   private BiPredicate<SeedPath, Failure> isWanted = (path, failure) -> true;
   private Shortcuts shortcuts = new Shortcuts();
   private BooleanSupplier concludes = () -> true;
+  private Optional<Duration> cutOff = Optional.empty();
   private SearchRunner runner;
   private int working;
   private boolean isStopped;
-  private boolean isCutOff;
+
+  private int openComparisons;
+  private long longestTrialNanos;
   private long started;
   private long finished;
   private long failed;
@@ -171,6 +174,20 @@ public final class Explorer {
     return until(now -> now.findings().isEmpty() && shared.isOutdated());
   }
 
+  /**
+   * Aborts even the first trial, and the comparisons that a pass needs, after this time. Without it
+   * they run to their end. The caller must then ask {@link #hasCheckedShortcuts}.
+   */
+  public Explorer endingWithin(Duration time) {
+    cutOff = Optional.of(time);
+    return this;
+  }
+
+  /** Returns whether each shortcut that the trials used was compared with a run without it. */
+  public synchronized boolean hasCheckedShortcuts() {
+    return openComparisons == 0 && !shortcuts.hasUnchecked();
+  }
+
   static boolean hasBothKinds(ExplorationProgress progress) {
     boolean other = progress.findings().stream().anyMatch(each -> !each.failure().isWrongAnswer());
     return progress.findings().stream()
@@ -197,7 +214,9 @@ public final class Explorer {
         while (thread.isAlive()) {
           TimeUnit.MILLISECONDS.timedJoin(thread, PROGRESS_MILLIS);
           listener.accept(progress());
-          if (cutsOff()) {
+          if (isOverdue()) {
+            runner.abortAll();
+          } else if (cutsOff()) {
             runner.abort();
           } else if (hasEnough()) {
             runner.abortWaiting();
@@ -218,10 +237,24 @@ public final class Explorer {
     return progress();
   }
 
-  /** At least one trial must finish, or the exploration would have no result. */
+  /** The first trial may go on after the time is up, or the exploration would have no result. */
   private synchronized boolean cutsOff() {
-    isCutOff = finished > 0 && System.nanoTime() - startNanos > bounds.time().toNanos();
-    return isCutOff;
+    return isOverdue() || (finished > 0 && elapsedNanos() > bounds.time().toNanos());
+  }
+
+  private boolean isOverdue() {
+    return cutOff.filter(time -> elapsedNanos() > time.toNanos()).isPresent();
+  }
+
+  /** A comparison takes as long as several trials, so it should begin in the first half. */
+  private synchronized boolean mustCompareNow() {
+    return cutOff
+        .filter(time -> elapsedNanos() + longestTrialNanos > time.toNanos() / 2)
+        .isPresent();
+  }
+
+  private long elapsedNanos() {
+    return System.nanoTime() - startNanos;
   }
 
   private synchronized void stop() {
@@ -258,7 +291,11 @@ public final class Explorer {
     long begun = System.nanoTime();
     Predicate<RunOutcome> isDoubtful =
         seen -> {
-          strategy.took(trial.path(), Duration.ofNanos(System.nanoTime() - begun));
+          long took = System.nanoTime() - begun;
+          strategy.took(trial.path(), Duration.ofNanos(took));
+          synchronized (this) {
+            longestTrialNanos = Math.max(longestTrialNanos, took);
+          }
           return isToReport(trial, seen);
         };
     settle(trial, runner.run(trial, isDoubtful, trialListener));
@@ -304,22 +341,30 @@ public final class Explorer {
     }
   }
 
-  /**
-   * Runs an earlier trial without shortcuts, and returns whether there was one. The first
-   * comparison ends even if the time is up.
-   */
+  /** Runs an earlier trial without shortcuts, and returns whether there was one. */
   private boolean compare(Supplier<Optional<Sample>> choice)
       throws TrialException, IOException, InterruptedException {
-    boolean mayAbort = shortcuts.hasCompared();
-    Optional<Sample> sample =
-        isBroken() || (mayAbort && cutsOff()) ? Optional.empty() : choice.get();
-    if (sample.isPresent()) {
-      RunOutcome exact = runner.compare(sample.get(), mayAbort, trialListener);
-      if (exact.failure().filter(each -> !sample.get().outcome().shows(each)).isPresent()) {
-        settle(sample.get().trial(), exact);
+    boolean isNeeded;
+    Optional<Sample> sample;
+    synchronized (this) {
+      isNeeded = shortcuts.hasUnchecked() && findings.isEmpty();
+      if (isBroken() || (isNeeded ? isOverdue() : cutsOff())) {
+        return false;
       }
+      sample = isNeeded && mustCompareNow() ? shortcuts.cheapest() : choice.get();
+      if (sample.isEmpty()) {
+        return false;
+      }
+      openComparisons += isNeeded ? 1 : 0;
     }
-    return sample.isPresent();
+    RunOutcome exact = runner.compare(sample.get(), isNeeded, trialListener);
+    synchronized (this) {
+      openComparisons -= isNeeded ? 1 : 0;
+    }
+    if (exact.failure().filter(each -> !sample.get().outcome().shows(each)).isPresent()) {
+      settle(sample.get().trial(), exact);
+    }
+    return true;
   }
 
   private interface Step {
@@ -349,7 +394,7 @@ public final class Explorer {
         !isBroken()
             && started < bounds.seeds()
             && !hasEnough()
-            && System.nanoTime() - startNanos < bounds.time().toNanos();
+            && elapsedNanos() < bounds.time().toNanos();
     started += more ? 1 : 0;
     return more;
   }
@@ -379,14 +424,14 @@ public final class Explorer {
                 failure,
                 catcher,
                 finished,
-                System.nanoTime() - startNanos,
+                elapsedNanos(),
                 shortcuts.newClassesSince().isEmpty()));
       }
     }
   }
 
   private synchronized void brokeOff(TrialException e) {
-    if (!isCutOff || e.kind() != TrialException.Kind.INTERRUPTED) {
+    if (!cutsOff() || e.kind() != TrialException.Kind.INTERRUPTED) {
       harnessFailure = e;
     }
   }
@@ -422,7 +467,7 @@ public final class Explorer {
         finished,
         simulatedNanos,
         events,
-        System.nanoTime() - startNanos,
+        elapsedNanos(),
         strategy.states(),
         failed,
         findings,

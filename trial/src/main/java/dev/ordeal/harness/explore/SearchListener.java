@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
+import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,6 +14,11 @@ public interface SearchListener {
 
   /** Hears what is worth telling of a trial, and is not or not yet a failure. */
   default void note(SeedPath path, String words) {}
+
+  /** Hears of a new failure before it is repeated. */
+  default void suspected(SeedPath path, Failure failure) {
+    note(path, "suspected failure (%s); repeating it to make sure".formatted(failure.name()));
+  }
 
   /**
    * Hears of a new failure that no shortcut has caused, and may store it.

@@ -27,11 +27,18 @@ final class SearchRunner {
   private final ShortcutCheck check;
   private final Shortcuts shortcuts;
   private final Set<Thread> abortable = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> neededForPass = ConcurrentHashMap.newKeySet();
   private final Set<Thread> confirming = ConcurrentHashMap.newKeySet();
 
   SearchRunner(ShortcutCheck check) {
     this.check = check;
     this.shortcuts = check.shortcuts();
+  }
+
+  /** Also aborts the comparisons that a pass needs. */
+  synchronized void abortAll() {
+    neededForPass.forEach(Thread::interrupt);
+    abort();
   }
 
   /** Aborts the trials of Java programs that have shown no failure yet; each can take a minute. */
@@ -72,12 +79,14 @@ final class SearchRunner {
       return RunOutcome.unconfirmed(trial.plan(), trial.runner().apply(check.simulator()));
     }
     Sample sample = among(abortable, () -> sample(trial, listener));
-    if (isDoubtful.test(sample.outcome())
-        || sample.outcome().run().filter(check.isAbandoned()).isPresent()) {
-      return check.outcome(sample, RunOutcome::unconfirmed, listener);
+    RunOutcome seen = sample.outcome();
+    if (isDoubtful.test(seen) || seen.run().filter(check.isAbandoned()).isPresent()) {
+      seen.failure().ifPresent(failure -> listener.suspected(trial.path(), failure));
+      Work<RunOutcome> repeat = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
+      return seen.isStall() ? examineStall(seen, repeat) : repeat.run();
     }
     shortcuts.add(sample);
-    return sample.outcome();
+    return seen;
   }
 
   /** Returns whether the cluster of a walk starts and takes a write. */
@@ -121,20 +130,23 @@ final class SearchRunner {
   }
 
   /** Returns the outcome of an earlier run without shortcuts. */
-  RunOutcome compare(Sample sample, boolean mayAbort, SearchListener listener)
+  RunOutcome compare(Sample sample, boolean isNeeded, SearchListener listener)
       throws TrialException {
-    Work<RunOutcome> comparison = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
-    return mayAbort ? among(abortable, comparison) : comparison.run();
+    return among(
+        isNeeded ? neededForPass : abortable,
+        () -> check.outcome(sample, RunOutcome::unconfirmed, listener));
   }
 
   /** Waits for a late recovery, if an outcome is a stall. */
   RunOutcome waitedOut(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
       throws TrialException {
-    if (!seen.isStall()) {
-      return seen;
-    }
+    return seen.isStall() ? examineStall(seen, () -> confirmed(trial, seen, listener)) : seen;
+  }
+
+  /** Leaves a stall without a verdict if the search ends first. */
+  private RunOutcome examineStall(RunOutcome seen, Work<RunOutcome> work) throws TrialException {
     try {
-      return among(confirming, () -> confirmed(trial, seen, listener));
+      return among(confirming, work);
     } catch (TrialException e) {
       if (e.kind() != TrialException.Kind.INTERRUPTED) {
         throw e;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * The shortcuts that a search still takes, and its run to compare next with one that takes none.
@@ -25,11 +26,16 @@ public final class Shortcuts {
 
   private static final int COMPARE_EVERY = 200;
 
-  /** A pass rests on valid runs. A shortcut can change only the code that a run has reached. */
+  /** A pass rests on valid runs. */
+  private static final Comparator<Sample> MOST_RELEVANT =
+      Comparator.comparing(Sample::isValid).thenComparing(sample -> sample.used().size());
+
+  private static final Comparator<Sample> CHEAPEST =
+      MOST_RELEVANT.thenComparingDouble(sample -> -price(sample));
+
+  /** A shortcut can change only the code that a run has reached. */
   private final Comparator<Sample> mostTelling =
-      Comparator.comparing(Sample::isValid)
-          .thenComparing(sample -> sample.used().size())
-          .thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
+      MOST_RELEVANT.thenComparingDouble(sample -> uncomparedMessages(sample) / price(sample));
 
   private final BitSet comparedMessages = new BitSet();
   private final List<String> notes = new ArrayList<>();
@@ -39,7 +45,7 @@ public final class Shortcuts {
   private Optional<Sample> required = Optional.empty();
   private final Set<Shortcut> compared = EnumSet.noneOf(Shortcut.class);
 
-  /** The best run for each shortcut that was used, but by no compared run. */
+  /** The cheapest run for each shortcut that was used, but by no compared run. */
   private final Map<Shortcut, Sample> unchecked = new EnumMap<>(Shortcut.class);
 
   private int uncompared;
@@ -129,14 +135,10 @@ public final class Shortcuts {
     // The probe has a far larger budget than a trial.
     if (!sample.used().isEmpty() && sample.trial().path().kind() != SeedPath.Kind.PROBE) {
       uncompared++;
-      next = Optional.of(better(next.orElse(sample), sample));
-      sample.used().forEach(each -> unchecked.merge(each, sample, this::better));
+      next = Optional.of(BinaryOperator.maxBy(mostTelling).apply(sample, next.orElse(sample)));
+      sample.used().forEach(each -> unchecked.merge(each, sample, BinaryOperator.maxBy(CHEAPEST)));
       unchecked.keySet().removeAll(compared);
     }
-  }
-
-  private Sample better(Sample earlier, Sample later) {
-    return mostTelling.compare(earlier, later) > 0 ? earlier : later;
   }
 
   /** Reserves the next comparison for the best run so far; later runs cannot replace it. */
@@ -145,26 +147,28 @@ public final class Shortcuts {
     next = Optional.empty();
   }
 
-  synchronized boolean hasCompared() {
-    return !compared.isEmpty();
+  /** Returns whether a run has used a shortcut that no run taken for a comparison has. */
+  synchronized boolean hasUnchecked() {
+    return !unchecked.isEmpty();
   }
 
   /** Takes the run to compare, if it is time for that. */
   synchronized Optional<Sample> due() {
-    return take(uncompared >= (hasCompared() ? COMPARE_EVERY : CHOICE));
+    return uncompared >= (compared.isEmpty() ? CHOICE : COMPARE_EVERY) ? last() : Optional.empty();
   }
 
   /** Takes a run to compare before the search passes; there may be several. */
   synchronized Optional<Sample> last() {
-    return take(true);
+    return take(required.or(() -> next)).or(this::cheapest);
   }
 
-  private Optional<Sample> take(boolean isWanted) {
-    Optional<Sample> taken =
-        required
-            .or(() -> next)
-            .or(() -> unchecked.values().stream().findFirst())
-            .filter(any -> isWanted && !isOutdated);
+  /** Takes the cheapest run that checks a shortcut for the first time. */
+  synchronized Optional<Sample> cheapest() {
+    return take(unchecked.values().stream().max(CHEAPEST));
+  }
+
+  private Optional<Sample> take(Optional<Sample> chosen) {
+    Optional<Sample> taken = chosen.filter(any -> !isOutdated);
     taken.ifPresent(
         sample -> {
           next = next.filter(any -> required.isPresent());

@@ -52,17 +52,25 @@ public final class ClusterSearch {
   private static final long SAVE_EVERY_NANOS = 5_000_000_000L;
 
   /**
+   * The share of the time limit that a first trial or a needed comparison may add. It stays below a
+   * tenth, since workers take a moment to stop.
+   */
+  private static final double OVERTIME = 0.07;
+
+  /**
    * A search that has ended.
    *
    * @param space with what the probe has learned
    * @param fresh the new failures that its trials found
+   * @param lacksTime whether the limit cut off all trials, or the comparison that a pass needs
    */
   public record Result(
       SearchPage page,
       ExplorationSpace space,
       ExplorationProgress trials,
       Map<Finding, FailureStore.Kept> fresh,
-      Optional<CoveragePlan.Status> plan) {}
+      Optional<CoveragePlan.Status> plan,
+      boolean lacksTime) {}
 
   private final SearchPlan plan;
   private final TrialSimulator simulator;
@@ -79,6 +87,9 @@ public final class ClusterSearch {
   private volatile Optional<RecoveryTally> recovery = Optional.empty();
   private long savedNanos = startNanos;
   private boolean hasWarned;
+
+  /** The time of the trials before the search began again. */
+  private long spentNanos;
 
   private ClusterSearch(
       SearchPlan plan,
@@ -147,6 +158,7 @@ public final class ClusterSearch {
         .ifPresent(compose -> compose.notes().forEach(progress::say));
     changed();
     if (plan.known().isPresent()) {
+      progress.working("running the known scenarios");
       progress.say("running the scenarios in " + plan.known().get());
       new KnownFailures(plan, plan.known().get(), list, simulator, notes::add)
           .check(end.share(0.5), this::changed);
@@ -160,6 +172,7 @@ public final class ClusterSearch {
     Optional<SystemProbe> probe = Optional.empty();
     long begun = System.nanoTime();
     if (SystemProbe.fits(given)) {
+      progress.working("probing");
       progress.say("probing " + given.target().name() + ", with each node out in turn");
       probe = Optional.of(SystemProbe.run(given, simulator, shortcuts));
       if (shortcuts.beginsAgain()) {
@@ -169,6 +182,13 @@ public final class ClusterSearch {
     ExplorationSpace space =
         probe.flatMap(SystemProbe::profile).map(profile -> profile.applyTo(given)).orElse(given);
     probe.ifPresent(done -> progress.learned(done, space));
+    probe
+        .flatMap(done -> done.outcome().failure())
+        .ifPresent(
+            failure ->
+                progress.say(
+                    "the probe may have found a failure (%s); it runs again as the first trial"
+                        .formatted(failure.name())));
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
     first.addAll(RecoveryStrategy.firstTrials(space, plan.bounds().firstSeed()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
@@ -197,8 +217,10 @@ public final class ClusterSearch {
             changed();
           }
         };
-    ExplorationProgress trials = explorer(space, corpus, triage).run(tell);
+    Explorer explorer = explorer(space, corpus, triage);
+    ExplorationProgress trials = explorer.run(tell);
     if (trials.findings().isEmpty() && shortcuts.beginsAgain()) {
+      spentNanos += trials.nanos();
       progress.say("beginning again, since the trials so far took that shortcut");
       counts = new TrialCounts();
       return search(earlier);
@@ -215,9 +237,17 @@ public final class ClusterSearch {
     if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);
     }
+    boolean isUnchecked =
+        trials.findings().isEmpty()
+            && !end.interrupted().getAsBoolean()
+            && !explorer.hasCheckedShortcuts();
+    if (isUnchecked) {
+      counts.lackComparison(plan.commands().search()).ifPresent(notes::add);
+    }
     plan.corpus().ifPresent(file -> progress.say(keep(file, space, earlier, corpus)));
     changed();
     if (!end.interrupted().getAsBoolean()) {
+      progress.working("shrinking");
       triage.settle(trials.findings(), end);
     }
     if (plan.known().isPresent()) {
@@ -240,23 +270,27 @@ public final class ClusterSearch {
         space,
         trials,
         triage.fresh(),
-        status);
+        status,
+        isUnchecked || trials.seeds() == 0);
   }
 
   /** Of a budget, a fifth is left for failures, and half once there is a new one. */
   private Explorer explorer(ExplorationSpace space, Corpus corpus, Triage triage) {
     Explorer.Bounds given = plan.bounds();
     Deadline half = end.share(0.5);
+    Deadline limit =
+        hasBudget() ? end : Deadline.after(given.time().minusNanos(spentNanos), end.interrupted());
     Explorer.Bounds bounds =
         new Explorer.Bounds(
             given.firstSeed(),
             given.seeds(),
-            hasBudget() ? end.share(0.8).left() : given.time(),
+            limit.share(hasBudget() ? 0.8 : 1).left(),
             Integer.MAX_VALUE,
             given.threads());
     List<Signature> known = list.known();
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
+            .endingWithin(limit.left().plusNanos((long) (OVERTIME * given.time().toNanos())))
             .taking(shortcuts, () -> !end.interrupted().getAsBoolean())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
             .until(now -> recovery.filter(RecoveryTally::isStuck).isPresent())

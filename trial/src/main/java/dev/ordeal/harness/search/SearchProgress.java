@@ -17,6 +17,9 @@ import java.util.List;
 public interface SearchProgress {
   default void say(String words) {}
 
+  /** Called when the search turns to other work than trials, such as {@code shrinking}. */
+  default void working(String activity) {}
+
   default void learned(SystemProbe probe, ExplorationSpace space) {}
 
   /** Called about once a second while trials run. */

@@ -94,12 +94,23 @@ final class TrialCounts {
    */
   synchronized Optional<String> requireFault(String command) {
     long passed = tried.trials() - tried.failed() - tried.undecided();
-    if (hadFault || passed <= 0) {
+    return undecide(hadFault ? 0 : passed, "No fault took effect in the whole search.", command);
+  }
+
+  /** Counts all trials as undecided, since a shortcut may have hidden a failure in each. */
+  synchronized Optional<String> lackComparison(String command) {
+    return undecide(
+        tried.trials() - tried.undecided(),
+        "The time ran out before a trial was repeated without the simulator's shortcuts, which a pass needs.",
+        command);
+  }
+
+  private Optional<String> undecide(long trials, String why, String command) {
+    if (trials <= 0) {
       return Optional.empty();
     }
-    String why = "No fault took effect in the whole search.";
     List<Tried.Reason> reasons = new ArrayList<>(tried.reasons());
-    reasons.add(new Tried.Reason(why, passed, command));
+    reasons.add(new Tried.Reason(why, trials, command));
     tried =
         new Tried(
             tried.trials(),

@@ -74,6 +74,15 @@ class ComparisonChoiceTests {
   }
 
   @Test
+  void a_search_that_is_short_of_time_compares_only_its_shortest_run() {
+    Sample shortest = add(1, 5_000);
+    add(100, 10_000);
+
+    assertThat(shortcuts.cheapest()).containsSame(shortest);
+    assertThat(shortcuts.hasUnchecked()).isFalse();
+  }
+
+  @Test
   void a_required_run_is_compared_besides_the_best_later_one() {
     Sample first = add(1, 10_000);
     shortcuts.requireOneSoFar();

@@ -8,6 +8,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.Completion;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  * Sets that its clients hold, and that lose their elements depending on a shortcut.
  *
  * @param losesWith {@code kept} or {@code new} classes, {@code slow} or {@code exact} polling,
- *     {@code any} or {@code nothing}
+ *     {@code any} or {@code nothing}; with {@code endless}, a read with new classes does not end
  */
 public record SensitiveTarget(String losesWith) implements Target {
   /** The state of the clients' process. */
@@ -47,10 +48,19 @@ public record SensitiveTarget(String losesWith) implements Target {
     return System.nanoTime() - begun > 20_000_000;
   }
 
+  private static boolean computesEndlessly() {
+    while (!Thread.interrupted()) {
+      State.SETS.put("work", List.of(BigInteger.TEN.pow(100_000)));
+      LockSupport.parkNanos(1);
+    }
+    return false;
+  }
+
   private boolean loses() {
     return switch (losesWith) {
       case "kept" -> State.IS_KEPT;
       case "new" -> !State.IS_KEPT;
+      case "endless" -> !State.IS_KEPT && computesEndlessly();
       case "slow" -> pollsSlowly();
       case "exact" -> !pollsSlowly();
       default -> losesWith.equals("any");

@@ -40,6 +40,7 @@ class ShortcutSearchTests {
   @AutoClose private static final TrialSimulator SIMULATOR = new TrialSimulator();
 
   private final List<String> commands = new CopyOnWriteArrayList<>();
+  private final List<String> said = new CopyOnWriteArrayList<>();
   @TempDir private Path store;
 
   @BeforeAll
@@ -48,6 +49,10 @@ class ShortcutSearchTests {
   }
 
   private SearchRecord search(String losesWith) throws Exception {
+    return search(losesWith, Duration.ofHours(1));
+  }
+
+  private SearchRecord search(String losesWith, Duration limit) throws Exception {
     ExplorationSpace space =
         ExplorationSpace.of(
                 new SensitiveTarget(losesWith),
@@ -60,7 +65,7 @@ class ShortcutSearchTests {
             "sensitive",
             space,
             Registry.load(),
-            new Explorer.Bounds(1, 2, Duration.ofHours(1), 1, 1),
+            new Explorer.Bounds(1, 2, limit, 1, 1),
             SearchPlan.Ending.TRIALS,
             1,
             1,
@@ -71,6 +76,11 @@ class ShortcutSearchTests {
             Commands.of(space, List.of()));
     SearchProgress progress =
         new SearchProgress() {
+          @Override
+          public void say(String words) {
+            said.add(words);
+          }
+
           @Override
           public void seen(Failure failure, List<String> drawn, Path directory, String command) {
             commands.add(command);
@@ -86,6 +96,11 @@ class ShortcutSearchTests {
     SearchRecord search = search(with);
 
     assertThat(commands).isEmpty();
+    assertThat(said)
+        .filteredOn(line -> line.startsWith("seed "))
+        .first()
+        .asString()
+        .contains("suspected failure");
     assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.PASSED);
     assertThat(search.tried().trials()).isEqualTo(2);
     assertThat(search.notes()).hasSize(2).last().asString().contains("items of its plan");
@@ -101,6 +116,15 @@ class ShortcutSearchTests {
     assertThat(search.notes()).filteredOn(each -> each.startsWith("Seed")).hasSize(notes);
     assertThat(commands).hasSize(1);
     assertThat(commands.get(0).contains("--set shortcuts=false")).isEqualTo(isSetOff);
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_search_is_no_pass_if_the_limit_cuts_its_comparison() throws Exception {
+    SearchRecord search = search("endless", Duration.ofSeconds(15));
+
+    assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.UNKNOWN);
+    assertThat(search.notes()).anyMatch(note -> note.startsWith("The time ran out"));
   }
 
   private static TrialPlan plan(String with) {

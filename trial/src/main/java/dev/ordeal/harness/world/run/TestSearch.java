@@ -43,7 +43,7 @@ public final class TestSearch {
   /** The property that lists the faults of a single run. */
   public static final String FAULTS_PROPERTY = "ordeal.faults";
 
-  private static final long PROGRESS_SECONDS = 15;
+  private static final long PROGRESS_SECONDS = 10;
 
   /**
    * What to run.
