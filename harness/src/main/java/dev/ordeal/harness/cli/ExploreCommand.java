@@ -31,7 +31,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -144,8 +143,9 @@ final class ExploreCommand implements Callable<Integer> {
       }
       if (plant == null || !(plant.equals("all") || plant.contains(","))) {
         try (TrialSimulator simulator =
-            timeLimit == null ? new TrialSimulator() : TrialSimulator.forSearchOf(timeLimit)) {
-          return one(out, simulator);
+                timeLimit == null ? new TrialSimulator() : TrialSimulator.forSearchOf(timeLimit);
+            ExploreOutput output = new ExploreOutput(out, json, coverage::add)) {
+          return one(out, output, simulator);
         } finally {
           coverage.close();
         }
@@ -185,6 +185,7 @@ final class ExploreCommand implements Callable<Integer> {
             stopAfter != null ? stopAfter : ofPrograms || known != null ? Integer.MAX_VALUE : 1,
             threads == null ? Runtime.getRuntime().availableProcessors() : threads);
     if (!json) {
+      LiveLine.on(out).clear();
       out.printf("from seed %d, %d at a time%n", first, bounds.threads());
       out.flush();
     }
@@ -235,15 +236,16 @@ final class ExploreCommand implements Callable<Integer> {
         Commands.of(space, again));
   }
 
-  private int one(PrintWriter out, TrialSimulator simulator)
+  private int one(PrintWriter out, ExploreOutput output, TrialSimulator simulator)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
-    ExploreOutput output = new ExploreOutput(out, json, coverage::add);
     SearchPlan plan = plan(out);
+    output.limit(plan, coverage.isGiven());
     ClusterSearch.Result result = ClusterSearch.run(plan, simulator, output, () -> false);
     ExplorationProgress progress = result.trials();
     SearchRecord search = result.page().search();
     List<FailureStore.Kept> kept = List.copyOf(result.fresh().values());
     output.worst(kept);
+    output.working("writing the reports");
     for (FailureStore.Kept each : kept) {
       each.shrunk().ifPresent(shrunk -> explain(each.directory(), shrunk, simulator));
     }
@@ -253,7 +255,7 @@ final class ExploreCommand implements Callable<Integer> {
             plan.bounds().threads(),
             output,
             spec.commandLine().getErr());
-    output.say(ExploreLine.words(progress));
+
     if (json) {
       Map<String, Object> all =
           ExploreTable.json(
@@ -267,35 +269,15 @@ final class ExploreCommand implements Callable<Integer> {
       all.put("page", result.page().path().toString());
       lines.ifPresent(report -> all.put("lineCoverage", report));
       out.print(JsonLine.of(all));
-    } else if (search.outcome() != SearchRecord.Outcome.FAILED) {
-      out.println(
-          search.failures().isEmpty() && search.errors().isEmpty() && search.recovery().isEmpty()
-              ? nothingFound(progress, search)
-              : search.title() + ": " + search.summary());
     }
     output.caveats(progress);
-    output.say(FailureTable.of(result.page()));
+    output.say(new SearchSummary(result, plan.bounds()).text());
     out.flush();
     return switch (search.outcome()) {
       case FAILED -> ExitCode.INVALID;
       case PASSED -> ExitCode.VALID;
       case ERROR, UNFINISHED, UNKNOWN -> ExitCode.UNKNOWN;
     };
-  }
-
-  private String nothingFound(ExplorationProgress progress, SearchRecord search) {
-    if (progress.seeds() > 0 && search.lacksVerdicts()) {
-      return "nothing found, but most trials had no verdict";
-    }
-    if (!progress.isTooShort()) {
-      return "nothing found";
-    }
-    boolean seedsUsedUp = seeds != null && progress.seeds() >= seeds;
-    return String.format(
-        Locale.ROOT,
-        "nothing found in %,d trials: too few to say anything; %s",
-        progress.seeds(),
-        seedsUsedUp ? "run more with --seeds" : "give it more time with --time-limit");
   }
 
   /** Adds suspects to a run. An error is only printed, since the failure counts without them. */

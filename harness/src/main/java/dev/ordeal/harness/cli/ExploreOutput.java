@@ -14,29 +14,32 @@ import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Shrinker;
+import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.harness.search.SearchProgress;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Prints a search as it happens, since it may go on for hours or be interrupted. Thread-safe. */
-final class ExploreOutput implements SearchProgress {
+final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private static final int GLANCE_EVENTS = 20;
-
-  /** While cells keep coming, they show the progress. */
-  private static final long AFTER_CELL_NANOS = 10_000_000_000L;
+  private static final long TICK_MILLIS = 1_000;
 
   /** What helps against each reason for a missing verdict. */
   private static final Map<Doubt.Kind, String> ADVICE =
@@ -58,13 +61,53 @@ final class ExploreOutput implements SearchProgress {
   private final Set<SeedPath> told = new HashSet<>();
 
   private final Consumer<TrialPlan> trials;
-  private long quietUntilNanos = System.nanoTime();
+  private final Timer ticker = new Timer("ordeal-explore-status", /* isDaemon= */ true);
 
   ExploreOutput(PrintWriter out, boolean silent, Consumer<TrialPlan> trials) {
     this.trials = trials;
     this.out = out;
     this.silent = silent;
     this.line = ExploreLine.on(out);
+    if (!silent) {
+      ticker.schedule(
+          new TimerTask() {
+            @Override
+            public void run() {
+              line.showIfQuiet();
+            }
+          },
+          TICK_MILLIS,
+          TICK_MILLIS);
+    }
+  }
+
+  @Override
+  public void close() {
+    ticker.cancel();
+    if (!silent) {
+      line.clear();
+    }
+  }
+
+  /** Says how long the search will take. */
+  void limit(SearchPlan plan, boolean measuresCoverage) {
+    List<String> extra = new ArrayList<>();
+    plan.known().ifPresent(any -> extra.add("the known scenarios"));
+    if (SystemProbe.fits(plan.space())) {
+      extra.add("a probe of the system");
+    }
+    if (measuresCoverage) {
+      extra.add("measuring coverage");
+    }
+    extra.add("repeating and shrinking each failure");
+    say(
+        "trials run for up to %s; on top of that: %s"
+            .formatted(Durations.text(plan.bounds().time()), String.join(", ", extra)));
+  }
+
+  @Override
+  public void working(String activity) {
+    line.working(activity);
   }
 
   @Override
@@ -79,7 +122,6 @@ final class ExploreOutput implements SearchProgress {
   @Override
   public synchronized void filled(RecoveryCell cell) {
     say("%s, %s: %s".formatted(cell.service(), cell.fault(), cell.text()));
-    quietUntilNanos = System.nanoTime() + AFTER_CELL_NANOS;
   }
 
   @Override
@@ -138,7 +180,7 @@ final class ExploreOutput implements SearchProgress {
   /** Shows the progress, and each new reason for a missing verdict. */
   @Override
   public synchronized void progress(ExplorationProgress progress, FailureStore failures) {
-    for (Coverage.Reason reason : progress.coverage().reasons()) {
+    for (Coverage.Reason reason : reasons(progress)) {
       if (told.add(reason.first())) {
         say("no verdict: " + failures.command(reason.first()));
         say("  " + reason.words());
@@ -146,7 +188,7 @@ final class ExploreOutput implements SearchProgress {
             .ifPresent(advice -> say("  to do: " + advice));
       }
     }
-    if (!silent && System.nanoTime() - quietUntilNanos >= 0) {
+    if (!silent) {
       line.show(progress);
     }
   }
@@ -210,7 +252,7 @@ final class ExploreOutput implements SearchProgress {
 
   /** Prints what limits the result. */
   void caveats(ExplorationProgress progress) {
-    for (Coverage.Reason reason : progress.coverage().reasons()) {
+    for (Coverage.Reason reason : reasons(progress)) {
       say(
           "%s without a verdict, such as %s: %s"
               .formatted(
@@ -224,6 +266,11 @@ final class ExploreOutput implements SearchProgress {
           "%s ended without help, such as %s"
               .formatted(Phrases.count(late.size(), "stall"), late.get(0)));
     }
-    ExploreLine.covered(progress).ifPresent(this::say);
+  }
+
+  private static List<Coverage.Reason> reasons(ExplorationProgress progress) {
+    return progress.coverage().reasons().stream()
+        .filter(reason -> reason.kind() != Doubt.Kind.NO_EFFECT)
+        .toList();
   }
 }

@@ -15,6 +15,11 @@ final class FailureTable {
   private FailureTable() {}
 
   static String of(SearchPage page) {
+    return of(page, page.search().notes(), List.of());
+  }
+
+  /** The same with only these notes, and a summary above the paths. */
+  static String of(SearchPage page, List<String> notes, List<String> summary) {
     SearchRecord search = page.search();
     List<String> lines = new ArrayList<>();
     if (!search.recovery().isEmpty()) {
@@ -39,7 +44,8 @@ final class FailureTable {
     search.failures().stream()
         .filter(each -> each.state() != State.NEW && each.state() != State.KNOWN)
         .forEach(each -> lines.add(each.file() + ": " + each.words()));
-    search.notes().forEach(each -> lines.add("note: " + each));
+    notes.forEach(each -> lines.add("note: " + each));
+    lines.addAll(summary);
     if (search.count(State.NEW) > 0) {
       lines.add(
           search

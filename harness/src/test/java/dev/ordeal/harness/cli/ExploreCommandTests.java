@@ -7,12 +7,15 @@ import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.example.journal.JournalStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,7 +48,10 @@ class ExploreCommandTests {
             "--store",
             store.toString());
 
-    assertThat(result.out()).contains("nothing found in 0 trials");
+    assertThat(result.out())
+        .contains(
+            "result: unknown, because no trial ended within the time limit",
+            "next: give it more time");
     assertThat(result.exitCode()).isEqualTo(ExitCode.UNKNOWN);
   }
 
@@ -75,14 +81,34 @@ class ExploreCommandTests {
     Result result = run("explore", "--seed", "1", "--seeds", "40", "--time-limit", "5m");
 
     assertThat(result.out())
-        .contains("40 seeds, ")
-        .contains(
+        .contains("trials run for up to 5m; on top of that: repeating and shrinking")
+        .containsPattern(
             """
-             0 failed
-            nothing found in 40 trials: too few to say anything; run more with --seeds
-            """);
+            result: nothing found in 40 trials, too few to rule out a rare bug
+            tried: 40 trials with \\d+ faults in .*
+            next: run more trials with --seeds
+            page: .*
+            $""");
     assertThat(result.exitCode()).isZero();
     assertThat(store.toFile().list()).containsExactly("searches");
+  }
+
+  @Test
+  void ten_quiet_seconds_bring_a_line_about_the_present_work() {
+    StringWriter out = new StringWriter();
+    AtomicLong seconds = new AtomicLong();
+    ExploreLine line =
+        new ExploreLine(LiveLine.on(new PrintWriter(out)), () -> seconds.get() * 1_000_000_000L);
+
+    seconds.set(5);
+    line.clear();
+    line.working("shrinking");
+    while (seconds.incrementAndGet() < 30) {
+      line.showIfQuiet();
+    }
+
+    assertThat(out.toString().lines())
+        .containsExactly("after 15 s: still shrinking", "after 25 s: still shrinking");
   }
 
   @Test
@@ -125,6 +151,7 @@ class ExploreCommandTests {
     assertThat(found.exitCode()).isEqualTo(1);
     assertThat(found.out())
         .containsPattern("state +failure +trials +needs +scenario\\Rnew ")
+        .containsPattern("result: 1 new failure .*\\Rtried: .*\\Rnext: .* recheck ")
         .containsOnlyOnce("\n  expect ");
     assertThat(found.out().substring(0, found.out().indexOf("; shrinking")))
         .as("output before shrinking")

@@ -85,7 +85,9 @@ class TestCommandsSampleTests {
     Result passed = explore(FIXED, "--seeds=7");
 
     assertThat(passed.exitCode()).as("%s", passed).isZero();
-    assertThat(passed.out()).contains(" 0 without a verdict").doesNotContain("never reached");
+    assertThat(passed.out())
+        .contains("result: nothing found")
+        .doesNotContain("without a verdict", "never reached");
   }
 
   @Test

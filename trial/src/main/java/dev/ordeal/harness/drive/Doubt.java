@@ -27,6 +27,8 @@ public record Doubt(Kind kind, String words) {
     NOT_RECOVERED,
     /** Requests of the final phase had no answer. */
     FINAL_REQUESTS,
+    /** Ordinary tests passed after a fault that had no effect, which the recovery table shows. */
+    NO_EFFECT,
     OTHER;
 
     /** Returns whether the trial ended early, which also explains a short history. */

@@ -6,6 +6,8 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.Doubt;
+import dev.ordeal.harness.drive.FaultEffects;
+import dev.ordeal.harness.drive.commands.RecoveryResult;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.ObservedViolation;
@@ -83,6 +85,12 @@ public record SimulatedTrial(
 
   /** Returns the main reason why this run of a plan has no verdict. */
   public Doubt.Kind whyUnknown(TrialPlan plan) {
+    if (RecoveryResult.in(history)
+            .filter(result -> result.outcome() == RecoveryResult.Outcome.RECOVERED)
+            .isPresent()
+        && !FaultEffects.anyIn(history)) {
+      return Doubt.Kind.NO_EFFECT;
+    }
     Doubt.Kind first =
         course.typedDoubts().stream().map(Doubt::kind).findFirst().orElse(Doubt.Kind.OTHER);
     boolean leadsVerdict = first.endsTrial() || first == Doubt.Kind.STALL_NOT_AWAITED;

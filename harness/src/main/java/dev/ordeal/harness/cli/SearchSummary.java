@@ -1,0 +1,127 @@
+package dev.ordeal.harness.cli;
+
+import dev.ordeal.check.explain.Phrases;
+import dev.ordeal.harness.drive.Doubt;
+import dev.ordeal.harness.explore.Coverage;
+import dev.ordeal.harness.explore.CoveragePlan;
+import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.search.ClusterSearch;
+import dev.ordeal.report.search.FailureEntry;
+import dev.ordeal.report.search.RecoveryCell;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.report.search.Tried;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The last lines of {@code explore}: its result, what it has tried, and what to do next. */
+record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
+  String text() {
+    List<String> notes = new ArrayList<>(search().notes());
+    // The page lists the untried items.
+    ended.plan().map(CoveragePlan.Status::words).ifPresent(notes::remove);
+    return FailureTable.of(
+        ended.page(),
+        notes,
+        List.of("", "result: " + result(), "tried: " + tried(), "next: " + next()));
+  }
+
+  private SearchRecord search() {
+    return ended.page().search();
+  }
+
+  private String result() {
+    return search().title()
+        + switch (search().outcome()) {
+          case FAILED ->
+              failures().stream()
+                  .map(FailureEntry::name)
+                  .distinct()
+                  .collect(Collectors.joining(", ", " (", ")"));
+          case PASSED ->
+              isTooShort()
+                  ? " in %s, too few to rule out a rare bug"
+                      .formatted(Phrases.count(search().tried().trials(), "trial"))
+                  : "";
+          case UNKNOWN -> ", because " + whyUnknown();
+          case ERROR, UNFINISHED -> ": " + search().summary();
+        };
+  }
+
+  private String whyUnknown() {
+    if (ended.lacksTime()) {
+      return search().tried().trials() == 0
+          ? "no trial ended within the time limit"
+          : "the time ran out before the trials were double-checked";
+    }
+    if (search().lacksVerdicts()) {
+      return "most trials had no verdict";
+    }
+    return search().count(FailureEntry.State.NOT_CHECKED) > 0
+        ? "a known scenario could not be checked"
+        : "the tests do not show whether the stack recovers";
+  }
+
+  private String tried() {
+    Tried tried = search().tried();
+    List<String> parts = new ArrayList<>();
+    parts.add(
+        "%s with %s in %s s"
+            .formatted(
+                Phrases.count(tried.trials(), "trial"),
+                Phrases.count(
+                    tried.faults().values().stream().mapToLong(Long::longValue).sum(), "fault"),
+                Duration.ofNanos(ended.trials().nanos()).toSeconds()));
+    if (tried.failed() > 0) {
+      parts.add(tried.failed() + " failed");
+    }
+    long withoutEffect =
+        ended.trials().coverage().reasons().stream()
+            .filter(reason -> reason.kind() == Doubt.Kind.NO_EFFECT)
+            .mapToLong(Coverage.Reason::trials)
+            .sum();
+    if (withoutEffect > 0) {
+      parts.add("in %s the fault had no effect".formatted(withoutEffect));
+    }
+    if (tried.undecided() > withoutEffect) {
+      parts.add((tried.undecided() - withoutEffect) + " without a verdict");
+    }
+    ended
+        .plan()
+        .ifPresent(plan -> parts.add(plan.percent() + " % of the planned faults and settings"));
+    return String.join("; ", parts);
+  }
+
+  private String next() {
+    String longer = "give it more time with --time-limit";
+    return switch (search().outcome()) {
+      case FAILED ->
+          "open the page to see what happened; after a fix, run " + failures().get(0).command();
+      case PASSED -> {
+        if (!isTooShort()
+            && search().recovery().stream()
+                .noneMatch(cell -> cell.state() == RecoveryCell.State.NOT_TRIED)) {
+          yield "run this search in CI, to catch later regressions";
+        }
+        yield search().tried().trials() >= bounds.seeds() ? "run more trials with --seeds" : longer;
+      }
+      case UNKNOWN, ERROR, UNFINISHED ->
+          ended.lacksTime() ? longer : "fix the cause given above, and search again";
+    };
+  }
+
+  /** A recovery table needs only a trial for each cell. */
+  private boolean isTooShort() {
+    return search().recovery().isEmpty() && ended.trials().isTooShort();
+  }
+
+  private List<FailureEntry> failures() {
+    return search().failures().stream()
+        .filter(
+            each ->
+                each.state() == FailureEntry.State.NEW
+                    || each.state() == FailureEntry.State.BACK_AGAIN)
+        .toList();
+  }
+}
