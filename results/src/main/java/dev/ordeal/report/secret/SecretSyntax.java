@@ -142,9 +142,18 @@ final class SecretSyntax {
                         || !isProse(
                             text.substring(name.end(), value.start("secret")),
                             value.group("secret")))
+            .filter(value -> !isWorkingDirectory(name, value.group("secret"), text))
             .ifPresent(value -> mark(value, found));
       }
     }
+  }
+
+  /** After a semicolon, {@code PWD} is the password of an ODBC connection string. */
+  private static boolean isWorkingDirectory(Matcher name, String value, String text) {
+    return name.group().matches("(OLD)?PWD")
+        && value.startsWith("/")
+        && !text.startsWith(";", name.start() - 1)
+        && !text.startsWith("; ", name.start() - 2);
   }
 
   /** As in {@code token=17} and {@code auth: failed}. */

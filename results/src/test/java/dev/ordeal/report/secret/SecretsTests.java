@@ -63,6 +63,8 @@ class SecretsTests {
         "password authentication failed for user \"u\"",
         "fencing token=17, key=k1",
         "auth: failed",
+        "PWD=/",
+        "HOME=/root OLDPWD=/srv/App PWD='/app'",
         "(using password: YES)",
         "--nemesis kill:leader@5s+1s --ops-per-key 5",
         "http://n1:80/a@b",
@@ -73,6 +75,12 @@ class SecretsTests {
       })
   void leaves_what_is_no_secret(String text) {
     assertThat(Secrets.masked(text)).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UID=u;PWD=", "UID=u; PWD=", "MYSQL_PWD="})
+  void masks_a_password_that_looks_like_a_folder(String before) {
+    assertThat(Secrets.masked(before + "/made-Up")).isEqualTo(before + Secrets.MASK);
   }
 
   @Test
