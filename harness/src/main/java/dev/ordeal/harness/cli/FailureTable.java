@@ -3,12 +3,10 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.report.page.SearchPage;
 import dev.ordeal.report.search.FailureEntry;
 import dev.ordeal.report.search.FailureEntry.State;
-import dev.ordeal.report.search.RecoveryCell;
 import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The lines with which a search ends on the terminal. */
 final class FailureTable {
@@ -58,21 +56,9 @@ final class FailureTable {
   }
 
   private static TextTable text(RecoveryTable recovery) {
-    TextTable table =
-        new TextTable(
-            Stream.concat(Stream.of("service"), recovery.faults().stream())
-                .map("<"::concat)
-                .toArray(String[]::new));
-    for (String service : recovery.services()) {
-      table.row(
-          Stream.concat(
-                  Stream.of(service),
-                  recovery.faults().stream()
-                      .map(
-                          fault ->
-                              recovery.cell(service, fault).map(RecoveryCell::text).orElse("-")))
-              .toArray(String[]::new));
-    }
+    List<List<String>> rows = recovery.rows();
+    TextTable table = new TextTable(rows.get(0).stream().map("<"::concat).toArray(String[]::new));
+    rows.stream().skip(1).forEach(row -> table.row(row.toArray(String[]::new)));
     return table;
   }
 }

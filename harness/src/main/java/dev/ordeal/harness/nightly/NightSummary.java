@@ -1,9 +1,11 @@
 package dev.ordeal.harness.nightly;
 
 import dev.ordeal.report.Quantities;
+import dev.ordeal.report.search.RecoveryTable;
 import dev.ordeal.report.search.SearchRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Writes a nightly run as Markdown, for the summary page of a CI job. */
 final class NightSummary {
@@ -19,6 +21,7 @@ final class NightSummary {
     if (night.interrupted()) {
       out.append("**The nightly run was interrupted.** Only these trials finished.\n\n");
     }
+    night.searches().forEach(each -> recovery(out, each.search()));
     out.append("Seed `").append(night.plan().seed()).append("`, shard ");
     out.append(night.plan().shard()).append(", started ").append(night.started()).append(", ");
     out.append(Quantities.duration(night.wallNanos())).append(" of a time budget of ");
@@ -49,6 +52,30 @@ final class NightSummary {
     return out.toString();
   }
 
+  private static void recovery(StringBuilder out, SearchRecord search) {
+    if (search.recovery().isEmpty()) {
+      return;
+    }
+    RecoveryTable table = new RecoveryTable(search.recovery());
+    List<String> rows =
+        table.rows().stream()
+            .map(
+                row ->
+                    row.stream()
+                        .map(NightSummary::text)
+                        .collect(Collectors.joining(" | ", "| ", " |\n")))
+            .toList();
+    out.append("### ")
+        .append(text(search.subject()))
+        .append(": time until the tests passed again\n\n");
+    out.append(rows.get(0)).append("|---".repeat(table.faults().size() + 1)).append("|\n");
+    rows.stream().skip(1).forEach(out::append);
+    out.append('\n');
+    table.remarks().stream()
+        .limit(ROWS_MAX)
+        .forEach(remark -> out.append(text(remark)).append("\n\n"));
+  }
+
   private static void failures(StringBuilder out, NightResult night) {
     List<TrialOutcome> failures = night.failures();
     if (failures.isEmpty()) {
@@ -71,7 +98,7 @@ final class NightSummary {
 
   private static void search(StringBuilder out, SearchOutcome outcome, NightResult night) {
     SearchRecord search = outcome.search();
-    out.append("\n### Search ").append(text(search.name() + ": " + search.title())).append('\n');
+    out.append("\n### Search ").append(text(search.subject() + ": " + search.title())).append('\n');
     if (!search.failures().isEmpty()) {
       out.append("\n| State | Failure | Needs | Trials | Details |\n|---|---|---|--:|---|\n");
     }

@@ -29,6 +29,21 @@ public record RecoveryTable(List<RecoveryCell> cells) {
         .findFirst();
   }
 
+  /** Returns the table as text, the heading first. */
+  public List<List<String>> rows() {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(Tried.both(List.of("service"), faults()));
+    for (String service : services()) {
+      rows.add(
+          Tried.both(
+              List.of(service),
+              faults().stream()
+                  .map(fault -> cell(service, fault).map(RecoveryCell::text).orElse("-"))
+                  .toList()));
+    }
+    return rows;
+  }
+
   private long count(State state) {
     return cells.stream().filter(each -> each.state() == state).count();
   }
