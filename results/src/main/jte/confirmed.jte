@@ -6,10 +6,10 @@
     <p>Real processes: <strong>${confirmation.words()}</strong></p>
     <ul>
     @for(var obstacle : confirmation.obstacles().stream().skip(1).toList())
-        <li>${obstacle}</li>
+        <li>${account.told().names().in(obstacle)}</li>
     @endfor
     @for(var each : confirmation.tries())
-        <li><a href="./${each.run()}/report.html">${each.seen() ? "Seen" : "Not seen"}</a>: ${each.words()} <small>${String.join("; ", each.differences())}</small></li>
+        <li><a href="./${each.run()}/report.html">${each.seen() ? "Seen" : "Not seen"}</a>: ${account.told().names().in(each.words())} <small>${account.told().names().in(String.join("; ", each.differences()))}</small></li>
     @endfor
     </ul>
 @endif

@@ -8,7 +8,7 @@
         <p>What each node had ${NodeEvidence.isOfFailure(account.trial().run()) ? "at the moment of the failure" : "when the trial ended"}. Binary data files are unchanged, so they may hold passwords; <code>report.md</code> quotes none of them.</p>
     @endif
     @for(var node : nodes)
-        <details open="${node.waits().stream().anyMatch(each -> each.contains(" waits for a lock"))}"><summary>${node.node()}: ${count(node.files().size(), "file")}${node.waits().isEmpty() ? "" : ", and who waits for whom"}</summary>
+        <details open="${node.waits().stream().anyMatch(each -> each.contains(" waits for a lock"))}"><summary>${account.told().names().of(node.node())}: ${count(node.files().size(), "file")}${node.waits().isEmpty() ? "" : ", and who waits for whom"}</summary>
         @template.links(links = node.files())
         <ul class="waits">
         @for(var wait : node.waits())

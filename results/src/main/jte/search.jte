@@ -3,7 +3,7 @@
 @param SearchPage page
 !{var search = page.search();}
 <header class="verdict ${page.tone()}">
-<p class="kicker">Search of ${search.name()} <span>${Quantities.date(page.directory().started())}</span></p>
+<p class="kicker">Search of ${search.subject()} <span>${Quantities.date(page.directory().started())}</span></p>
 <h1 id="verdict">${Phrases.capitalized(search.title())}</h1>
 <p class="reason">${Phrases.capitalized(search.summary())}</p>
 </header>
@@ -29,6 +29,9 @@
         <p>${remark}</p>
     @endfor
     </section>
+@endif
+@if(!search.connections().isEmpty())
+    @template.connections(picture = new ConnectionPicture(search.connections()))
 @endif
 <section id="glance">
 <dl class="tiles">

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The parts of a history that its figures need: the operations as columns of numbers, the faults,
@@ -39,11 +40,18 @@ public record RecordedHistory(
    * @throws IOException if the file cannot be opened
    */
   public static RecordedHistory read(Path file, Consumer<Event> clientEvents) throws IOException {
+    return read(file, UnaryOperator.identity(), clientEvents);
+  }
+
+  /** The same, with a change to each event. */
+  public static RecordedHistory read(
+      Path file, UnaryOperator<Event> change, Consumer<Event> clientEvents) throws IOException {
     Collector collector = new Collector();
     List<String> notes = new ArrayList<>();
     try (HistoryReader reader = JsonlHistory.open(file)) {
       try {
-        for (Event event = reader.next(); event != null; event = reader.next()) {
+        for (Event stored = reader.next(); stored != null; stored = reader.next()) {
+          Event event = change.apply(stored);
           collector.accept(event);
           if (!event.isNemesis()) {
             clientEvents.accept(event);

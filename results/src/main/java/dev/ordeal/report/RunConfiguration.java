@@ -35,10 +35,16 @@ public record RunConfiguration(Map<String, String> facts, String command, List<S
 
   private static final Map<String, String> GROUPS =
       Map.of(
-          "targetSettings", "Target",
-          "environmentSettings", "Environment",
-          "workload.options", "Workload",
-          "versions", "Version");
+          "targetSettings",
+          "Target",
+          "environmentSettings",
+          "Environment",
+          "workload.options",
+          "Workload",
+          NodeNames.FIELD,
+          "Node",
+          "versions",
+          "Version");
 
   /** Copies the settings in their order. */
   public RunConfiguration {

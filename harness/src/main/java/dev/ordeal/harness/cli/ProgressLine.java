@@ -4,6 +4,8 @@ import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.plan.NemesisText;
+import dev.ordeal.harness.target.ServicesTarget;
+import dev.ordeal.report.NodeNames;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -24,6 +26,7 @@ final class ProgressLine implements TrialListener {
   private final LiveLine line;
   private String limit = "";
   private boolean hasLeaders = true;
+  private NodeNames names = NodeNames.NONE;
   private Progress last;
   private Progress printed;
   private String preparation = "";
@@ -47,6 +50,7 @@ final class ProgressLine implements TrialListener {
     // A walk waits for the cluster, and has neither a rate nor a known length.
     boolean walks = NemesisText.walks(plan);
     limit = walks ? "" : "/" + plan.timeLimit().toSeconds() + " s";
+    names = ServicesTarget.namesOf(plan.target());
     hasLeaders = plan.target().messageProgram().isEmpty();
     out.printf(
         Locale.ROOT,
@@ -112,8 +116,8 @@ final class ProgressLine implements TrialListener {
         now.info(),
         now.inForce().isEmpty()
             ? "no fault"
-            : line.terminal().yellow(String.join(" + ", now.inForce())),
-        hasLeaders ? "  leaders " + leaders(now.leaders()) : "");
+            : line.terminal().yellow(names.in(String.join(" + ", now.inForce()))),
+        hasLeaders ? "  leaders " + names.in(leaders(now.leaders())) : "");
   }
 
   /** Returns how many groups each node leads, such as {@code n1:3 n2:5}. */

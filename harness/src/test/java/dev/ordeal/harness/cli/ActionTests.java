@@ -3,6 +3,10 @@ package dev.ordeal.harness.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.environment.docker.TestEngine;
+import dev.ordeal.report.search.SearchRecord;
+import dev.ordeal.simulator.SimulatorJvm;
+import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.api.Load;
@@ -123,6 +128,41 @@ class ActionTests {
     assertThat(directory.resolve("summary.md"))
         .content(UTF_8)
         .containsOnlyOnce("no failure in 1 trial");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void the_summary_of_a_stack_begins_with_its_table_and_its_pages_name_services() throws Exception {
+    TestEngine.engine();
+    Needs.jdk25(SimulatorJvm::find);
+    Path compose = Path.of("../samples/recovery/compose.yml").toRealPath();
+    Files.writeString(
+        directory.resolve("n.yml"),
+        """
+        budget: 1h
+        searches: [{compose: '%s', seeds: 1, threads: 1, set: {recovery-limit: 4s}}]
+        """
+            .formatted(compose));
+
+    assertThat(run("", "", "n.yml --seed 1")).isEqualTo(1);
+
+    List<String> summary = Files.readAllLines(directory.resolve("summary.md"));
+    assertThat(summary.get(4)).startsWith("| service | kill |");
+    assertThat(summary.get(6)).startsWith("| counter | NEVER |");
+    Path folder = directory.resolve("results/searches/latest").toRealPath();
+    SearchRecord search = SearchRecord.read(folder).orElseThrow();
+    assertThat(search.connections())
+        .map(each -> each.from() + " " + each.to())
+        .containsExactlyInAnyOrder("tests web", "web counter");
+    assertThat(folder.resolve("index.html"))
+        .content(UTF_8)
+        .containsPattern("Search of .*compose.yml")
+        .contains("web → counter");
+    assertThat(folder.resolve(search.failures().get(0).run()).resolve("report.md"))
+        .content(UTF_8)
+        .contains("Kill counter", "run tests failed")
+        .doesNotContainPattern("\\bn\\d\\b(?! is )");
   }
 
   @Test

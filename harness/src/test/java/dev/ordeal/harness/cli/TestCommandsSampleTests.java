@@ -76,7 +76,7 @@ class TestCommandsSampleTests {
     Result found = explore(BUGGY, "--stop-after=1 --seeds=20 --nemesis=partition");
 
     assertThat(found.exitCode()).as("%s", found).isEqualTo(1);
-    assertThat(found.out()).contains(FAILURE, "run tests tickets/first_prepare", "  cut n");
+    assertThat(found.out()).contains(FAILURE, "run tests tickets/first_prepare", "  cut shop");
   }
 
   @Test

@@ -214,6 +214,7 @@ final class Endpoint extends Waiters implements Awaited {
     other.local = destination;
     other.requests = requests;
     other.remote = local;
+    remoteHost.accepted(host, destination.getPort());
     other.pairWith(this);
     pairWith(other);
     return other;

@@ -41,6 +41,9 @@ public final class HostNetwork {
     HostNetwork network();
   }
 
+  /** A host that has connected to a port of this one. */
+  public record Caller(String host, int port) {}
+
   private final Internet internet;
   private final String name;
   private final int index;
@@ -53,6 +56,7 @@ public final class HostNetwork {
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final List<DatagramPort> datagramPorts = new ArrayList<>();
   private final HostPorts ports = new HostPorts(endpoints);
+  private final List<Caller> callers = new ArrayList<>();
   private int nextPort = FIRST_FREE_PORT;
   private boolean down;
   private int window = USUAL_WINDOW;
@@ -287,6 +291,18 @@ public final class HostNetwork {
               .toList();
     }
     return found.isEmpty() ? null : found.get(clientPort % found.size());
+  }
+
+  void accepted(HostNetwork client, int port) {
+    if (client != this
+        && callers.stream().noneMatch(each -> each.port == port && each.host.equals(client.name))) {
+      callers.add(new Caller(client.name, port));
+    }
+  }
+
+  /** Returns the other hosts that have ever completed a TCP handshake with it. */
+  public List<Caller> callers() {
+    return List.copyOf(callers);
   }
 
   void opened(Endpoint endpoint) {

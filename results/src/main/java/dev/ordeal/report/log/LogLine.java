@@ -27,4 +27,9 @@ public record LogLine(
   public boolean warns() {
     return level == Level.WARN || level == Level.ERROR;
   }
+
+  /** Returns the same line under another name of its node. */
+  public LogLine at(String name) {
+    return new LogLine(nanos, name, level, thread, text, more);
+  }
 }

@@ -175,6 +175,9 @@ record Account(
     String version = told.trial().path("targetVersion").asText(told.events().version());
     String plant = told.trial().path("targetSettings").path("plant").asText("");
     String target = told.trial().path("target").asText("");
+    if (RunWording.of(told.trial()).runsCommands()) {
+      return told.trial().findPath("compose").asText(target);
+    }
     String name =
         told.isTest()
             ? told.trial()

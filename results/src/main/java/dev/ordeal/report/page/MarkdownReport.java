@@ -169,7 +169,7 @@ final class MarkdownReport {
   }
 
   private void item(String words) {
-    text.append("- ").append(plain(words)).append('\n');
+    text.append("- ").append(plain(account.told().names().in(words))).append('\n');
   }
 
   private void row(String first, String second) {

@@ -11,6 +11,7 @@ import dev.ordeal.history.HistoryReader;
 import dev.ordeal.history.JsonlHistory;
 import dev.ordeal.report.Availability;
 import dev.ordeal.report.DiskFailure;
+import dev.ordeal.report.NodeNames;
 import dev.ordeal.report.RecordedHistory;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.log.LogClock;
@@ -76,19 +77,20 @@ record ReportData(
   private static ReportData read(RunDirectory run, JsonNode verdict, List<String> problems) {
     JsonNode trial = json(run.trial(), problems);
     OperationStream operations = new OperationStream();
-    RecordedHistory history = history(run.history(), operations, problems);
-    TrialEvents events = TrialEvents.read(run.events(), problems);
+    RunWording wording = RunWording.of(trial);
+    RecordedHistory history = history(run.history(), wording, operations, problems);
+    TrialEvents events = TrialEvents.read(run.events(), wording.names(), problems);
     return new ReportData(
         trial.path("name").asText(run.trialName()),
         run,
         trial,
-        verdict,
+        wording.verdict(verdict),
         Files.exists(run.messages()) ? json(run.messages(), problems) : MissingNode.getInstance(),
         history,
         operations.done(),
         history == null ? null : Availability.of(history),
         events,
-        reader -> readAgain(run.history(), reader),
+        reader -> readAgain(run.history(), event -> reader.accept(wording.event(event))),
         List.copyOf(problems));
   }
 
@@ -146,13 +148,13 @@ record ReportData(
   }
 
   private static RecordedHistory history(
-      Path file, OperationStream operations, List<String> problems) {
+      Path file, RunWording wording, OperationStream operations, List<String> problems) {
     if (Files.notExists(file)) {
       problems.add(file.getFileName() + " does not exist.");
       return null;
     }
     try {
-      RecordedHistory history = RecordedHistory.read(file, operations::accept);
+      RecordedHistory history = RecordedHistory.read(file, wording::event, operations::accept);
       problems.addAll(history.notes());
       return history;
     } catch (IOException e) {
@@ -182,9 +184,12 @@ record ReportData(
   /** Goes through the logs of the nodes, if it is known when the trial began. */
   void eachLogLine(Consumer<LogLine> reader) {
     if (run != null && events.begunAt() != null) {
+      NodeNames names = names();
       try {
         NodeLogs.read(
-            run.nodes(), new LogClock(events.begunAt(), events.environmentNanos()), reader);
+            run.nodes(),
+            new LogClock(events.begunAt(), events.environmentNanos()),
+            line -> reader.accept(line.at(names.of(line.node()))));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -198,6 +203,10 @@ record ReportData(
     return trial.path("workload").path("name").asText("").equals("test");
   }
 
+  NodeNames names() {
+    return NodeNames.from(trial);
+  }
+
   boolean failed() {
     return verdict.path("verdict").asText("").equals("invalid");
   }
@@ -207,7 +216,7 @@ record ReportData(
     List<String> planned = new ArrayList<>();
     trial.path("nodes").forEach(node -> planned.add(node.asText()));
     if (!planned.isEmpty()) {
-      return planned;
+      return planned.stream().map(names()::of).toList();
     }
     Set<String> named = new TreeSet<>();
     history.faults().forEach(fault -> named.addAll(fault.nodes()));

@@ -30,7 +30,7 @@ record ReportedOperation(
     String error) {
 
   private static final int VALUE_LENGTH_MAX = 32;
-  private static final int FUNCTION_LENGTH_MAX = 24;
+  private static final int FUNCTION_LENGTH_MAX = 64;
 
   static ReportedOperation of(JsonNode json) {
     JsonNode returned = json.path("returnTime");

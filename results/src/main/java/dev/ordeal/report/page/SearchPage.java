@@ -23,7 +23,7 @@ public record SearchPage(SearchRecord search, RunDirectory directory) {
     search.write(directory);
     directory.write(
         path(),
-        PageLayout.of(search.title() + " · " + search.name(), "Times are in UTC.")
+        PageLayout.of(search.title() + " · " + search.subject(), "Times are in UTC.")
             .render(output -> JtesearchGenerated.render((HtmlTemplateOutput) output, null, this)));
   }
 

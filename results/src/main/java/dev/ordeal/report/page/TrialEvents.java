@@ -5,6 +5,7 @@ import static dev.ordeal.history.text.Json.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.report.DiskFailure;
+import dev.ordeal.report.NodeNames;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ record TrialEvents(
   record Trap(long nanos, String node, String event) {}
 
   /** Reads the file up to its first damaged line, which {@code problems} then mentions. */
-  static TrialEvents read(Path file, List<String> problems) {
+  static TrialEvents read(Path file, NodeNames names, List<String> problems) {
     if (Files.notExists(file)) {
       return NONE;
     }
@@ -86,7 +87,8 @@ record TrialEvents(
           Map<String, String> leaders = new TreeMap<>();
           json.path("leaders")
               .properties()
-              .forEach(leader -> leaders.put(leader.getKey(), leader.getValue().asText()));
+              .forEach(
+                  leader -> leaders.put(leader.getKey(), names.of(leader.getValue().asText())));
           leaderships.add(new Leadership(json.path("time").asLong(), leaders));
         } else if (json.path("version").isTextual()) {
           version = json.path("version").asText();
@@ -101,7 +103,7 @@ record TrialEvents(
           traps.add(
               new Trap(
                   json.path("time").asLong(),
-                  json.path("node").asText(),
+                  names.of(json.path("node").asText()),
                   json.path("trap").asText()));
         } else if (json.path("remark").isTextual()) {
           remarks.add(json.path("remark").asText());

@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  * @param ended false while it runs, and if it was interrupted
  * @param errors why the harness could not search
  * @param recovery the cells of its table, if ordinary tests judged it
+ * @param subject what headings call it; its name in files of earlier releases
+ * @param connections those of all its trials
  */
 public record SearchRecord(
     String name,
@@ -43,7 +45,9 @@ public record SearchRecord(
     Tried tried,
     List<String> errors,
     List<String> notes,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecoveryCell> recovery) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RecoveryCell> recovery,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) String subject,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Connection> connections) {
   /** The folder of searches in a run store. */
   public static final String FOLDER = "searches";
 
@@ -69,6 +73,7 @@ public record SearchRecord(
     notes = List.copyOf(notes);
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(tried, "tried");
+    subject = subject.isEmpty() ? name : subject;
   }
 
   /** Creates a record without a recovery table. */
@@ -82,7 +87,9 @@ public record SearchRecord(
       Tried tried,
       List<String> errors,
       List<String> notes) {
-    this(name, command, known, ended, millis, failures, tried, errors, notes, List.of());
+    this(
+        name, command, known, ended, millis, failures, tried, errors, notes, List.of(), name,
+        List.of());
   }
 
   /** Returns the record of a search that has not run. */
@@ -168,7 +175,18 @@ public record SearchRecord(
                             each.trials(), Path.of(path, each.run()).normalize().toString()))
             .toList();
     return new SearchRecord(
-        name, command, known, ended, millis, moved, tried, errors, notes, recovery);
+        name,
+        command,
+        known,
+        ended,
+        millis,
+        moved,
+        tried,
+        errors,
+        notes,
+        recovery,
+        subject,
+        connections);
   }
 
   /**
@@ -203,7 +221,9 @@ public record SearchRecord(
         tried.plus(other.tried),
         Tried.both(errors, other.errors),
         Tried.both(notes, other.notes).stream().distinct().toList(),
-        RecoveryCell.merged(recovery, other.recovery));
+        RecoveryCell.merged(recovery, other.recovery),
+        subject.equals(name) ? other.subject : subject,
+        Tried.both(connections, other.connections).stream().distinct().toList());
   }
 
   private List<FailureEntry> acceptable() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment;
 
+import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.List;
@@ -48,6 +49,11 @@ public interface SimulatedPrograms {
   /** Returns whether a node has a connection to another host. */
   default boolean hasConnections(String node) {
     return false;
+  }
+
+  /** Returns which services of a Compose file have connected to which so far. */
+  default List<Connection> connections() {
+    return List.of();
   }
 
   /** Resets all connections of a node, and returns how many there were. */

@@ -19,6 +19,7 @@ import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.JsonlHistory;
+import dev.ordeal.report.NodeNames;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.confirmed.Suspects;
 import dev.ordeal.report.confirmed.Suspects.Neighbour;
@@ -70,6 +71,9 @@ public final class Explainer {
   private final TrialSimulator simulator;
   private final Path scratch;
 
+  /** Those of the run that the report tells, which has none if an earlier release stored it. */
+  private NodeNames names = NodeNames.NONE;
+
   /** Prepares to explain a run by a scenario of at most {@link #LINES_MAX} lines. */
   public Explainer(RunDirectory run, Scenario scenario, TrialSimulator simulator) {
     this.run = run;
@@ -110,6 +114,7 @@ public final class Explainer {
   }
 
   private Suspects explain(RunDirectory told, Duration limit) throws TrialException, IOException {
+    names = NodeNames.read(told);
     long failedAt = HtmlReport.failedAt(told);
     List<Event> history = JsonlHistory.read(told.history()).events();
     // A test mostly ends at its failure, and then one run gives both its logs and its files.
@@ -240,7 +245,10 @@ public final class Explainer {
   /** Returns the lines of the trial that was inspected last. */
   private List<LogLine> lines(SimulatedTrial trial, long untilNanos) throws IOException {
     List<LogLine> lines = new ArrayList<>();
-    NodeLogs.read(scratch, new LogClock(Instant.EPOCH, trial.begunAtNanos()), lines::add);
+    NodeLogs.read(
+        scratch,
+        new LogClock(Instant.EPOCH, trial.begunAtNanos()),
+        line -> lines.add(line.at(names.of(line.node()))));
     lines.removeIf(line -> line.nanos() > untilNanos);
     return lines;
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.explain;
 
 import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.target.ServicesTarget;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,12 @@ record Variant(String change, Scenario scenario) {
   static List<Variant> of(Scenario whole) {
     List<Variant> all = new ArrayList<>();
     for (Scenario.Shorter shorter : whole.withoutEachLine()) {
-      all.add(new Variant("without '" + shorter.removed() + "'", shorter.rest()));
+      all.add(
+          new Variant(
+              "without '"
+                  + ServicesTarget.namesOf(whole.plan().target()).in(shorter.removed())
+                  + "'",
+              shorter.rest()));
     }
     for (long seed = whole.plan().seed() + 1, i = 0; i < SEEDS; seed++, i++) {
       all.add(

@@ -9,6 +9,7 @@ import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Survives;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.target.TargetAbilities;
@@ -167,7 +168,7 @@ public record SystemProfile(
         };
     return List.of(
         "serves:   " + serves,
-        "survives: " + survivalInWords(space),
+        "survives: " + ServicesTarget.namesOf(space.target()).in(survivalInWords(space)),
         "takes:    "
             + Phrases.seconds(start.toNanos())
             + " to start"

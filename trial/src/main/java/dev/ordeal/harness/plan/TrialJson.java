@@ -16,10 +16,12 @@ import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.history.text.Json;
 import dev.ordeal.history.version.LaterVersionException;
 import dev.ordeal.history.version.StoredFormat;
+import dev.ordeal.report.NodeNames;
 import dev.ordeal.report.secret.Secrets;
 import dev.ordeal.workload.KafkaWorkload;
 import dev.ordeal.workload.RegisterWorkload;
@@ -91,6 +93,7 @@ public final class TrialJson {
         }
       }
     }
+    putUnlessEmpty(json, NodeNames.FIELD, ServicesTarget.namesOf(plan.target()).byNode());
     json.put("command", plan.command());
     json.put("versions", versions());
     try {

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.walk.RoleEvent;
 import dev.ordeal.harness.walk.StepText;
+import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,8 @@ public record Course(
     List<String> warnings,
     List<RoleEvent.Seen> events,
     List<StoppedNodes> stoppedNodes,
-    List<String> suspectedGaps) {
+    List<String> suspectedGaps,
+    List<Connection> connections) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -58,6 +60,7 @@ public record Course(
         List.of(),
         Liveness.Serving.ALL,
         RaceReport.NONE,
+        List.of(),
         List.of(),
         List.of(),
         List.of(),
@@ -90,7 +93,8 @@ public record Course(
         warnings,
         seen,
         stoppedNodes,
-        suspectedGaps);
+        suspectedGaps,
+        connections);
   }
 
   /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
@@ -135,6 +139,7 @@ public record Course(
         warnings,
         events,
         stoppedNodes,
-        suspectedGaps);
+        suspectedGaps,
+        connections);
   }
 }

@@ -10,6 +10,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.History;
 import dev.ordeal.history.HistoryWriter;
@@ -97,7 +98,8 @@ record Recording(
         footprint,
         begunAtNanos,
         endedAtNanos,
-        TrialVerdicts.of(script, history, course, new Budget(plan.checkTimeout())),
+        ServicesTarget.namesOf(plan.target())
+            .in(TrialVerdicts.of(script, history, course, new Budget(plan.checkTimeout()))),
         course);
   }
 }

@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.TrialLoop;
 import dev.ordeal.harness.plan.RealCheck;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.simulator.race.RaceReport;
 import java.util.ArrayList;
@@ -90,8 +91,11 @@ final class RunLoop {
     }
     List<String> parts = new ArrayList<>(List.of(why.getMessage()));
     parts.addAll(warnings);
+    parts.replaceAll(ServicesTarget.namesOf(plan.target())::in);
     RealCheck.ofStart(plan).ifPresent(parts::add);
-    return parts.size() == 1 ? why : new TrialException(why.kind(), String.join("; ", parts), why);
+    return parts.equals(List.of(why.getMessage()))
+        ? why
+        : new TrialException(why.kind(), String.join("; ", parts), why);
   }
 
   private static TrialException withSwitches(TrialException why, RaceReport races) {

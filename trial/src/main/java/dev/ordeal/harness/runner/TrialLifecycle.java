@@ -26,6 +26,7 @@ import dev.ordeal.harness.plan.RealCheck;
 import dev.ordeal.harness.plan.TrialCommand;
 import dev.ordeal.harness.plan.TrialJson;
 import dev.ordeal.harness.shell.Shell;
+import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.history.Call;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.history.JsonlHistory;
@@ -307,6 +308,7 @@ public final class TrialLifecycle {
       remarks.addAll(driven.course().races().inWords());
       SingleNode.remark(plan).ifPresent(remarks::add);
       PlanRefusals.unusedUpgrade(plan).ifPresent(remarks::add);
+      remarks.replaceAll(ServicesTarget.namesOf(plan.target())::in);
       remarks.forEach(events::remark);
       Optional<Trace> trace = cluster.deployment().trace();
       if (trace.isPresent()) {
@@ -399,7 +401,8 @@ public final class TrialLifecycle {
     }
     Verdict clients = seen.clients().isPresent() ? seen.clients().get() : checkClients(run);
     Verdict verdict =
-        TrialVerdicts.of(script.workload(), clients, violations, course.typedDoubts());
+        ServicesTarget.namesOf(plan.target())
+            .in(TrialVerdicts.of(script.workload(), clients, violations, course.typedDoubts()));
     run.write(run.verdict(), VerdictJson.of(verdict));
     HtmlReport.write(run);
     Optional<Trace> trace = seen.trace();

@@ -22,6 +22,7 @@ import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.HistoryWriter;
 import dev.ordeal.nemesis.Scheduler;
+import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.event.ProgramEvent;
 import dev.ordeal.simulator.race.RaceReport;
 import dev.ordeal.workload.Workload;
@@ -268,11 +269,13 @@ final class TrialRunner {
     all.addAll(driven.course().typedDoubts());
     RaceReport races = RaceReport.NONE;
     List<String> gaps = List.of();
+    List<Connection> connections = List.of();
     if (deployment instanceof SimulatedPrograms programs) {
       programs.missedSwitches().stream().map(Doubt::of).forEach(all::add);
       gaps = programs.suspectedGaps();
       programs.unreadAssertions().map(Doubt::of).ifPresent(all::add);
       races = programs.races();
+      connections = programs.connections();
     }
     return new Course(
         Stream.concat(deployment.violations().stream(), stalls.failure().stream())
@@ -288,7 +291,8 @@ final class TrialRunner {
         Stream.concat(deployment.warnings().stream(), stalls.unpromised().stream()).toList(),
         driven.course().events(),
         stalls.stoppedNodes(),
-        gaps);
+        gaps,
+        connections);
   }
 
   /** Returns observations that weaken the verdict, in words. */

@@ -88,7 +88,7 @@ public final class ScenarioText {
     ServiceNames names = ServiceNames.of(plan.target());
     scenario.steps().stream()
         .map(StepText::of)
-        .forEach(step -> text.append(hasSuite ? names.toServices(step) : step).append('\n'));
+        .forEach(step -> text.append(names.toServices(step)).append('\n'));
     if (hasSuite) {
       text.append(
           "# The tests must pass before the first step, and again once all services are back.\n");

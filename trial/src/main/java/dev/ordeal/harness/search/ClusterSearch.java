@@ -345,7 +345,10 @@ public final class ClusterSearch {
   private synchronized void warnOnce(SeedPath path, List<String> warnings) {
     if (!hasWarned && !warnings.isEmpty()) {
       hasWarned = true;
-      warnings.forEach(words -> note("seed " + path + ": " + words));
+      warnings.forEach(
+          words ->
+              note(
+                  "seed " + path + ": " + ServicesTarget.namesOf(plan.space().target()).in(words)));
     }
   }
 
@@ -395,7 +398,9 @@ public final class ClusterSearch {
                 errors,
                 Stream.concat(notes.stream(), status.map(CoveragePlan.Status::words).stream())
                     .toList(),
-                recovery.map(RecoveryTally::cells).orElse(List.of())),
+                recovery.map(RecoveryTally::cells).orElse(List.of()),
+                plan.subject(),
+                counts.connections()),
             directory);
     page.write();
     progress.saved(page);

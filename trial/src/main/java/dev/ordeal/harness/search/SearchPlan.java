@@ -1,5 +1,6 @@
 package dev.ordeal.harness.search;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.Finding;
@@ -68,6 +69,14 @@ public record SearchPlan(
           known + " is a file: known failures are a folder of scenario files");
     }
     return known;
+  }
+
+  /** Returns the name that the user gave it, or else its Compose files or its target. */
+  String subject() {
+    return ComposeTarget.of(space.target())
+        .filter(any -> name.equals(nameOf(space)))
+        .map(compose -> compose.snapshot().files())
+        .orElse(name);
   }
 
   /** Returns the usual name of a search in the run store. */

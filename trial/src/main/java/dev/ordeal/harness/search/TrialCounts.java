@@ -11,10 +11,12 @@ import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.Evidence;
+import dev.ordeal.report.search.Connection;
 import dev.ordeal.report.search.Tried;
 import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +37,12 @@ final class TrialCounts {
   private final SortedMap<String, Long> unconfirmed = new TreeMap<>();
   private final Set<String> confirmed = new HashSet<>();
   private final SortedMap<String, Boolean> reached = new TreeMap<>();
+  private final Set<Connection> connections = new LinkedHashSet<>();
   private boolean hadFault;
   private Tried tried = Tried.NOTHING;
 
   synchronized void add(SimulatedTrial run) {
+    connections.addAll(run.course().connections());
     hadFault = hadFault || FaultEffects.anyIn(run.history());
     CommandChecker.reached(run.history())
         .forEach((name, held) -> reached.merge(name, held, Boolean::logicalOr));
@@ -121,6 +125,10 @@ final class TrialCounts {
             reasons,
             tried.curves());
     return Optional.of(why);
+  }
+
+  synchronized List<Connection> connections() {
+    return List.copyOf(connections);
   }
 
   synchronized boolean hasUpgraded() {

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.target;
 
+import dev.ordeal.report.NodeNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,16 @@ public interface ServicesTarget extends JoiningTarget {
         .map(ServicesTarget::services)
         .orElse(List.of());
   }
+
+  /** Returns what messages call the nodes of any target. */
+  static NodeNames namesOf(Target target) {
+    return TargetAbilities.of(target)
+        .find(ServicesTarget.class)
+        .map(ServicesTarget::shownNames)
+        .orElse(NodeNames.NONE);
+  }
+
+  NodeNames shownNames();
 
   List<Service> services();
 

@@ -132,6 +132,16 @@ class RecoveryCheckTests {
   }
 
   @Test
+  void a_trigger_names_services_too_but_not_in_its_pattern() throws Exception {
+    String steps = "at 1s: pause web for 2s; after n1 log \"web n2: kill n1 now\" #2: kill n2";
+
+    assertThat(ScenarioText.of(scenario(BUGGY, "tests", steps), List.of()))
+        .contains(
+            "at 1s: pause web for 2s\n",
+            "after counter log \"web n2: kill n1 now\" #2: kill web\n");
+  }
+
+  @Test
   void a_migration_is_not_taken_for_the_tests_and_two_suites_need_a_choice() throws IOException {
     Path more =
         Files.writeString(

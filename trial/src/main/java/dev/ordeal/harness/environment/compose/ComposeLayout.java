@@ -1,5 +1,6 @@
 package dev.ordeal.harness.environment.compose;
 
+import dev.ordeal.report.NodeNames;
 import dev.ordeal.workload.settings.Nearest;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -86,6 +87,12 @@ public record ComposeLayout(
                 node -> name.apply(nodes.get(node).service()),
                 LinkedHashMap::new,
                 Collectors.toList()));
+  }
+
+  NodeNames names() {
+    Map<String, String> names = new LinkedHashMap<>();
+    nodes.forEach((node, replica) -> names.put(node, shortName(replica)));
+    return new NodeNames(names);
   }
 
   /** Says which container each node is. */

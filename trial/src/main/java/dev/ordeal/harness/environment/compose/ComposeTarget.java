@@ -26,6 +26,7 @@ import dev.ordeal.harness.target.TestSuite;
 import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.world.Service;
 import dev.ordeal.nemesis.Fault;
+import dev.ordeal.report.NodeNames;
 import dev.ordeal.workload.Client;
 import dev.ordeal.workload.settings.Setting;
 import dev.ordeal.workload.settings.Settings;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,8 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
 
   /** The setting that names the {@link TestSuite}. It decides which services are nodes. */
   public static final String TESTS = "tests";
+
+  private static final Pattern NODE = Pattern.compile("(?<![\\w\\\\-])n\\d+\\b");
 
   private final Target clients;
   private final Settings given;
@@ -321,6 +325,19 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   @Override
   public List<String> nodeNames(int ignored) {
     return List.copyOf(layout.nodes().keySet());
+  }
+
+  /**
+   * The members of a single cluster keep their numbers. So do all nodes if the file has its own use
+   * for a word such as n1, which messages may quote.
+   */
+  @Override
+  public NodeNames shownNames() {
+    boolean isCluster =
+        suite.isEmpty() && layout.group(layout.nodes().keySet(), ComposeService::kind).size() == 1;
+    return isCluster || NODE.matcher(snapshot.tree().toString()).find()
+        ? NodeNames.NONE
+        : layout.names();
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.ordeal.harness.environment.compose.Replica;
 import dev.ordeal.harness.environment.compose.ServiceRoles;
 import dev.ordeal.harness.environment.compose.ServiceState;
 import dev.ordeal.harness.target.TestCommandsTarget;
+import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.LinuxHost;
 import java.io.IOException;
@@ -93,6 +94,26 @@ final class ComposeUp {
                             replica.service().name(),
                             replica.service().name() + " crashed with " + how)));
     return List.copyOf(first.values());
+  }
+
+  List<Connection> connections() {
+    List<Connection> all = new ArrayList<>();
+    for (String host : replicas.keySet()) {
+      machines
+          .apply(host)
+          .host()
+          .network()
+          .callers()
+          .forEach(
+              caller ->
+                  all.add(
+                      new Connection(serviceOn(caller.host()), serviceOn(host), caller.port())));
+    }
+    return all;
+  }
+
+  private String serviceOn(String host) {
+    return replicas.containsKey(host) ? replicas.get(host).service().name() : "Ordeal's clients";
   }
 
   List<String> notes() {

@@ -27,6 +27,7 @@ import dev.ordeal.harness.target.Target;
 import dev.ordeal.nemesis.Capability;
 import dev.ordeal.nemesis.Cluster;
 import dev.ordeal.nemesis.DiskFault;
+import dev.ordeal.report.search.Connection;
 import dev.ordeal.simulator.Host;
 import dev.ordeal.simulator.ProgramClasses;
 import dev.ordeal.simulator.Simulation;
@@ -569,6 +570,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public List<String> crashesSince(long nanos) {
     return compose.map(services -> services.crashesSince(nanos)).orElse(List.of());
+  }
+
+  @Override
+  public List<Connection> connections() {
+    return compose.map(ComposeUp::connections).orElse(List.of());
   }
 
   @Override

@@ -100,7 +100,7 @@ class ComposeSimulationTests {
     assertThat(result.verdict().status()).isEqualTo(Verdict.Status.VALID);
     assertThat(result.remarks())
         .contains(
-            "n1 is store, n2 is watcher-1, n3 is watcher-2; clients talk to n1; faults spare check, flaky, hidden, writer");
+            "n1 is store, n2 is watcher-1, n3 is watcher-2; clients talk to store; faults spare check, flaky, hidden, writer");
     assertThat(project.resolve("files/note")).hasContent("original");
   }
 
@@ -419,7 +419,7 @@ class ComposeSimulationTests {
 
     assertThat(result.verdict().status()).isNotEqualTo(Verdict.Status.VALID);
     assertThat(result.remarks())
-        .anyMatch(remark -> remark.startsWith("n1 ended by itself and was restarted"));
+        .anyMatch(remark -> remark.startsWith("other ended by itself and was restarted"));
   }
 
   @Test

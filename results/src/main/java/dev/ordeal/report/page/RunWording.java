@@ -1,0 +1,77 @@
+package dev.ordeal.report.page;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.history.Event;
+import dev.ordeal.history.Operation;
+import dev.ordeal.report.NodeNames;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Rewords the files of a run as a report reads them, so that all its sections name services and
+ * commands alike.
+ */
+record RunWording(NodeNames names, boolean runsCommands) {
+  static RunWording of(JsonNode trial) {
+    return new RunWording(
+        NodeNames.from(trial), trial.path("target").asText("").equals("test-commands"));
+  }
+
+  Event event(Event event) {
+    if (names.isEmpty() && !runsCommands) {
+      return event;
+    }
+    Operation operation = event.operation();
+    if (event.isNemesis()) {
+      operation = new Operation(operation.f(), operation.key(), fault(operation.value()));
+    } else if (runsCommands) {
+      operation = command(operation);
+    }
+    return new Event(
+        event.index(),
+        event.time(),
+        event.process(),
+        event.type(),
+        operation,
+        event.node() == null ? null : names.of(event.node()),
+        event.error());
+  }
+
+  /** Changes the nodes of the operations in {@code verdict.json}, and returns it. */
+  JsonNode verdict(JsonNode json) {
+    if (json instanceof ObjectNode operation && json.has("f") && json.path("node").isTextual()) {
+      operation.put("node", names.of(json.path("node").asText()));
+    } else if (!names.isEmpty()) {
+      json.forEach(this::verdict);
+    }
+    return json;
+  }
+
+  private Object fault(Object value) {
+    if (value instanceof Map<?, ?> fields) {
+      Map<Object, Object> named = new LinkedHashMap<>();
+      fields.forEach((key, field) -> named.put(fault(key), fault(field)));
+      return named;
+    }
+    if (value instanceof List<?> list) {
+      return list.stream().map(this::fault).toList();
+    }
+    return value instanceof String words ? names.in(words) : value;
+  }
+
+  /** The verdict and the notes already tell the values of the last two. */
+  private static Operation command(Operation stored) {
+    return switch (stored.f()) {
+      case "run", "assert" ->
+          new Operation(
+              stored.f() + " " + stored.key(),
+              null,
+              "".equals(stored.value()) ? null : stored.value());
+      case "recover" -> new Operation("recovery check", null, null);
+      case "sometimes" -> new Operation("end of the commands", null, null);
+      default -> stored;
+    };
+  }
+}
