@@ -116,10 +116,35 @@ record DraftService(String name, Value definition) {
     boolean sentinel =
         (name + program() + command()).contains("sentinel")
             && !has("redis-server(?![^&;\\n]*sentinel)");
-    return sentinel
-        || JOB.matcher(name).matches()
-        || CLIENT_PROGRAM.matcher(command()).matches()
-        || has("PROCESS_ROLES=controller$|REPLICA_SET_MODE=arbiter");
+    return sentinel || isJob() || has("PROCESS_ROLES=controller$|REPLICA_SET_MODE=arbiter");
+  }
+
+  boolean isJob() {
+    return JOB.matcher(name).matches() || CLIENT_PROGRAM.matcher(command()).matches();
+  }
+
+  boolean hasKey(String key) {
+    return fields(key).anyMatch(value -> !value.isEmptyList());
+  }
+
+  /** Returns whether its image or the first word of its command has such a name. */
+  boolean runs(Pattern programs) {
+    return Stream.of(program(), command().split("\\s", 2)[0].replaceFirst(".*/", ""))
+        .anyMatch(programs.asMatchPredicate());
+  }
+
+  private Stream<Value> dependencyOn(DraftService other) {
+    return fields("depends_on").map(all -> all.entries().get(other.name)).filter(Objects::nonNull);
+  }
+
+  boolean awaitsEndOf(DraftService other) {
+    return dependencyOn(other)
+        .flatMap(DraftService::words)
+        .anyMatch("condition=service_completed_successfully"::equals);
+  }
+
+  boolean uses(DraftService other) {
+    return dependencyOn(other).findAny().isPresent() || mentions(other);
   }
 
   /** Returns whether its settings name another service as a host. */

@@ -4,6 +4,7 @@ import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.file.Value;
 import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.file.TargetFile;
 import dev.ordeal.workload.settings.Nearest;
 import java.io.IOException;
@@ -69,6 +70,7 @@ final class InitCommand implements Callable<Integer> {
       String command = draft.command("explore", file, target);
       Files.writeString(target, draft.text(command), StandardOpenOption.CREATE_NEW);
       PrintWriter out = spec.commandLine().getOut();
+      draft.application().ifPresent(application -> printRecovery(application, file, out));
       out.println("wrote " + target);
       draft.notes().forEach(note -> out.println("to do: " + note));
       out.println("then run one trial on Docker with");
@@ -86,6 +88,16 @@ final class InitCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS, "cannot write " + target + ": " + Reason.of(e), e);
     }
+  }
+
+  private static void printRecovery(DraftApplication application, Path file, PrintWriter out) {
+    out.println("to see whether the application recovers from faults, run");
+    out.println("  " + Shell.ordeal("explore", "--compose", file));
+    if (!application.hasTests()) {
+      out.println(
+          "  and add your tests, as in --set 'tests=" + application.entry().name() + ": COMMAND'");
+    }
+    out.println("to see whether it loses data, it needs a target file:");
   }
 
   private static Path usualFile() {

@@ -24,12 +24,14 @@ import java.util.stream.Stream;
  *
  * @param others the services that are no nodes
  * @param builtIn the target of the nodes' system
+ * @param application if present, its entry is the only node that clients talk to
  */
 record TargetDraft(
     List<DraftService> nodes,
     List<DraftService> others,
     Optional<KnownSystem> system,
-    Optional<Target> builtIn) {
+    Optional<Target> builtIn,
+    Optional<DraftApplication> application) {
   private static final int GUESSED_PORT = 8080;
 
   /**
@@ -42,6 +44,17 @@ record TargetDraft(
         services.entrySet().stream()
             .map(each -> new DraftService(each.getKey(), each.getValue()))
             .toList();
+    Optional<DraftApplication> application =
+        DraftApplication.in(all).filter(any -> chosen.isEmpty());
+    if (application.isPresent()) {
+      DraftService entry = application.get().entry();
+      return new TargetDraft(
+          List.of(entry),
+          all.stream().filter(each -> !each.equals(entry)).toList(),
+          Optional.empty(),
+          Optional.empty(),
+          application);
+    }
     List<DraftService> nodes =
         chosen.isEmpty()
             ? likelyNodes(all)
@@ -59,7 +72,8 @@ record TargetDraft(
         system,
         targets.stream()
             .filter(each -> each.name().equals(name) && !each.ports().isEmpty())
-            .findFirst());
+            .findFirst(),
+        Optional.empty());
   }
 
   /**
@@ -90,14 +104,21 @@ record TargetDraft(
 
   /** Returns the command line of {@code test} or {@code explore}. */
   String command(String name, Path compose, Path target) {
+    // On Docker, each node must listen on the clients' port.
+    List<DraftService> faulted =
+        application
+            .filter(any -> name.equals("explore"))
+            .map(DraftApplication::servers)
+            .orElse(nodes);
     return Shell.ordeal(name, "--compose", compose, "--target", target)
         + (system.equals(Optional.of(KnownSystem.REDIS)) ? " --workload set" : "")
-        + (others.isEmpty() ? "" : " --services " + Shell.quoted(names(nodes)));
+        + (others.isEmpty() ? "" : " --services " + Shell.quoted(names(faulted)));
   }
 
   private int port(DraftService node) {
     return system
         .map(known -> known.configuredPort(node).orElse(known.usualPort()))
+        .or(() -> application.flatMap(DraftApplication::port))
         .or(
             () ->
                 builtIn.stream()
@@ -128,6 +149,12 @@ record TargetDraft(
 
   /** Returns what the user must check or supply, each in one line. */
   List<String> notes() {
+    if (application.isPresent()) {
+      return List.of(
+          "Clients are taken to reach the application at %s, port %d. init --services chooses another service, or a store."
+              .formatted(names(nodes), port(nodes.get(0))),
+          "The HTTP requests are only an example: replace them with one that saves a value and one that reads it.");
+    }
     List<String> notes = new ArrayList<>();
     if (!others.stream().allMatch(DraftService::isHelper)) {
       notes.add(

@@ -50,6 +50,11 @@ class TargetDraftTests {
           b c | 7000  | GET /kv/           | only an example | a: {image: proxy}, b: {image: own}, c: {image: own, ports: ['1:7000/tcp']}
           a   | 4001  | GET /kv/           | [4001, 4002]    | a: {build: ., command: '-raft :4002', healthcheck: {test: 'curl localhost:4001/'}}
           a   | 8080  | GET /kv/           | is a guess      | a: {build: {context: .}}
+          d   | 5432  | built-in: postgres | and not u,h     | d: {image: postgres}, u: {image: adminer, ports: [8080], depends_on: {d: {}}}, h: {image: haproxy, depends_on: {d: {}}}
+          d   | 6379  | built-in: redis    | and not tests   | d: {image: redis}, tests: {build: ., depends_on: {d: {}}}
+          a   | 3000  | GET /kv/           | application     | d: {image: postgres, ports: [5432]}, a: {build: ., ports: ['1:3000']}
+          p   | 80    | GET /kv/           | application     | a: {image: own, environment: {URL: 'redis://:made-up@d'}}, d: {image: redis}, p: {image: nginx, depends_on: {a: {}}}
+          p   | 80    | GET /kv/           | application     | d: {image: redis}, p: {image: nginx}, tests: {image: own, depends_on: {p: {}}}
           """)
   void a_draft_can_be_read_and_says_what_is_open(
       String nodes, int port, String client, String note, String services) throws IOException {
@@ -66,6 +71,20 @@ class TargetDraftTests {
   void a_plain_cluster_leaves_nothing_open() {
     assertThat(draft("a: {image: redis}, b: {image: redis, command: --replicaof a 6379}").notes())
         .isEmpty();
+  }
+
+  @Test
+  void faults_hit_all_servers_of_an_application_unless_the_user_chooses_its_store() {
+    String services =
+        """
+        db: {image: postgres}, schema: {image: own}, e2e: {image: own},
+        worker: {image: own, depends_on: {db: {}}},
+        web: {image: own, ports: [80], depends_on: {schema: {condition: service_completed_successfully}}}""";
+
+    assertThat(draft(services).command("explore", folder, folder))
+        .endsWith("--services db,worker,web");
+    assertThat(draft(services).command("test", folder, folder)).endsWith("--services web");
+    assertThat(draft(services, "db").text("")).contains("built-in: postgres");
   }
 
   @Test

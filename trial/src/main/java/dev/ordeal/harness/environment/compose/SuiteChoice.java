@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the tests in a Compose file, and reads the setting {@code tests}. */
-record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages images) {
+public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages images) {
   static final String HEALTH_CHECKS = "health-checks";
 
   /** Only the last word counts, since test-db and test-migrations are not tests. */
@@ -25,6 +25,11 @@ record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages images)
           "(.*[-_.])?((smoke)?tests?|tester|test[-_]?runner|e2e|smoke|specs?|sut|pytest|cypress|playwright|newman)");
 
   private static final Pattern PREPARES = Pattern.compile("migrat|seed|setup|init|fixture");
+
+public static boolean isNameOfTests(String service) {
+String name = service.toLowerCase(Locale.ROOT);
+return NAME.matcher(name).matches() && !PREPARES.matcher(name).find();
+}
 
   /**
    * Returns the value of the setting for a file without test commands.
@@ -79,9 +84,7 @@ record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages images)
   }
 
   private static boolean looksLikeTests(ComposeService service, List<ComposeService> all) {
-    String name = service.name().toLowerCase(Locale.ROOT);
-    return NAME.matcher(name).matches()
-        && !PREPARES.matcher(name).find()
+    return isNameOfTests(service.name())
         && !isAwaited(service, all)
         && !service.restartPolicy().afterSuccess()
         && service.keys().path("ports").isEmpty();
