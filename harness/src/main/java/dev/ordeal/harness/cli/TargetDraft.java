@@ -151,8 +151,11 @@ record TargetDraft(
   List<String> notes() {
     if (application.isPresent()) {
       return List.of(
-          "Clients are taken to reach the application at %s, port %d. init --services chooses another service, or a store."
-              .formatted(names(nodes), port(nodes.get(0))),
+          "Clients are taken to reach the application at %s, %s %d. init --services chooses another service, or a store."
+              .formatted(
+                  names(nodes),
+                  nodes.get(0).declaredPorts().isEmpty() ? "on the guessed port" : "port",
+                  port(nodes.get(0))),
           "The HTTP requests are only an example: replace them with one that saves a value and one that reads it.");
     }
     List<String> notes = new ArrayList<>();

@@ -162,6 +162,7 @@ class ActionTests {
     assertThat(folder.resolve(search.failures().get(0).run()).resolve("report.md"))
         .content(UTF_8)
         .contains("Kill counter", "run tests failed")
+        .doesNotContain("process 0")
         .doesNotContainPattern("\\bn\\d\\b(?! is )");
   }
 

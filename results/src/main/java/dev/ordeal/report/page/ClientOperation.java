@@ -20,9 +20,10 @@ record ClientOperation(Event call, Optional<Event> completion) {
   /** Reads all operations of a report, in the order of their completions. */
   static void each(ReportData report, Consumer<ClientOperation> reader) {
     Map<Integer, Event> open = new HashMap<>();
+    RunWording wording = RunWording.of(report.trial());
     report.eachEvent(
         event -> {
-          if (event.isNemesis() || report.isTest()) {
+          if (event.isNemesis() || report.isTest() || wording.isSummary(event)) {
             return;
           }
           if (event.type() == EventType.INVOKE) {

@@ -57,9 +57,11 @@ final class MergedLog implements Consumer<LogLine> {
 
   /** Adds the faults of a story, and the operations of its trial. */
   void add(Story story, ReportData report) {
+    long last = Long.MIN_VALUE;
     for (Story.Row row : story.all()) {
       if (row.kind() == Story.Kind.FAULT || row.kind() == Story.Kind.HEAL) {
-        fault(row.nanos() - (row.kind() == Story.Kind.HEAL ? ROUNDING_NANOS : 0), row.words());
+        last = Math.max(last, row.nanos() - (row.kind() == Story.Kind.HEAL ? ROUNDING_NANOS : 0));
+        fault(last, row.words());
       }
     }
     long perOperation =

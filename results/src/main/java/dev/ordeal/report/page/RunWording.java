@@ -14,6 +14,9 @@ import java.util.Map;
  * commands alike.
  */
 record RunWording(NodeNames names, boolean runsCommands) {
+  private static final String RECOVERY = "recovery check";
+  private static final String END = "end of the commands";
+
   static RunWording of(JsonNode trial) {
     return new RunWording(
         NodeNames.from(trial), trial.path("target").asText("").equals("test-commands"));
@@ -61,7 +64,11 @@ record RunWording(NodeNames names, boolean runsCommands) {
     return value instanceof String words ? names.in(words) : value;
   }
 
-  /** The verdict and the notes already tell the values of the last two. */
+  /** Returns whether a reworded event only sums up the trial, as the verdict and the notes do. */
+  boolean isSummary(Event event) {
+    return runsCommands && List.of(RECOVERY, END).contains(event.operation().f());
+  }
+
   private static Operation command(Operation stored) {
     return switch (stored.f()) {
       case "run", "assert" ->
@@ -69,8 +76,8 @@ record RunWording(NodeNames names, boolean runsCommands) {
               stored.f() + " " + stored.key(),
               null,
               "".equals(stored.value()) ? null : stored.value());
-      case "recover" -> new Operation("recovery check", null, null);
-      case "sometimes" -> new Operation("end of the commands", null, null);
+      case "recover" -> new Operation(RECOVERY, null, null);
+      case "sometimes" -> new Operation(END, null, null);
       default -> stored;
     };
   }

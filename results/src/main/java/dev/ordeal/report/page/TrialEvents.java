@@ -114,6 +114,9 @@ record TrialEvents(
     } catch (IOException e) {
       problems.add(DiskFailure.of("read", file.getFileName(), e).getMessage());
     }
+    if (leaderships.stream().allMatch(each -> each.leaders().isEmpty())) {
+      leaderships.clear();
+    }
     leaderships.sort(Comparator.comparingLong(Leadership::nanos));
     return new TrialEvents(
         begunAt,

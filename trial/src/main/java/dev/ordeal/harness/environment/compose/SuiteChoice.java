@@ -26,10 +26,10 @@ public record SuiteChoice(ComposeFile file, ComposeSystem system, ComposeImages 
 
   private static final Pattern PREPARES = Pattern.compile("migrat|seed|setup|init|fixture");
 
-public static boolean isNameOfTests(String service) {
-String name = service.toLowerCase(Locale.ROOT);
-return NAME.matcher(name).matches() && !PREPARES.matcher(name).find();
-}
+  public static boolean isNameOfTests(String service) {
+    String name = service.toLowerCase(Locale.ROOT);
+    return NAME.matcher(name).matches() && !PREPARES.matcher(name).find();
+  }
 
   /**
    * Returns the value of the setting for a file without test commands.
