@@ -29,7 +29,8 @@ import org.testcontainers.utility.DockerImageName;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public class ContainerNotes {
   private static final int PLAIN_RUNS = 5;
-  private static final int SEEDS = 10;
+  private static final int FEW = 2;
+  private static final int MORE = 10;
   private static long containerNanos;
 
   @Container
@@ -60,14 +61,20 @@ public class ContainerNotes {
   }
 
   @Order(3)
-  @SimulationTest(seeds = 1, budget = "1h")
+  @SimulationTest(seeds = FEW, budget = "1h")
   void first_simulated() throws SQLException {
     writeAndRead();
   }
 
   @Order(4)
-  @SimulationTest(seeds = SEEDS, budget = "1h")
-  void later_simulated() throws SQLException {
+  @SimulationTest(seeds = FEW, budget = "1h")
+  void short_search() throws SQLException {
+    writeAndRead();
+  }
+
+  @Order(5)
+  @SimulationTest(seeds = FEW + MORE, budget = "1h")
+  void long_search() throws SQLException {
     writeAndRead();
   }
 
@@ -96,6 +103,7 @@ public class ContainerNotes {
   /** Charges each method with all that was used since the one before it ended. */
   private static final class Meter implements TestExecutionListener {
     private long ticks;
+    private long ticksOfLast;
     private int runs;
 
     @Override
@@ -126,6 +134,15 @@ public class ContainerNotes {
           (now - ticks) / 100.0 / count + container,
           container,
           count);
+      if (count == FEW + MORE) {
+        System.out.printf(
+            Locale.ROOT,
+            "%-18s %6.2f s: the long search less the short one, for each of %d runs%n",
+            "a later run",
+            (now - ticks - ticksOfLast) / 100.0 / MORE,
+            MORE);
+      }
+      ticksOfLast = now - ticks;
       ticks = now;
       runs = 0;
       containerNanos = 0;

@@ -244,6 +244,10 @@ public final class Host {
     copies = Optional.of(next);
   }
 
+  Optional<OutputCopies> copies() {
+    return copies;
+  }
+
   HostFiles files() {
     return files;
   }

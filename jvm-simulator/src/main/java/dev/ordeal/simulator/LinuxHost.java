@@ -121,7 +121,7 @@ public record LinuxHost(Host host) {
     return container().erase();
   }
 
-  private ContainerFiles container() {
+  ContainerFiles container() {
     return host.files()
         .container()
         .orElseThrow(() -> new IllegalStateException(host + " has no container"));

@@ -276,12 +276,17 @@ public final class Simulation implements AutoCloseable {
   /** Ends all programs and frees their memory. */
   @Override
   public void close() {
+    endHosts();
+    Switcher.end();
+    LateHashes.forget();
+  }
+
+  /** Closes a simulation of Linux programs, and leaves the JVM's state to one that is suspended. */
+  void endHosts() {
     watchdog.close();
     hosts.forEach(Host::kill);
     loop.close();
     CurrentLoop.set(null);
-    Switcher.end();
-    LateHashes.forget();
     hosts.forEach(Host::closeLog);
   }
 }

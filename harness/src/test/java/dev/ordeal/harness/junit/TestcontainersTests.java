@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.example.containers.ArgumentExamples;
 import org.example.containers.ContainerExamples;
+import org.example.containers.FirstBootExamples;
 import org.example.containers.SingletonExamples;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,32 @@ class TestcontainersTests {
             directory.resolve("target/ordeal/ContainerExamples.retries_blindly/latest/report.md"))
         .content(StandardCharsets.UTF_8)
         .containsOnlyOnce("s: Reset the connections");
+  }
+
+  @Test
+  @Tag("nightly")
+  void kept_disks_neither_cause_nor_hide_a_failure() throws Exception {
+    String examples = FirstBootExamples.class.getName();
+    String output = project().test(examples);
+
+    assertThat(output)
+        .contains("needs_a_fresh_boot(World) SUCCESSFUL", "had another verdict on kept disks")
+        .containsPattern("fails_unless_the_disk_was_kept.* FAILED .*hidden by kept disks")
+        .containsOnlyOnce("-Dordeal.faults='kept disks; ")
+        .doesNotContain("ran differently", "not repeatable");
+    MatchResult again =
+        Pattern.compile("(-Dordeal.seed=\\d+).*'(kept disks; .*)'")
+            .matcher(output)
+            .results()
+            .findFirst()
+            .orElseThrow();
+    assertThat(
+            project()
+                .test(
+                    examples + "#fails_after_any_restart",
+                    again.group(1),
+                    "-Dordeal.faults=" + again.group(2)))
+        .contains("restarts ==> expected: <0>", "started from the kept disk");
   }
 
   @Test

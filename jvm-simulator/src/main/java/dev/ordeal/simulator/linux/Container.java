@@ -43,15 +43,20 @@ public record Container(
 
   /** Returns a copy that has these mounts too. */
   public Container with(List<Mount> more) {
+    return withOnly(Stream.concat(mounts.stream(), more.stream()).toList());
+  }
+
+  /** Returns its volumes and bind mounts. */
+  public List<Mount.OfVolume> volumes() {
+    return mounts.stream()
+        .filter(Mount.OfVolume.class::isInstance)
+        .map(Mount.OfVolume.class::cast)
+        .toList();
+  }
+
+  /** Returns a copy with other mounts. */
+  public Container withOnly(List<Mount> others) {
     return new Container(
-        image,
-        Stream.concat(mounts.stream(), more.stream()).toList(),
-        user,
-        folder,
-        hostName,
-        stopSignal,
-        readOnly,
-        init,
-        options);
+        image, others, user, folder, hostName, stopSignal, readOnly, init, options);
   }
 }

@@ -1,8 +1,8 @@
 package dev.ordeal.simulator.linux;
 
 import dev.ordeal.simulator.linux.ptrace.Struct;
-import dev.ordeal.simulator.process.DiskAction;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -36,7 +36,28 @@ public final class ContainerFiles {
    * What the harness has written, by path. It is written again after an erasure, and in memory at
    * each start.
    */
-  private final Map<String, DiskAction> written = new LinkedHashMap<>();
+  private final Map<String, Written> written = new LinkedHashMap<>();
+
+  /** A file or folder that the harness has written. */
+  public sealed interface Written {
+    void writeTo(ContainerFiles container) throws IOException;
+  }
+
+  @SuppressWarnings("ByteBufferBackingArray") // It wraps a whole array, to compare its bytes.
+  private record WrittenFile(String path, ByteBuffer content, int mode, Owner owner)
+      implements Written {
+    @Override
+    public void writeTo(ContainerFiles container) throws IOException {
+      container.write(path, content.array(), mode, owner);
+    }
+  }
+
+  private record WrittenFolder(String path) implements Written {
+    @Override
+    public void writeTo(ContainerFiles container) throws IOException {
+      container.writeFolder(path);
+    }
+  }
 
   ContainerFiles(HostFiles files, ContainerMounts mounts) {
     this.files = files;
@@ -73,9 +94,9 @@ public final class ContainerFiles {
   Mounts start() throws IOException {
     mounts.start();
     makeFolders(resolve(settings().folder()));
-    for (Map.Entry<String, DiskAction> write : written.entrySet()) {
+    for (Map.Entry<String, Written> write : written.entrySet()) {
       if (real(resolve(write.getKey())).area() == RealPath.Area.MEMORY) {
-        write.getValue().run();
+        write.getValue().writeTo(this);
       }
     }
     return mounts.table();
@@ -85,8 +106,8 @@ public final class ContainerFiles {
   public int erase() throws IOException {
     int count = using(mounts::erase);
     create();
-    for (DiskAction write : written.values()) {
-      write.run();
+    for (Written write : written()) {
+      write.writeTo(this);
     }
     return count;
   }
@@ -188,17 +209,18 @@ public final class ContainerFiles {
 
   /** Writes a durable file, and the folders that it needs. */
   public void write(String path, byte[] content, int mode, Owner owner) throws IOException {
-    keep(path, () -> using(() -> put(resolve(path), content, mode).owner = owner));
+    using(() -> put(resolve(path), content, mode).owner = owner);
+    written.put(path, new WrittenFile(path, ByteBuffer.wrap(content), mode, owner));
   }
 
   /** Creates a folder of root, unless it exists. */
   public void writeFolder(String path) throws IOException {
-    keep(path, () -> using(() -> makeFolders(resolve(path))));
+    using(() -> makeFolders(resolve(path)));
+    written.put(path, new WrittenFolder(path));
   }
 
-  private void keep(String path, DiskAction write) throws IOException {
-    write.run();
-    written.put(path, write);
+  public List<Written> written() {
+    return List.copyOf(written.values());
   }
 
   private RealPath writable(String seen) throws IOException {

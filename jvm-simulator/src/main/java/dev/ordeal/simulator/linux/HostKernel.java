@@ -12,12 +12,14 @@ import dev.ordeal.simulator.linux.ptrace.Struct;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.linux.ptrace.TracingException;
 import dev.ordeal.simulator.net.HostNetwork;
+import dev.ordeal.simulator.net.NameServer;
 import dev.ordeal.simulator.process.HostDisk;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.Preemption;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,6 +79,7 @@ public final class HostKernel extends Kernel {
 
   private boolean terminated;
   private Optional<ThreadStall> stall = Optional.empty();
+  private Optional<EntryScript> entryScript = Optional.empty();
 
   /** The calls of the process whose crash or exit is the {@link #failure}. */
   private Optional<FailedCalls.Recent> beforeFailure = Optional.empty();
@@ -300,6 +303,7 @@ public final class HostKernel extends Kernel {
   AuxiliaryVector exec(Call call, String path, long arguments, long environment)
       throws IOException {
     Executable program = files.executable(call, path, arguments);
+    entryScript.ifPresent(script -> script.beforeExec(call, program, environment));
     ElfLoader.RealExec real = file -> super.exec(call, file, program.arguments(), environment);
     AuxiliaryVector vector =
         container.isPresent()
@@ -346,6 +350,19 @@ public final class HostKernel extends Kernel {
   @Override
   boolean isContainer() {
     return container.isPresent();
+  }
+
+  /** Call it before the first step. The program then never gets beyond its entry script. */
+  public EntryScript watchEntryScript() {
+    entryScript = Optional.of(new EntryScript(this));
+    return entryScript.get();
+  }
+
+  /** Called before a program connects or sends to an address. */
+  void reaches(InetSocketAddress to) {
+    entryScript
+        .filter(any -> NameServer.isAt(to) || !network().has(to.getAddress()))
+        .ifPresent(EntryScript::usedNetwork);
   }
 
   Terminals terminals() {

@@ -100,7 +100,10 @@ final class InetAddresses {
       throw Errno.ENETUNREACH.error();
     }
     InetAddress ipv4 = to.isAnyLocalAddress() ? HostNetwork.LOOPBACK : to;
-    return new InetSocketAddress(to instanceof Inet6Address ? LOOPBACK_IPV6 : ipv4, port(address));
+    InetSocketAddress remote =
+        new InetSocketAddress(to instanceof Inet6Address ? LOOPBACK_IPV6 : ipv4, port(address));
+    socket.host.reaches(remote);
+    return remote;
   }
 
   /** Writes the socket's own address. */

@@ -58,6 +58,17 @@ final class Inode {
     this.name = name;
   }
 
+  /** Returns a file with the attributes that outlive a program. */
+  Inode copy(long newNumber, RealPath newName) {
+    Inode copy = new Inode(newName, newNumber, newName);
+    Permissions.of(this).giveTo(copy);
+    copy.original = original;
+    copy.size = size;
+    copy.reserved = reserved;
+    copy.changedNanos = changedNanos;
+    return copy;
+  }
+
   /** Describes a pipe, a socket or a link in {@code /proc}. */
   static Inode withoutFile(int type, long number) {
     Inode inode = new Inode(type, number, new RealPath(RealPath.Area.MEMORY, ""));

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -120,6 +121,31 @@ final class InodeTable {
     earlier.clear();
     expected.clear();
     lower.ifPresent(LowerFiles::restore);
+  }
+
+  /** What a table knows beyond the real files. */
+  record Saved(List<Inode> files, Optional<LowerFiles.Saved> lower) {}
+
+  Saved save() {
+    return new Saved(
+        Stream.concat(earlier.entrySet().stream(), byName.entrySet().stream())
+            .map(each -> each.getValue().copy(each.getValue().number, each.getKey()))
+            .toList(),
+        lower.map(LowerFiles::save));
+  }
+
+  /** Takes over what another table has saved, after its real files were copied here. */
+  void restore(Saved saved, UnaryOperator<RealPath> ownName) {
+    clear();
+    for (Inode file : saved.files()) {
+      RealPath name = ownName.apply(file.name);
+      earlier.put(name, file.copy(nextNumber++, name));
+    }
+    saved.lower().ifPresent(names -> lower.orElseThrow().restore(names, ownName));
+  }
+
+  List<Path> lowerInputs() {
+    return lower.map(LowerFiles::inputs).orElse(List.of());
   }
 
   private Path path(RealPath name) {
@@ -334,8 +360,7 @@ final class InodeTable {
       if (RealPath.isWithin(name.text(), from.text())) {
         Inode file = files.remove(name);
         expected.put(name, Permissions.of(file));
-        file.name =
-            new RealPath(to.area(), to.text() + name.text().substring(from.text().length()));
+        file.name = name.moved(from, to);
         files.put(file.name, file);
       }
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param top an absolute path; that of a file if a single file is mounted
  */
 record Layer(RealPath top, InodeTable inodes) {
-  private Path path() {
+  Path path() {
     return top.toPath(inodes.disk().directory());
   }
 

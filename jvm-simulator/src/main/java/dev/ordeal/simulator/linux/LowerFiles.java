@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The files with which a {@link Layer} begins. They are read where they are, and never changed. A
@@ -37,6 +38,7 @@ final class LowerFiles {
   private final View view;
   private final Predicate<Path> hidden;
   private final Set<RealPath> copied = new HashSet<>();
+  private final Set<RealPath> lookedFor = new HashSet<>();
 
   /** Only names in these are looked up, so the real kernel follows no link. */
   private final Set<RealPath> folders = new HashSet<>();
@@ -134,6 +136,7 @@ final class LowerFiles {
       return Optional.empty();
     }
     RealPath original = original(name);
+    lookedFor.add(original);
     if (!name.equals(top) && !folders.contains(name) && hidden.test(original.toPath(source))) {
       return Optional.empty();
     }
@@ -173,6 +176,22 @@ final class LowerFiles {
 
   void copied(RealPath name) {
     copied.add(name);
+  }
+
+  /** Returns the real files that were looked for, even in vain. */
+  List<Path> inputs() {
+    return lookedFor.stream().map(each -> each.toPath(source)).toList();
+  }
+
+  record Saved(Set<RealPath> copied, Set<RealPath> folders) {}
+
+  Saved save() {
+    return new Saved(Set.copyOf(copied), Set.copyOf(folders));
+  }
+
+  void restore(Saved saved, UnaryOperator<RealPath> ownName) {
+    saved.copied().stream().map(ownName).forEach(copied::add);
+    saved.folders().stream().map(ownName).forEach(folders::add);
   }
 
   /** Shows all files again, after their copies were erased. */

@@ -46,6 +46,11 @@ record RealPath(Area area, String text) {
     return new RealPath(area, text.substring(0, Math.max(0, text.lastIndexOf('/'))));
   }
 
+  /** Returns its name after a folder above it has moved. */
+  RealPath moved(RealPath from, RealPath to) {
+    return new RealPath(to.area, to.text + text.substring(from.text.length()));
+  }
+
   String fileName() {
     return Struct.printable(Command.nameOf(text));
   }

@@ -2,6 +2,7 @@ package dev.ordeal.simulator.net;
 
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -28,10 +29,14 @@ public final class HostNames {
     runs = isRunning;
   }
 
+  /** Returns the names that only this container knows. */
+  public Map<String, InetAddress> extraHosts() {
+    return attachment.map(Attachment::extraHosts).orElse(Map.of());
+  }
+
   /** Returns the lines that the container's extra hosts add to its hosts file. */
   public String extraHostsText() {
-    return attachment.stream()
-        .flatMap(own -> own.extraHosts().entrySet().stream())
+    return extraHosts().entrySet().stream()
         .map(entry -> entry.getValue().getHostAddress() + "\t" + entry.getKey() + "\n")
         .collect(Collectors.joining());
   }

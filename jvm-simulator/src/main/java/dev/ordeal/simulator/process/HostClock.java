@@ -30,6 +30,10 @@ public final class HostClock {
     beginning = date;
   }
 
+  public Instant beginning() {
+    return beginning;
+  }
+
   /**
    * Returns whether the start date is still the default, and {@code time} is more than a day after
    * it.

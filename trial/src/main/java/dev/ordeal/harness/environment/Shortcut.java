@@ -12,6 +12,8 @@ public enum Shortcut {
   KEPT_CLASSES,
   /** A node or a test got the classes of an earlier one. */
   REUSED_CLASSES,
+  /** A container started from the disk of an earlier first boot. */
+  KEPT_DISKS,
   /** The world's setting {@code shortcuts} changed something, such as the pace of polling. */
   WORLD
 }

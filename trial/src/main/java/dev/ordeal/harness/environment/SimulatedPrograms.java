@@ -41,6 +41,11 @@ public interface SimulatedPrograms {
     return Set.of();
   }
 
+  /** Says of each container that cannot start from a kept disk why not. */
+  default List<String> refusedDisks() {
+    return List.of();
+  }
+
   /** Returns how many system calls the Linux programs have made. */
   default long linuxCalls() {
     return 0;

@@ -128,6 +128,8 @@ public final class FailureStore {
       options.append(" --set shortcuts=false");
       Optional.ofNullable(plan.environment().settings().get(WorldSettings.STEPS))
           .ifPresent(steps -> options.append(" --set steps=").append(steps));
+    } else if (!FreshBoots.hasKeptDisks(plan) && FreshBoots.hasKeptDisks(path.plan(space))) {
+      options.append(" --set keptDisks=false");
     }
     return command(path, options.toString());
   }

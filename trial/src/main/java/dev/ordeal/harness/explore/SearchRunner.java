@@ -80,7 +80,9 @@ final class SearchRunner {
     }
     Sample sample = among(abortable, () -> sample(trial, listener));
     RunOutcome seen = sample.outcome();
-    if (isDoubtful.test(seen) || seen.run().filter(check.isAbandoned()).isPresent()) {
+    if (isDoubtful.test(seen)
+        || shortcuts.doubtsDisks(sample)
+        || seen.run().filter(check.isAbandoned()).isPresent()) {
       seen.failure().ifPresent(failure -> listener.suspected(trial.path(), failure));
       Work<RunOutcome> repeat = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
       return seen.isStall() ? examineStall(seen, repeat) : repeat.run();

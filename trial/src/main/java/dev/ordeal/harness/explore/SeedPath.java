@@ -115,6 +115,10 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
 
   /** Derives the plan of the trial. */
   TrialPlan plan(ExplorationSpace space) {
+    return FreshBoots.applyTo(drawn(space), this, space);
+  }
+
+  private TrialPlan drawn(ExplorationSpace space) {
     if (walks() && space.walkFaults().isEmpty()) {
       throw new IllegalArgumentException(
           "a walk needs one of the faults " + String.join(", ", WalkText.WAYS));
@@ -129,7 +133,7 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
             .plan();
       }
       case RACES -> {
-        TrialPlan walk = new SeedPath(~seed, changes, Kind.WALK).plan(space);
+        TrialPlan walk = new SeedPath(~seed, changes, Kind.WALK).drawn(space);
         yield walk.with(
             walk.environment()
                 .with(new Races(Races.Looking.ON, List.of()).settings())

@@ -5,6 +5,7 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
@@ -36,6 +37,24 @@ record ShortcutCheck(
   /** Polling takes more steps without shortcuts. */
   private static final int MORE_STEPS = 10;
 
+  /** The shortcuts that are settings of the world. */
+  private enum Setting {
+    SHORTCUTS(Shortcut.WORLD, WorldSettings.SHORTCUTS),
+    KEPT_DISKS(Shortcut.KEPT_DISKS, ProgramWorld.KEPT_DISKS);
+
+    private final Shortcut shortcut;
+    private final String key;
+
+    Setting(Shortcut shortcut, String key) {
+      this.shortcut = shortcut;
+      this.key = key;
+    }
+
+    TrialPlan without(TrialPlan plan) {
+      return this == SHORTCUTS ? exact(plan) : FreshBoots.withKeptDisks(plan, false);
+    }
+  }
+
   /** A way to run a plan, such as with or without waiting for a late recovery. */
   interface Running {
     RunOutcome run(TrialPlan plan, RunOutcome.Runner runner) throws TrialException;
@@ -61,9 +80,18 @@ record ShortcutCheck(
     if (Sample.hasWorldShortcuts(plan)) {
       allowed.add(Shortcut.WORLD);
     }
+    if (FreshBoots.hasKeptDisks(plan)) {
+      allowed.add(Shortcut.KEPT_DISKS);
+    }
     AtomicReference<Set<Shortcut>> used = new AtomicReference<>(allowed);
     TrialSimulator chosen = keepsClasses ? simulator.keepingClasses() : simulator;
     RunOutcome outcome = running.run(plan, trial.runner().apply(chosen.reporting(used::set)));
+    // Only its run shows whether a test has containers. Its command names kept disks if it had any.
+    if (SelfDriven.of(plan).isPresent() && !used.get().contains(Shortcut.KEPT_DISKS)) {
+      outcome =
+          new RunOutcome(
+              FreshBoots.withKeptDisks(outcome.plan(), false), outcome.run(), outcome.failure());
+    }
     return new Sample(trial, outcome, used.get());
   }
 
@@ -84,12 +112,39 @@ record ShortcutCheck(
         return outcome(fresh, running, listener);
       }
     }
-    if (!sample.hasUsed(Shortcut.WORLD)) {
-      return seen;
+    // A run without the world's shortcuts also boots afresh, so it usually checks both.
+    Optional<RunOutcome> exact = Optional.empty();
+    if (isToCheck(sample, Setting.SHORTCUTS)) {
+      exact = otherOutcome(sample, Setting.SHORTCUTS, running, listener);
+      if (exact.isEmpty()) {
+        return seen;
+      }
     }
-    return seen.failure().isPresent()
-        ? ofFailure(trial, seen, running, listener)
-        : ofPass(trial, seen, listener);
+    Optional<RunOutcome> fresh =
+        isToCheck(sample, Setting.KEPT_DISKS)
+            ? otherOutcome(sample, Setting.KEPT_DISKS, running, listener)
+            : Optional.empty();
+    if (fresh.isPresent() && !isFixed.test(Setting.KEPT_DISKS.key)) {
+      shortcuts.stopKeepingDisks(trial.path(), listener);
+    } else if (fresh.isEmpty() && exact.isPresent() && !isFixed.test(Setting.SHORTCUTS.key)) {
+      shortcuts.stopWorldShortcuts(trial.path(), listener);
+    }
+    return fresh.orElse(exact.orElse(seen));
+  }
+
+  /** A failure counts if the user has asked for the setting. */
+  private boolean isToCheck(Sample sample, Setting setting) {
+    return sample.hasUsed(setting.shortcut)
+        && !(sample.outcome().failure().isPresent() && isFixed.test(setting.key));
+  }
+
+  /** Returns the outcome without a setting, if that has changed the verdict. */
+  private Optional<RunOutcome> otherOutcome(
+      Sample sample, Setting setting, Running running, SearchListener listener)
+      throws TrialException {
+    return sample.outcome().failure().isPresent()
+        ? ofFailure(sample.trial(), sample.outcome(), setting, running)
+        : ofPass(sample.trial(), sample.outcome(), setting, listener);
   }
 
   private boolean isSame(RunOutcome one, RunOutcome other) {
@@ -112,45 +167,41 @@ record ShortcutCheck(
   }
 
   /** The world's shortcuts change the timing, so only the verdicts can be compared. */
-  private RunOutcome ofPass(Strategy.Choice trial, RunOutcome seen, SearchListener listener)
+  private Optional<RunOutcome> ofPass(
+      Strategy.Choice trial, RunOutcome seen, Setting setting, SearchListener listener)
       throws TrialException {
-    RunOutcome exact = RunOutcome.unconfirmed(exact(seen.plan()), trial.runner().apply(simulator));
+    RunOutcome exact =
+        RunOutcome.unconfirmed(setting.without(seen.plan()), trial.runner().apply(simulator));
     if (status(exact).equals(status(seen))) {
-      return seen;
+      return Optional.empty();
     }
     if (status(exact).equals(Optional.of(Verdict.Status.UNKNOWN))) {
       shortcuts.note(
           trial.path(),
-          "has no verdict with shortcuts=false, and showed no failure as far as it ran",
+          "has no verdict with %s=false, and showed no failure as far as it ran"
+              .formatted(setting.key),
           listener);
-      return seen;
+      return Optional.empty();
     }
-    if (!isFixed.test(WorldSettings.SHORTCUTS)) {
-      shortcuts.stopWorldShortcuts(trial.path(), listener);
-    }
-    return exact;
+    return Optional.of(exact);
   }
 
-  private RunOutcome ofFailure(
-      Strategy.Choice trial, RunOutcome seen, Running running, SearchListener listener)
+  private Optional<RunOutcome> ofFailure(
+      Strategy.Choice trial, RunOutcome seen, Setting setting, Running running)
       throws TrialException {
-    if (isFixed.test(WorldSettings.SHORTCUTS)) {
-      return seen;
-    }
-    TrialPlan exact = exact(seen.plan());
+    TrialPlan exact = setting.without(seen.plan());
     if (RunOutcome.unconfirmed(exact, trial.runner().apply(quick())).shows(seen.failure().get())
-        || !needsShortcuts(seen.scenario(), seen.failure().get())) {
-      return seen;
+        || !needs(setting, seen.scenario(), seen.failure().get())) {
+      return Optional.empty();
     }
-    shortcuts.stopWorldShortcuts(trial.path(), listener);
-    return running.run(exact, trial.runner().apply(simulator));
+    return Optional.of(running.run(exact, trial.runner().apply(simulator)));
   }
 
   /**
    * Any change of timing can make a real failure go away. So the shortcuts are its cause only if it
    * comes back in the runs around it with them, and in none of these without them.
    */
-  private boolean needsShortcuts(Scenario scenario, Failure failure) throws TrialException {
+  private boolean needs(Setting setting, Scenario scenario, Failure failure) throws TrialException {
     int runs = 0;
     for (int failed = 0; failed < FAILURES; ) {
       Scenario variant = ScenarioVariants.withSameTiming(scenario, ++runs, 1);
@@ -161,7 +212,7 @@ record ShortcutCheck(
     }
     for (int number = 0; number <= runs; number++) {
       Scenario variant = ScenarioVariants.withSameTiming(scenario, number, 1);
-      if (shows(variant.with(exact(variant.plan())), failure)) {
+      if (shows(variant.with(setting.without(variant.plan())), failure)) {
         return false;
       }
     }

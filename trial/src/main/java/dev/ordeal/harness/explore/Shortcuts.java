@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
@@ -41,6 +42,8 @@ public final class Shortcuts {
   private final List<String> notes = new ArrayList<>();
   private Optional<SeedPath> newClassesSince = Optional.empty();
   private boolean hasWorldShortcuts = true;
+  private boolean keepsDisks = true;
+  private boolean hasTriedDisks;
   private Optional<Sample> next = Optional.empty();
   private Optional<Sample> required = Optional.empty();
   private final Set<Shortcut> compared = EnumSet.noneOf(Shortcut.class);
@@ -81,22 +84,28 @@ public final class Shortcuts {
 
   /** Returns the space with the world's shortcuts off, if they were turned off. */
   public synchronized ExplorationSpace applyTo(ExplorationSpace space) {
-    return hasWorldShortcuts ? space : space.withWorld(Map.of(WorldSettings.SHORTCUTS, false));
+    ExplorationSpace rest =
+        keepsDisks ? space : space.withWorld(Map.of(ProgramWorld.KEPT_DISKS, false));
+    return hasWorldShortcuts ? rest : rest.withWorld(Map.of(WorldSettings.SHORTCUTS, false));
   }
 
   synchronized TrialPlan applyTo(TrialPlan plan) {
-    return hasWorldShortcuts ? plan : without(plan);
+    TrialPlan rest = keepsDisks ? plan : FreshBoots.withKeptDisks(plan, false);
+    return hasWorldShortcuts ? rest : without(rest);
   }
 
   /** Returns a scenario without the world's shortcuts, if its run had none. */
   public static Scenario asIn(RunOutcome run, Scenario scenario) {
-    return Sample.hasWorldShortcuts(scenario.plan()) && !Sample.hasWorldShortcuts(run.plan())
+    return (Sample.hasWorldShortcuts(scenario.plan()) && !Sample.hasWorldShortcuts(run.plan()))
+            || (FreshBoots.hasKeptDisks(scenario.plan()) && !FreshBoots.hasKeptDisks(run.plan()))
         ? scenario.with(run.plan())
         : scenario;
   }
 
   static TrialPlan without(TrialPlan plan) {
-    return plan.with(plan.environment().with(Map.of(WorldSettings.SHORTCUTS, false)));
+    return plan.with(
+        plan.environment()
+            .with(Map.of(WorldSettings.SHORTCUTS, false, ProgramWorld.KEPT_DISKS, false)));
   }
 
   /** Returns the trial whose two runs differed; all later ones load new classes. */
@@ -120,6 +129,24 @@ public final class Shortcuts {
     }
   }
 
+  synchronized void stopKeepingDisks(SeedPath path, SearchListener listener) {
+    if (keepsDisks) {
+      keepsDisks = false;
+      isOutdated = true;
+      note(
+          path,
+          "had another verdict on kept disks, so the search boots each container afresh",
+          listener);
+    }
+  }
+
+  /** Returns whether this is the first run on kept disks and has no verdict. */
+  synchronized boolean doubtsDisks(Sample sample) {
+    boolean isFirst = sample.hasUsed(Shortcut.KEPT_DISKS) && !hasTriedDisks;
+    hasTriedDisks |= isFirst;
+    return isFirst && !sample.isValid() && sample.outcome().failure().isEmpty();
+  }
+
   synchronized void note(SeedPath path, String words, SearchListener listener) {
     notes.add("Seed %s %s.".formatted(path, words));
     listener.note(path, words);
@@ -130,6 +157,7 @@ public final class Shortcuts {
     // Another thread may have turned a shortcut off during this run.
     isOutdated |=
         (sample.hasKeptClasses() && newClassesSince.isPresent())
+            || (sample.hasUsed(Shortcut.KEPT_DISKS) && !keepsDisks)
             || (sample.hasUsed(Shortcut.WORLD) && !hasWorldShortcuts);
     hasSamples |= !sample.used().isEmpty();
     // The probe has a far larger budget than a trial.

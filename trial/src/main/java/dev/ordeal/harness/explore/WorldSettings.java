@@ -28,7 +28,7 @@ final class WorldSettings {
   /** Returns whether trials of Java programs vary a setting to provoke failures. */
   static boolean isDrawn(String name) {
     return ProgramWorld.SETTINGS.contains(name)
-        && !List.of(STEPS, SHORTCUTS, StartDate.SETTING).contains(name);
+        && !List.of(STEPS, SHORTCUTS, ProgramWorld.KEPT_DISKS, StartDate.SETTING).contains(name);
   }
 
   /**

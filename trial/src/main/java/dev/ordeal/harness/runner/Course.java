@@ -29,6 +29,7 @@ import java.util.List;
  * @param events what the nodes of a walk did in each role, and the faults there
  * @param stoppedNodes the details of each liveness failure
  * @param suspectedGaps gaps of the simulation that may have made a program fail, in words
+ * @param refusedDisks why containers could not start from kept disks, in words
  */
 public record Course(
     List<ObservedViolation> violations,
@@ -43,7 +44,8 @@ public record Course(
     List<RoleEvent.Seen> events,
     List<StoppedNodes> stoppedNodes,
     List<String> suspectedGaps,
-    List<Connection> connections) {
+    List<Connection> connections,
+    List<String> refusedDisks) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -60,6 +62,7 @@ public record Course(
         List.of(),
         Liveness.Serving.ALL,
         RaceReport.NONE,
+        List.of(),
         List.of(),
         List.of(),
         List.of(),
@@ -94,7 +97,8 @@ public record Course(
         seen,
         stoppedNodes,
         suspectedGaps,
-        connections);
+        connections,
+        refusedDisks);
   }
 
   /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
@@ -140,6 +144,7 @@ public record Course(
         events,
         stoppedNodes,
         suspectedGaps,
-        connections);
+        connections,
+        refusedDisks);
   }
 }

@@ -270,9 +270,11 @@ final class TrialRunner {
     RaceReport races = RaceReport.NONE;
     List<String> gaps = List.of();
     List<Connection> connections = List.of();
+    List<String> refusedDisks = List.of();
     if (deployment instanceof SimulatedPrograms programs) {
       programs.missedSwitches().stream().map(Doubt::of).forEach(all::add);
       gaps = programs.suspectedGaps();
+      refusedDisks = programs.refusedDisks();
       programs.unreadAssertions().map(Doubt::of).ifPresent(all::add);
       races = programs.races();
       connections = programs.connections();
@@ -292,7 +294,8 @@ final class TrialRunner {
         driven.course().events(),
         stalls.stoppedNodes(),
         gaps,
-        connections);
+        connections,
+        refusedDisks);
   }
 
   /** Returns observations that weaken the verdict, in words. */

@@ -2,6 +2,7 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -126,7 +127,8 @@ public final class Shrinker {
       }
       switches.drop();
       switches.narrow();
-      if (!shrinker.savings().isEmpty()) {
+      // The seed of a test decides its world.
+      if (!shrinker.savings().isEmpty() && SelfDriven.of(shrinker.plan()).isEmpty()) {
         shrinker.isLastPass = true;
         shrinker.simplifyWorld(candidate -> shrinker.keepIfFailing(1, any -> candidate));
       }
@@ -178,7 +180,9 @@ public final class Shrinker {
   /** Returns the settings that make candidates cheap. They go last. */
   private Map<String, Object> savings() {
     Map<String, Object> savings = new HashMap<>(plan().environment().settings());
-    savings.keySet().retainAll(isLastPass ? List.of() : List.of("shortcuts", "steps"));
+    savings
+        .keySet()
+        .retainAll(isLastPass ? List.of() : List.of("shortcuts", "steps", ProgramWorld.KEPT_DISKS));
     return savings;
   }
 

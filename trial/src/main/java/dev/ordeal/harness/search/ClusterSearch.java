@@ -19,6 +19,7 @@ import dev.ordeal.harness.explore.SeedFile;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
 import dev.ordeal.harness.explore.SystemProbe;
+import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.target.ServicesTarget;
@@ -331,7 +332,7 @@ public final class ClusterSearch {
                   @Override
                   public void ended(SeedPath path, RunOutcome outcome) {
                     outcome.run().ifPresent(counts::add);
-                    outcome.run().ifPresent(run -> warnOnce(path, run.course().warnings()));
+                    outcome.run().ifPresent(run -> warnOnce(path, run.course()));
                     progress.ran(outcome.plan());
                     recovery.flatMap(table -> table.add(path, outcome)).ifPresent(progress::filled);
                     if (outcome.failure().isPresent()) {
@@ -342,7 +343,9 @@ public final class ClusterSearch {
     return plan.ending() == SearchPlan.Ending.LOST_WRITE ? explorer.untilBothKinds() : explorer;
   }
 
-  private synchronized void warnOnce(SeedPath path, List<String> warnings) {
+  private synchronized void warnOnce(SeedPath path, Course course) {
+    course.refusedDisks().stream().filter(words -> !notes.contains(words)).forEach(this::note);
+    List<String> warnings = course.warnings();
     if (!hasWarned && !warnings.isEmpty()) {
       hasWarned = true;
       warnings.forEach(

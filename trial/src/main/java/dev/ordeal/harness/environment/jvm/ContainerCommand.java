@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /** Starts a node as a container. */
-record ContainerCommand(ContainerSpec spec, Host host) implements NodeCommand {
+record ContainerCommand(ContainerSpec spec, Host host, KeptDisks disks) implements NodeCommand {
 
   @Override
   public Launch launch() {
@@ -54,6 +54,7 @@ record ContainerCommand(ContainerSpec spec, Host host) implements NodeCommand {
 
   @Override
   public void start(Host same, Path log, IntConsumer whenEnded) throws IOException {
+    disks.beforeStart(host, spec);
     host.start(new LinuxProgram(spec.command(), spec.environment(), log), whenEnded);
   }
 

@@ -112,7 +112,13 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     }
     try {
       this.loop = new SimulationLoop(simulation);
-      this.commands = new NodeCommands(simulation, world, new Volumes(), new SdkLines(target));
+      this.commands =
+          new NodeCommands(
+              simulation,
+              world,
+              new Volumes(),
+              new SdkLines(target),
+              new KeptDisks(simulation, world));
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
@@ -434,6 +440,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
       case CLIENT_CLASSES -> Keeping.keepingHosts().contains(FreshTarget.CLIENTS);
       case KEPT_CLASSES -> !Set.of(FreshTarget.CLIENTS).containsAll(Keeping.keepingHosts());
       case REUSED_CLASSES -> !Set.of(FreshTarget.CLIENTS).containsAll(Keeping.reusingHosts());
+      case KEPT_DISKS -> commands.disks().isUsed();
       case WORLD -> simulation.hasUsedShortcut();
     };
   }
@@ -507,6 +514,11 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   @Override
   public List<String> suspectedGaps() {
     return simulation.suspectedGaps();
+  }
+
+  @Override
+  public List<String> refusedDisks() {
+    return commands.disks().refusals();
   }
 
   @Override
@@ -642,6 +654,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return Stream.of(
             compose.stream().flatMap(services -> services.notes().stream()),
             imageNote.stream(),
+            refusedDisks().stream(),
             laterCertificateOfTest()
                 .flatMap(later -> later.note(world.date(), "-Dordeal.date"))
                 .stream(),

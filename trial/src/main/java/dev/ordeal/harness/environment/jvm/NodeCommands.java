@@ -16,7 +16,8 @@ import dev.ordeal.simulator.linux.Exec;
 import java.util.Optional;
 
 /** Asks targets how their nodes start in one simulation. */
-record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, SdkLines sdk) {
+record NodeCommands(
+    Simulation simulation, ProgramWorld world, Volumes volumes, SdkLines sdk, KeptDisks disks) {
   NodeCommand of(Target target, SimulatedView view, Host host) throws EnvironmentException {
     Target own =
         TargetAbilities.of(target).roles().stream()
@@ -45,7 +46,7 @@ record NodeCommands(Simulation simulation, ProgramWorld world, Volumes volumes, 
           spec.healthCheck().ifPresent(check -> Secrets.learn(check.command()));
           Secrets.learn(spec.command());
           Secrets.learn(spec.environment());
-          return new ContainerCommand(sdk.addTo(spec, host.name()), host);
+          return new ContainerCommand(sdk.addTo(spec, host.name()), host, disks);
         });
   }
 }

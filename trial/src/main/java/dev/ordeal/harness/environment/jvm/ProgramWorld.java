@@ -27,6 +27,7 @@ import java.util.SplittableRandom;
  * @param shortcuts whether polling is slowed and RSA keys are reused, to save processor time
  * @param settled whether all that the first start has written is on the disk once the cluster is
  *     ready
+ * @param keptDisks whether containers start from the disks that their entry scripts have set up
  */
 public record ProgramWorld(
     InterleavingKind interleaving,
@@ -39,7 +40,10 @@ public record ProgramWorld(
     boolean backOff,
     boolean shortcuts,
     boolean settled,
+    boolean keptDisks,
     Races races) {
+
+  public static final String KEPT_DISKS = "keptDisks";
 
   /** The world of a trial that says nothing else. */
   public static final ProgramWorld DEFAULT =
@@ -84,6 +88,7 @@ public record ProgramWorld(
         false,
         false,
         true,
+        false,
         Races.NONE);
   }
 
@@ -102,6 +107,7 @@ public record ProgramWorld(
         random.nextInt(4) == 0,
         true,
         true,
+        false,
         Races.NONE);
   }
 
@@ -117,6 +123,7 @@ public record ProgramWorld(
     all.put("backOff", backOff);
     all.put("shortcuts", shortcuts);
     all.put("settled", settled);
+    all.put(KEPT_DISKS, keptDisks);
     all.putAll(races.settings());
     return all;
   }
@@ -152,13 +159,25 @@ public record ProgramWorld(
         flag(all, "backOff"),
         flag(all, "shortcuts"),
         flag(all, "settled"),
+        flag(all, KEPT_DISKS),
         Races.of(all));
   }
 
   /** Returns a copy with another interleaving. */
   public ProgramWorld with(InterleavingKind other) {
     return new ProgramWorld(
-        other, window, shortReads, ext4, asserts, steps, date, backOff, shortcuts, settled, races);
+        other,
+        window,
+        shortReads,
+        ext4,
+        asserts,
+        steps,
+        date,
+        backOff,
+        shortcuts,
+        settled,
+        keptDisks,
+        races);
   }
 
   private static long number(Map<String, Object> all, String name, long least, long most) {

@@ -164,7 +164,8 @@ final class RaceRuns {
         saved.seed(),
         saved.varied(),
         saved.faults(),
-        saved.switches().stream().filter(line -> line.nanos() <= longestNanos).toList());
+        saved.switches().stream().filter(line -> line.nanos() <= longestNanos).toList(),
+        saved.keptDisks());
   }
 
   /** Hears of a run that passed. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.world.run;
 
 import dev.ordeal.harness.drive.walk.ScheduledFaults;
+import dev.ordeal.harness.explore.FreshBoots;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.Scenario;
@@ -23,16 +24,20 @@ import java.util.stream.Stream;
  *
  * @param varied as in {@link TestTarget}
  */
-record TestRecipe(long seed, List<String> varied, List<String> faults, List<Switch> switches) {
+record TestRecipe(
+    long seed, List<String> varied, List<String> faults, List<Switch> switches, boolean keptDisks) {
+  private static final String KEPT_DISKS = "kept disks";
   private static final String NONE = "none";
   private static final String SET = "set ";
 
+  /** Returns what a run did, with fresh boots. */
   static TestRecipe of(long seed, SimulatedTrial run) {
     return new TestRecipe(
         seed,
         TestOutcome.texts(run.history(), TestOutcome.SET),
         run.course().steps().stream().map(Course.Taken::line).toList(),
-        run.course().races().lines());
+        run.course().races().lines(),
+        false);
   }
 
   static TestRecipe of(Scenario scenario) {
@@ -43,7 +48,8 @@ record TestRecipe(long seed, List<String> varied, List<String> faults, List<Swit
             .filter(WalkStep.Scheduled.class::isInstance)
             .map(StepText::of)
             .toList(),
-        scenario.switches());
+        scenario.switches(),
+        FreshBoots.hasKeptDisks(scenario.plan()));
   }
 
   /**
@@ -55,27 +61,35 @@ record TestRecipe(long seed, List<String> varied, List<String> faults, List<Swit
     List<String> varied = new ArrayList<>();
     List<String> faults = new ArrayList<>();
     List<Switch> switches = new ArrayList<>();
+    boolean keptDisks = false;
     for (String part : text.split(";", -1)) {
       String line = part.strip();
       if (line.matches(SET + RoleSettings.FORM)) {
         varied.add(line.substring(SET.length()));
       } else if (line.startsWith(Switch.WORD + " ")) {
         switches.add(Switch.parse(line));
+      } else if (line.equals(KEPT_DISKS)) {
+        keptDisks = true;
       } else if (!line.equals(NONE)) {
         faults.add(StepText.of(TestFault.read(line)));
       }
     }
-    return new TestRecipe(seed, varied, faults, switches);
+    return new TestRecipe(seed, varied, faults, switches, keptDisks);
   }
 
   TestRecipe plus(List<Switch> more) {
     return new TestRecipe(
-        seed, varied, faults, Stream.concat(switches.stream(), more.stream()).distinct().toList());
+        seed,
+        varied,
+        faults,
+        Stream.concat(switches.stream(), more.stream()).distinct().toList(),
+        keptDisks);
   }
 
   String command(TestSearch.Request request) {
     String lines =
         Stream.of(
+                Stream.of(KEPT_DISKS).filter(any -> keptDisks),
                 varied.stream().map(SET::concat),
                 faults.stream(),
                 switches.stream().map(Switch::toString))
@@ -104,7 +118,11 @@ record TestRecipe(long seed, List<String> varied, List<String> faults, List<Swit
     }
     TestTarget target =
         new TestTarget(test.test(), test.classPath(), List.copyOf(nodes), varied, TestDraw.NONE);
-    return new Scenario(target.plan(request, seed), List.of(), List.of(), Optional.empty())
+    return new Scenario(
+            FreshBoots.withKeptDisks(target.plan(request, seed), keptDisks),
+            List.of(),
+            List.of(),
+            Optional.empty())
         .withSteps(steps)
         .withSwitches(switches);
   }

@@ -6,6 +6,7 @@ import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.explore.Corpus;
+import dev.ordeal.harness.explore.FreshBoots;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Strategy;
 import dev.ordeal.harness.runner.Debugging;
@@ -166,7 +167,12 @@ final class TestStrategy implements Strategy {
   @Override
   public synchronized Choice trial(SeedPath path) {
     TestTarget target = chosen.remove(path);
-    TrialPlan plain = target.plan(request, path.seed());
+    // The seed decides, since a mutation or a race must boot as the run that it comes from.
+    boolean keepsDisks =
+        saved
+            .map(TestRecipe::keptDisks)
+            .orElse(!FreshBoots.include(path.seed() - request.firstSeed()));
+    TrialPlan plain = FreshBoots.withKeptDisks(target.plan(request, path.seed()), keepsDisks);
     Races wanted =
         Objects.requireNonNullElse(
             switching.remove(path), new Races(races.usualLooking(), List.of()));
