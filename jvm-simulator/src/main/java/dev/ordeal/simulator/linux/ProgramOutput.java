@@ -51,7 +51,7 @@ final class ProgramOutput {
     for (int i = 0; i < data.length; i++) {
       if (data[i] == '\n') {
         unfinished.write(data, begin, i - begin);
-        read(unfinished.toString(StandardCharsets.UTF_8).strip());
+        read(unfinished.toString(StandardCharsets.UTF_8));
         unfinished.reset();
         begin = i + 1;
       }
@@ -60,7 +60,8 @@ final class ProgramOutput {
     log.write(data, 0, data.length);
   }
 
-  private void read(String line) {
+  private void read(String printed) {
+    String line = printed.strip();
     if (line.isEmpty()) {
       return;
     }
@@ -71,7 +72,8 @@ final class ProgramOutput {
         && !(crash != null && recent.contains(crash))) {
       crash = line;
     }
-    if (THROWN.matcher(line).lookingAt()) {
+    // An indented line is a property of the error that was thrown.
+    if (THROWN.matcher(printed).lookingAt()) {
       thrown = Optional.of(line);
     }
     // After an uncaught error and its stack, Node.js prints its own version last.

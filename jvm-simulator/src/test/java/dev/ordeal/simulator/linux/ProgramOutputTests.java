@@ -17,6 +17,7 @@ class ProgramOutputTests {
     output.write(
         ("Error: Connection terminated\n"
                 + "    at emit (node:events:517:28)\n".repeat(9)
+                + "  error: [Function: report],\n"
                 + "\nNode.js v18.20.4\n")
             .getBytes(StandardCharsets.UTF_8));
 
