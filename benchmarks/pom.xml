@@ -10,7 +10,7 @@
   </parent>
   <artifactId>benchmarks</artifactId>
   <name>Ordeal :: benchmarks</name>
-  <description>JMH benchmarks of every room.</description>
+  <description>JMH benchmarks, and the mutants that measure the search.</description>
 
   <dependencies>
     <dependency>
@@ -29,6 +29,11 @@
       <groupId>dev.ordeal</groupId>
       <artifactId>targets</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+      <version>${asm.version}</version>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

@@ -9,10 +9,8 @@ import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.RunOutcome;
-import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.target.Target;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Prints for {@code compare} at how many kinds of events a search injects a fault. Each trial gets
- * a line on standard error. Failures are neither repeated nor shrunk; with {@code
- * -Dfailures=FOLDER} each becomes a scenario there, named by its processor seconds.
+ * a line on standard error. Failures are neither repeated nor shrunk.
  */
 public final class Breadth implements SearchListener {
   private final BitSet logged = new BitSet();
@@ -32,7 +29,7 @@ public final class Breadth implements SearchListener {
   public static void main(String[] args) throws Exception {
     Registry registry = Registry.load();
     Target target = registry.target(args[0]);
-    String workload = System.getProperty("workload", ExplorationSpace.usualWorkload(target, null));
+    String workload = ExplorationSpace.usualWorkload(target, null);
     ExplorationSpace space =
         ExplorationSpace.of(target, registry.workload(workload), registry.faults(), "all");
     for (String setting : List.of(args).subList(3, args.length)) {
@@ -78,15 +75,6 @@ public final class Breadth implements SearchListener {
             .failure()
             .map(Failure::expectation)
             .orElseGet(() -> outcome.run().orElseThrow().verdict().reason()));
-    if (outcome.failure().isPresent() && System.getProperty("failures") != null) {
-      try {
-        Files.writeString(
-            Path.of(System.getProperty("failures"), seconds() + ".scenario"),
-            ScenarioText.of(outcome.scenario(), List.of()));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 
   /** Returns the processor time of this process and all below it, living or ended. */

@@ -41,7 +41,7 @@ final class MeasuredSearch {
   /** After so many like failures that did not count, further ones are not examined. */
   private static final int MOST_ALIKE = 10;
 
-  private final CpuClock clock = new CpuClock();
+  private final CpuClock clock = new CpuClock(ProcessHandle.current());
 
   /** Stays warm when the search begins anew, as it would in one that goes on. */
   private final TrialSimulator simulator = new TrialSimulator();
