@@ -71,9 +71,13 @@ public record RecoveryTable(List<RecoveryCell> cells) {
                 Collectors.mapping(
                     each -> each.service() + ", " + each.fault(), Collectors.joining("; "))))
         .forEach((words, places) -> lines.add(places + ": " + words));
-    if (count(State.NOT_TRIED) > 0) {
-      lines.add("%d of %d cells were not tried.".formatted(count(State.NOT_TRIED), cells.size()));
-    }
+    untried().ifPresent(words -> lines.add(words + "."));
     return lines;
+  }
+
+  Optional<String> untried() {
+    return Optional.of(count(State.NOT_TRIED))
+        .filter(count -> count > 0)
+        .map(count -> "%d of %d cells were not tried".formatted(count, cells.size()));
   }
 }

@@ -156,6 +156,7 @@ public record SearchRecord(
     if (tried.trials() > 0 && lacksVerdicts()) {
       parts.add("most had no verdict");
     }
+    new RecoveryTable(recovery).untried().ifPresent(parts::add);
     parts.addAll(errors);
     if (!ended) {
       parts.add("the search has not finished");

@@ -4,7 +4,6 @@ import dev.ordeal.harness.target.ServicesTarget;
 import dev.ordeal.harness.target.Target;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -117,8 +116,9 @@ public record RecoveryTrials(List<ServicesTarget.Service> services, List<Cell> c
                     each ->
                         each.service.equals(services.get(number % services.size()))
                             && each.fault != ServiceFault.KILL)
-                // A late start restarts the other services, which would mend earlier damage.
-                .sorted(Comparator.comparing(each -> each.fault != ServiceFault.STARTS_LATE))
+                // A late start restarts the other services, which would hide what the other faults
+                // do to them.
+                .filter(each -> each.fault != ServiceFault.STARTS_LATE)
                 .toList();
     List<WalkStep> all = new ArrayList<>();
     for (Cell each : own) {
