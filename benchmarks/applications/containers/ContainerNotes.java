@@ -6,11 +6,9 @@ import com.github.dockerjava.api.model.Statistics;
 import dev.ordeal.harness.junit.SimulationTest;
 import java.sql.SQLException;
 import java.util.Locale;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.reporting.ReportEntry;
@@ -26,30 +24,26 @@ import org.testcontainers.utility.DockerImageName;
 
 /** Prints the processor seconds of one test on Docker and in the simulation. */
 @Testcontainers
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 public class ContainerNotes {
   private static final int PLAIN_RUNS = 5;
   private static final int FEW = 2;
   private static final int MORE = 10;
-  private static long containerNanos;
 
   @Container
   final PostgreSQLContainer<?> db =
       new PostgreSQLContainer<>(
           DockerImageName.parse(System.getProperty("image")).asCompatibleSubstituteFor("postgres"));
 
-  @Order(1)
   @Test
   void first_on_docker() throws SQLException {
     later_on_docker();
   }
 
-  @Order(2)
   @RepeatedTest(PLAIN_RUNS)
   void later_on_docker() throws SQLException {
     writeAndRead();
     // The engine reads this from the control group, which also counts processes that have ended.
-    containerNanos +=
+    Meter.containerNanos +=
         db.getDockerClient()
             .statsCmd(db.getContainerId())
             .withNoStream(true)
@@ -60,19 +54,16 @@ public class ContainerNotes {
             .getTotalUsage();
   }
 
-  @Order(3)
   @SimulationTest(seeds = FEW, budget = "1h")
   void first_simulated() throws SQLException {
     writeAndRead();
   }
 
-  @Order(4)
   @SimulationTest(seeds = FEW, budget = "1h")
   void short_search() throws SQLException {
     writeAndRead();
   }
 
-  @Order(5)
   @SimulationTest(seeds = FEW + MORE, budget = "1h")
   void long_search() throws SQLException {
     writeAndRead();
@@ -95,13 +86,22 @@ public class ContainerNotes {
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(ContainerNotes.class))
+                .selectors(
+                    Stream.of(
+                            "first_on_docker",
+                            "later_on_docker",
+                            "first_simulated",
+                            "short_search",
+                            "long_search")
+                        .map(name -> DiscoverySelectors.selectMethod(ContainerNotes.class, name))
+                        .toList())
                 .build(),
             new Meter());
   }
 
   /** Charges each method with all that was used since the one before it ended. */
   private static final class Meter implements TestExecutionListener {
+    private static long containerNanos;
     private long ticks;
     private long ticksOfLast;
     private int runs;
