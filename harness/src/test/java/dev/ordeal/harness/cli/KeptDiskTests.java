@@ -100,6 +100,7 @@ class KeptDiskTests {
   }
 
   @Test
+  @Tag("nightly")
   void a_changed_file_or_setting_gets_a_new_disk() throws Exception {
     stack("echo $(cat /app/seed) $WORD >made", ":", "cat starts made");
     assertThat(run(true).verdict().reason()).contains(": xx.");
