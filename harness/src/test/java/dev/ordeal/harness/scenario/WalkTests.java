@@ -181,6 +181,30 @@ class WalkTests {
     throw new AssertionError("no walk found the planted bug");
   }
 
+  @Test
+  void a_long_walk_is_first_cut_to_its_last_rounds() throws Exception {
+    Scenario whole =
+        read(
+            "target paxos reads=\"local\"\nnodes 3\nworkload register keys=1 ops-per-key=1\nworld serving=\"leader-writes\"\n"
+                + "pause n1\nback n1\n".repeat(30)
+                + "kill n3\nwrite n2\nwrite n2");
+    RunOutcome failed =
+        RunOutcome.of(
+            whole.plan().change().nemesis("walk:long").plan(),
+            SimulatedTrial.of(whole.plan(), whole.script()));
+
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      Shrinker.Limits oneRun = new Shrinker.Limits(1, () -> false, 1);
+
+      assertThat(
+              Shrinker.shrink(failed, oneRun, simulator, simulator, any -> {})
+                  .orElseThrow()
+                  .scenario()
+                  .steps())
+          .isEqualTo(whole.steps().subList(56, 63));
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -52,11 +52,6 @@ public final class CoveragePlan {
   private static final int SMALL_SWITCHES = 100;
 
   /**
-   * Walks are short if one takes longer than this, and the search would afford fewer than a dozen.
-   */
-  private static final Duration DEAR = Duration.ofSeconds(40);
-
-  /**
    * How far a search is.
    *
    * @param next a few of the items that it has not tried, the most urgent first
@@ -87,8 +82,8 @@ public final class CoveragePlan {
   private final Set<String> tried = new HashSet<>();
   private final EventPlan events;
   private final RepeatedFailures failures = new RepeatedFailures();
+  private final WalkLengths lengths = new WalkLengths();
   private Predicate<PlanItem> isOwn = item -> true;
-  private Duration walkTime = Duration.ZERO;
   private boolean hasSingleNode = true;
   private boolean hasRunSingleNode;
   private int turns;
@@ -130,15 +125,11 @@ public final class CoveragePlan {
     return new Status(all.size() - left.size(), all.size(), left.stream().limit(3).toList());
   }
 
-  /** Notes the real time of a trial. The probe and a short walk take about a third of a walk. */
+  /** Notes the real time of a trial. */
   public synchronized void took(SeedPath path, Duration time) {
     boolean isCheap =
         path.kind() != SeedPath.Kind.PROBE && path.plan(space).nodes() < space.size(3);
-    if (path.walks() && !isCheap) {
-      boolean isPart = path.kind() == SeedPath.Kind.SHORT || path.kind() == SeedPath.Kind.PROBE;
-      Duration whole = time.multipliedBy(isPart ? 3 : 1);
-      walkTime = walkTime.plus(whole).dividedBy(2);
-    }
+    lengths.took(path, isCheap, time);
   }
 
   synchronized boolean hasRunSingleNode() {
@@ -165,11 +156,8 @@ public final class CoveragePlan {
     }
     turns++;
     refill();
-    // With a number of trials, the choice must not depend on the machine's speed.
-    boolean isCounted = bounds.seeds() < Integer.MAX_VALUE;
-    long affordable =
-        isCounted ? bounds.seeds() : bounds.time().toMillis() / Math.max(1, walkTime.toMillis());
-    boolean isDear = !isCounted && walkTime.compareTo(DEAR) > 0 && affordable < 12;
+    long affordable = lengths.affordable(bounds);
+    boolean isDear = lengths.areDear(bounds);
     Candidate chosen;
     if (bounds.seeds() == 1) {
       chosen = waiting.get(0);
@@ -193,11 +181,11 @@ public final class CoveragePlan {
       return chosen.path;
     }
     SeedPath path =
-        isDear && chosen.path.kind() == SeedPath.Kind.WALK
-            ? new SeedPath(chosen.path.seed(), List.of(), SeedPath.Kind.SHORT)
+        chosen.path.kind() == SeedPath.Kind.WALK
+            ? new SeedPath(chosen.path.seed(), List.of(), lengths.next(bounds, chosen.plan.nodes()))
             : chosen.path;
     return events.aim(
-        path, chosen.plan, isTurnOfPlan() || chosen.plan.nodes() == 1, isOwn, failures::need);
+        path, path.plan(space), isTurnOfPlan() || chosen.plan.nodes() == 1, isOwn, failures::need);
   }
 
   /** The first three trials, and then every other one, go deep into a few faults instead. */
@@ -279,6 +267,11 @@ public final class CoveragePlan {
     }
     items.forEach(item -> given.putIfAbsent(item, 0));
     return new Candidate(path, plan, items);
+  }
+
+  /** Notes what a restart costs. */
+  public synchronized void learn(SystemProbe probe) {
+    lengths.learn(probe.outcome());
   }
 
   /** A trial without a verdict has tried nothing. */

@@ -162,7 +162,7 @@ public record ExplorationSpace(
         listed ? Arrays.stream(nemesis.split(",", -1)).map(String::strip).toList() : faults);
   }
 
-  private static boolean promises(Target target, Faults known, String fault) {
+  static boolean promises(Target target, Faults known, String fault) {
     return known.parse(fault, RoleTarget.aims(target)).stream()
         .allMatch(each -> TargetAbilities.of(target).unpromised(each).isEmpty());
   }

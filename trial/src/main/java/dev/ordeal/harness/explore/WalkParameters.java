@@ -39,6 +39,7 @@ record WalkParameters(
     int load) {
   private static final int ROUNDS = 12;
   private static final int ROUNDS_OF_SHORT = 3;
+  private static final String RESET = "reset";
 
   /** Raft libraries keep up to some thousand entries for followers that are behind. */
   static final int LARGE_LOAD = 6_000;
@@ -90,7 +91,8 @@ record WalkParameters(
     return new WalkParameters(isAlone ? 1 : nodes, all, perKey, tuned, world, seed, writes);
   }
 
-  TrialPlan plan(ExplorationSpace space, boolean isShort) {
+  TrialPlan plan(ExplorationSpace space, SeedPath.Kind kind) {
+    boolean isLong = kind == SeedPath.Kind.LONG;
     WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
     Optional<WorkloadPlan> drawn =
         WorkloadDraw.draw(space, target, nodes, new SplittableRandom(~seed));
@@ -100,9 +102,10 @@ record WalkParameters(
             && TransactionWorkloads.contains(drawn.orElse(space.workload()).name());
     WalkText walk =
         new WalkText(
-            isShort ? ROUNDS_OF_SHORT : ROUNDS,
-            Stream.concat(actions.faults().stream(), faults.stream()).toList(),
-            WalkText.Kind.ROUNDS,
+            isLong ? Integer.MAX_VALUE : kind == SeedPath.Kind.SHORT ? ROUNDS_OF_SHORT : ROUNDS,
+            Stream.concat(actions.faults().stream(), isLong ? faultsOfLong(space) : faults.stream())
+                .toList(),
+            isLong ? WalkText.Kind.LONG : WalkText.Kind.ROUNDS,
             needsBurst ? WalkText.SMALL_LOAD : load);
     TrialPlan usual = plan(space, walk).with(actions.target());
     TrialPlan plan = drawn.map(other -> usual.change().workload(other).plan()).orElse(usual);
@@ -125,6 +128,18 @@ record WalkParameters(
         .checkTimeout(Duration.ofSeconds(10))
         .seed(seed)
         .plan();
+  }
+
+  /** A search has few long walks, so each gets every way to take a node out, and resets. */
+  private Stream<String> faultsOfLong(ExplorationSpace space) {
+    List<String> all = new ArrayList<>(faults);
+    space.walkFaults().stream().filter(WalkText.WAYS::contains).forEach(all::add);
+    if (space.isGeneral()
+        && space.isOfJavaPrograms()
+        && ExplorationSpace.promises(target, space.known(), RESET)) {
+      all.add(RESET);
+    }
+    return all.stream().distinct();
   }
 
   /** With few kinds of fault, a trial gets far with each. */

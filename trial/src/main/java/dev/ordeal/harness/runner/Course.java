@@ -70,11 +70,16 @@ public record Course(
         List.of());
   }
 
-  /** A line of a scenario, and when its step began. */
-  public record Taken(String line, long atNanos) {
+  /** A line of a scenario, with the time and the cost of the trial when its step began. */
+  public record Taken(String line, long atNanos, long cost) {
+    /** Creates a step of a trial that counts no cost. */
+    public Taken(String line, long atNanos) {
+      this(line, atNanos, 0);
+    }
+
     /** Returns a step as text. */
     public static Taken of(TakenStep taken) {
-      return new Taken(StepText.of(taken.step()), taken.atNanos());
+      return new Taken(StepText.of(taken.step()), taken.atNanos(), taken.cost());
     }
   }
 

@@ -2,10 +2,12 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.plan.NemesisText;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.shrink.DeltaDebugging;
 import dev.ordeal.harness.walk.CommandLines;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import java.util.ArrayList;
@@ -58,7 +60,9 @@ final class StepPasses {
 
   void run() {
     SwitchPasses switches = new SwitchPasses(shrinker);
-    dropAfterFailure();
+    if (!keepLastRounds()) {
+      dropAfterFailure();
+    }
     for (boolean isFirst = true; !runner.isExhausted(); isFirst = false) {
       Scenario before = best();
       dropOperations();
@@ -87,6 +91,33 @@ final class StepPasses {
       }
     }
     simplifySteps();
+  }
+
+  /**
+   * Tries the last rounds before the failure on their own, twice as many each time, if the walk is
+   * a long one. Any other candidate would cost almost as much as the whole walk.
+   */
+  private boolean keepLastRounds() {
+    RunOutcome failed = shrinker.best().outcome();
+    if (NemesisText.walk(failed.plan())
+        .filter(walk -> walk.kind() == WalkText.Kind.LONG)
+        .isEmpty()) {
+      return false;
+    }
+    List<WalkStep> steps =
+        best().steps().stream()
+            .limit(begunBy(failed.run().orElseThrow(), shrinker.best().atNanos()))
+            .toList();
+    int[] ends =
+        IntStream.range(0, steps.size())
+            .filter(i -> steps.get(i) instanceof WalkStep.Back)
+            .toArray();
+    for (int rounds = 2; 2 * rounds <= ends.length; rounds *= 2) {
+      if (drops(FewerSteps.skipping(steps, 0, ends[ends.length - rounds - 1] + 1))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void dropMany() {

@@ -201,6 +201,7 @@ public final class ClusterSearch {
         space.isPlanned() ? Optional.of(corpus.plan(space)) : Optional.empty();
     if (coverage.isPresent()) {
       coverage.get().resume(triedEarlier, plan.shard(), plan.step());
+      probe.ifPresent(coverage.get()::learn);
       probe.ifPresent(
           done -> coverage.get().took(done.path(), Duration.ofNanos(System.nanoTime() - begun)));
     }

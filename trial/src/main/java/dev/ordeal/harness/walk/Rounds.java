@@ -31,6 +31,7 @@ final class Rounds implements Walk.Steps {
   private final Position position;
   private final StepDraw draw;
   private final ActionRounds actions;
+  private final Optional<Halves> halves;
 
   /** The members at the beginning of the round. */
   private List<String> nodes;
@@ -89,6 +90,10 @@ final class Rounds implements Walk.Steps {
     this.staircases = isMixed ? draw.any(List.of(1, 2, 4)) : 0;
     this.minorities = isMixed && nodes.size() > 4 && draw.has(Way.CUT) ? 4 : 0;
     this.catchUps = isMixed ? 0 : 10;
+    this.halves =
+        walk.text().kind() == WalkText.Kind.LONG
+            ? Optional.of(new Halves(walk.text().ways(nodes.size()), draw.oneIn(2)))
+            : Optional.empty();
   }
 
   @Override
@@ -100,6 +105,14 @@ final class Rounds implements Walk.Steps {
     if (position.sprung() || position.stalled()) {
       round.clear();
     }
+    if (round.isEmpty() && halves.isPresent()) {
+      halves.get().advance(position.cost(), rounds);
+      // Only a restart may end a stall, or a full disk.
+      draw.allowOnly(
+          position.stalled() || !filling.isEmpty()
+              ? walk.text().ways(walk.nodes().size())
+              : halves.get().ways());
+    }
     draw.takeStrike().ifPresent(this::afterStrike);
     if (round.isEmpty() && deposition.isPresent()) {
       round.addAll(deposition.get().more());
@@ -108,6 +121,7 @@ final class Rounds implements Walk.Steps {
     boolean goesOn =
         rounds - strikes / STRIKES_PER_ROUND < walk.text().roundsMax()
             && position.nowNanos() < walk.untilNanos()
+            && halves.filter(Halves::areOver).isEmpty()
             && stalls < STALLS_MAX
             && !(isLastChance && position.refusesWrites());
     if (round.isEmpty() && goesOn) {
@@ -133,6 +147,7 @@ final class Rounds implements Walk.Steps {
     if (fault.way() == Way.FULL) {
       filling.addAll(fault.nodes());
     } else if (draw.sweeps()
+        && halves.filter(Halves::areOver).isEmpty()
         && (fault.way() == Way.KILL || fault.way() == Way.POWER)
         && !draw.oneIn(6)) {
       round.add(sweep());

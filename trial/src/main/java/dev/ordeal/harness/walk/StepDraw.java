@@ -29,6 +29,9 @@ final class StepDraw {
   private final int strikesMax;
   private final Set<RoleEvent> struck = new HashSet<>();
 
+  /** The ways that are drawn at present. */
+  private List<Way> allowed;
+
   /** The fault that an aimed trap has chosen, until {@link #takeStrike}. */
   private Optional<WalkStep.Out> strike = Optional.empty();
 
@@ -37,8 +40,13 @@ final class StepDraw {
     this.random = new SplittableRandom(walk.seed());
     this.faults = walk.text().faults();
     this.ways = walk.text().ways(walk.nodes().size());
+    this.allowed = ways;
     this.aims = new Aims(walk.seed(), ways);
     this.strikesMax = Aims.strikesOfSweep(walk.text());
+  }
+
+  void allowOnly(List<Way> some) {
+    allowed = some;
   }
 
   boolean sweeps() {
@@ -64,7 +72,7 @@ final class StepDraw {
           }
           Optional<Way> way =
               isLate && isFirstOfKind && oneIn(2) ? Optional.of(restartIfAny()) : aims.at(event);
-          if (way.isEmpty() || !position.in().contains(node)) {
+          if (way.filter(allowed::contains).isEmpty() || !position.in().contains(node)) {
             return Optional.empty();
           }
           struck.add(event);
@@ -85,12 +93,12 @@ final class StepDraw {
 
   /** Returns a way that takes a node out at once. */
   Way way() {
-    return any(ways.stream().filter(way -> !way.isOfDisk()).toList());
+    return any(allowed.stream().filter(way -> !way.isOfDisk()).toList());
   }
 
-  /** Returns a way that ends the process, or any other way if the walk has none. */
+  /** Returns a way that ends the process, or any other way if none is allowed. */
   Way restartIfAny() {
-    List<Way> ending = Stream.of(Way.KILL, Way.POWER).filter(this::has).toList();
+    List<Way> ending = Stream.of(Way.KILL, Way.POWER).filter(allowed::contains).toList();
     return ending.isEmpty() ? way() : any(ending);
   }
 
@@ -111,7 +119,7 @@ final class StepDraw {
       steps.addAll(underWay(oneIn(2), leaving));
     }
     for (String node : leaving) {
-      Way way = any(ways);
+      Way way = any(allowed);
       steps.add(new WalkStep.Out(way, List.of(node)));
       if (way.isOfDisk() || (way == Way.CUT && oneIn(3))) {
         // A leader that is cut off stores what nobody else gets, and a disk fails only in use.
@@ -182,7 +190,7 @@ final class StepDraw {
     }
     List<WalkStep> traps = new ArrayList<>();
     for (String node : watched) {
-      Way way = any(ways);
+      Way way = any(allowed);
       List<String> victims =
           switch (way.isOfDisk() ? 0 : below(3)) {
             case 0 -> List.of(node);

@@ -20,7 +20,8 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
   public enum Kind {
     ROUNDS,
     PROBE,
-    TIMED
+    TIMED,
+    LONG
   }
 
   /** The word on the command line. */
@@ -31,6 +32,12 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
 
   /** The word for a {@link TimedWalk}. */
   public static final String TIMED = "walk:timed";
+
+  /** The word for a walk in two {@link Halves}. */
+  private static final String LONG = "walk:long";
+
+  /** The {@link Walk.Position#cost} of a long walk, without the start of its cluster. */
+  public static final long COST_OF_LONG = 1_200_000;
 
   /** The faults that take a node out. */
   public static final List<String> WAYS = List.of("kill", "power", "partition", "pause");
@@ -88,6 +95,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
           case ROUNDS -> roundsMax == Integer.MAX_VALUE ? WALK : WALK + ":" + roundsMax;
           case PROBE -> PROBE;
           case TIMED -> TIMED;
+          case LONG -> LONG;
         };
     String all = faults.isEmpty() ? word : word + "," + String.join(",", faults);
     if (cell.isPresent()) {
@@ -143,6 +151,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
         switch (walk.get()) {
           case PROBE -> Kind.PROBE;
           case TIMED -> Kind.TIMED;
+          case LONG -> Kind.LONG;
           default -> Kind.ROUNDS;
         };
     return Optional.of(new WalkText(rounds(walk.get()), faults, kind, load, cell));
@@ -159,7 +168,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
   }
 
   private static int rounds(String word) {
-    if (List.of(WALK, PROBE, TIMED).contains(word)) {
+    if (List.of(WALK, PROBE, TIMED, LONG).contains(word)) {
       return Integer.MAX_VALUE;
     }
     if (!word.matches(WALK + ":[1-9]\\d{0,8}")) {

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
+import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.runner.TrialScript;
 import dev.ordeal.harness.scenario.Failure;
+import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.walk.Aims;
 import dev.ordeal.harness.walk.EventKind;
 import dev.ordeal.harness.walk.RoleEvent;
@@ -128,6 +130,56 @@ class CoveragePlanTests {
 
     assertThat(SeedPath.parse(plan.next(BOUNDS).toString()).plan(space).nemesis().text())
         .startsWith("walk:3,");
+  }
+
+  private CoveragePlan probed(long restartCost, Duration time) {
+    List<Course.Taken> steps =
+        List.of(
+            new Course.Taken("kill n1", 0, 300_000),
+            new Course.Taken("back n1", 1, 400_000),
+            new Course.Taken("kill n2", 2, 400_000 + restartCost));
+    SimulatedTrial any = ComparisonChoiceTests.run(1, 1);
+    SimulatedTrial run =
+        new SimulatedTrial(
+            any.history(),
+            List.of(),
+            any.trace(),
+            any.footprint(),
+            0,
+            2,
+            any.verdict(),
+            new Course(List.of(), List.of(), steps, List.of(), List.of()));
+    SeedPath path = SeedPath.parse("p1");
+    CoveragePlan plan = plan(1);
+    plan.learn(new SystemProbe(path, RunOutcome.of(path.plan(space), run)));
+    plan.took(path, time);
+    return plan;
+  }
+
+  @Test
+  void walks_are_long_where_restarts_are_costly_and_time_is_left() {
+    CoveragePlan plan = probed(100_000, Duration.ofSeconds(45));
+
+    SeedPath first = SeedPath.parse(plan.next(BOUNDS).toString());
+    plan.took(first, Duration.ofMinutes(3));
+
+    assertThat(first.plan(space).nemesis().text())
+        .startsWith("walk:long,")
+        .contains("kill", "partition", "pause", "reset");
+    assertThat(plan.next(BOUNDS).kind()).isEqualTo(SeedPath.Kind.SHORT);
+    assertThat(plan.next(new Explorer.Bounds(1, 9, BOUNDS.time(), 1, 1)).kind())
+        .isEqualTo(SeedPath.Kind.LONG);
+  }
+
+  @Test
+  void the_first_long_walk_must_leave_time_to_check_its_shortcuts() {
+    assertThat(probed(100_000, Duration.ofMinutes(1)).next(BOUNDS).kind())
+        .isEqualTo(SeedPath.Kind.SHORT);
+  }
+
+  @Test
+  void cheap_restarts_change_no_trial() {
+    assertThat(probed(5_000, Duration.ofSeconds(1)).next(BOUNDS)).isEqualTo(plan(1).next(BOUNDS));
   }
 
   /** Returns the events that so many sweeps are aimed at, as far as each gets. */

@@ -14,6 +14,7 @@ final class FakeCluster implements Walk.Position {
   private Optional<WalkStep.Aimed> aimed = Optional.empty();
   private boolean refusesWrites;
   private long writes;
+  private long cost;
 
   FakeCluster(List<String> nodes, List<EventKind> kinds) {
     this.in = new ArrayList<>(nodes);
@@ -53,6 +54,15 @@ final class FakeCluster implements Walk.Position {
                         .map(fault -> new WalkStep.AtEvent(node, kind, 1, fault)));
       }
     }
+  }
+
+  void spend(long more) {
+    cost += more;
+  }
+
+  @Override
+  public long cost() {
+    return cost;
   }
 
   void refuseWrites() {

@@ -38,6 +38,33 @@ class RoundsTests {
     assertThat(cluster.in()).hasSize(3);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void a_long_walk_spends_half_of_its_cost_on_restarts(long seed) {
+    WalkText text = WalkText.parse("walk:long,kill,partition,pause").orElseThrow();
+    Walk.Steps steps = new RandomWalk(NODES, List.of(NODES), text, 1, seed).begin(cluster);
+    long ofRestarts = 0;
+    for (Optional<WalkStep> step = steps.next(); step.isPresent(); step = steps.next()) {
+      cluster.take(step.get());
+      if (step.get() instanceof WalkStep.Out fault) {
+        boolean isKill = fault.way() == WalkStep.Way.KILL;
+        long cost = WalkText.COST_OF_LONG / (isKill ? 12 : 80);
+        cluster.spend(cost);
+        ofRestarts += isKill ? cost : 0;
+      }
+    }
+
+    assertThat((double) cluster.cost() / WalkText.COST_OF_LONG).isBetween(1.0, 1.2);
+    assertThat((double) ofRestarts / cluster.cost()).isBetween(0.4, 0.6);
+  }
+
+  @Test
+  void a_long_walk_ends_where_no_cost_is_counted() {
+    assertThat(lines("walk:long,kill", 1, 0))
+        .filteredOn(line -> line.startsWith("kill "))
+        .hasSizeBetween(60, 240);
+  }
+
   @Test
   void a_minority_misses_the_burst_of_writes() {
     assertThat(String.join(";", lines("walk:2,kill,load:70", 1, 0)))

@@ -2,5 +2,10 @@ package dev.ordeal.harness.drive.walk;
 
 import dev.ordeal.harness.walk.WalkStep;
 
-/** A step, and when in the trial it began. */
-public record TakenStep(WalkStep step, long atNanos) {}
+/** A step, with the time and the {@link Walker#cost} of the trial when it began. */
+public record TakenStep(WalkStep step, long atNanos, long cost) {
+  /** Creates a step of a trial that counts no cost. */
+  public TakenStep(WalkStep step, long atNanos) {
+    this(step, atNanos, 0);
+  }
+}

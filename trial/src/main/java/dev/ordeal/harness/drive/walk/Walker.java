@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * <p>It draws nothing, so the steps that it took repeat a simulated trial exactly.
  */
 public final class Walker implements Walk.Position {
-  private record Taken(WalkStep step, long atNanos, Optional<Traps.Trap> trap) {
+  private record Taken(WalkStep step, long atNanos, long cost, Optional<Traps.Trap> trap) {
     boolean happened() {
       return trap.map(Traps.Trap::hasSprung).orElse(true);
     }
@@ -195,7 +195,7 @@ public final class Walker implements Walk.Position {
         step instanceof WalkStep.AtEvent || step instanceof WalkStep.Aimed
             ? Optional.of(traps.set(step))
             : Optional.empty();
-    taken.add(new Taken(step, nowNanos(), trap));
+    taken.add(new Taken(step, nowNanos(), cost(), trap));
     noteOut();
     if (step instanceof WalkStep.Operate) {
       recovering.noteOut(step.nodes(), nowNanos());
@@ -604,7 +604,8 @@ public final class Walker implements Walk.Position {
             step ->
                 new TakenStep(
                     step.trap().<WalkStep>map(Traps.Trap::step).orElse(step.step()),
-                    step.atNanos()))
+                    step.atNanos(),
+                    step.cost()))
         .toList();
   }
 }
