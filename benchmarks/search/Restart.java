@@ -1,0 +1,39 @@
+import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.registry.Registry;
+import dev.ordeal.harness.runner.TrialSimulator;
+import dev.ordeal.harness.scenario.RunOutcome;
+import dev.ordeal.harness.scenario.Scenario;
+import dev.ordeal.harness.scenario.ScenarioReader;
+
+/**
+ * Measures a restart for {@code compare}: the difference between a trial with restarts and one that
+ * only waits. Each gets a new worker.
+ */
+public final class Restart {
+  private static final int RESTARTS = 8;
+  private static final String WAIT = "wait 3s\n";
+
+  private Restart() {}
+
+  /** Takes a target and a seed. */
+  public static void main(String[] args) throws Exception {
+    String head =
+        "target %s\nseed %s\nworld shortcuts=true failover=\"60s\"\nnodes 3\nclients 6\n"
+            .formatted(args[0], args[1]);
+    double waiting = seconds(head + WAIT.repeat(RESTARTS));
+    double restarting = seconds(head + ("kill n2\nback n2\n" + WAIT).repeat(RESTARTS));
+    System.out.println("seconds for a trial without faults=" + waiting);
+    System.out.println("seconds for a restart=" + (restarting - waiting) / RESTARTS);
+  }
+
+  private static double seconds(String text) throws Exception {
+    Scenario steps = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
+    try (TrialSimulator simulator = new TrialSimulator()) {
+      double begun = Breadth.seconds();
+      RunOutcome outcome =
+          RunOutcome.unconfirmed(steps.plan(), RunOutcome.Runner.of(steps, simulator));
+      System.err.println(outcome.run().orElseThrow().verdict().reason());
+      return Breadth.seconds() - begun;
+    }
+  }
+}
