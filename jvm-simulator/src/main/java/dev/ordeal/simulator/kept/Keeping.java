@@ -142,4 +142,14 @@ public final class Keeping {
       loop.report("classes cannot be kept: " + why);
     }
   }
+
+  /**
+   * Returns whether a process of the present simulation has got the classes of an earlier one.
+   *
+   * @deprecated use {@link #reusingHosts}
+   */
+  @Deprecated
+  public static boolean hasReused() {
+    return !REUSING.isEmpty();
+  }
 }
