@@ -225,7 +225,7 @@ public final class Explorer {
       }
     } catch (InterruptedException e) {
       stop();
-      runner.abort();
+      runner.abortAll();
       throw e;
     }
     if (crash != null) {

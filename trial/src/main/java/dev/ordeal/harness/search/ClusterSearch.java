@@ -239,6 +239,9 @@ public final class ClusterSearch {
     if (TargetAbilities.of(space.target()).has(ServicesTarget.class)) {
       counts.requireFault(plan.commands().search()).ifPresent(this::note);
     }
+    if (trials.seeds() == 0 && hasBudget() && !end.interrupted().getAsBoolean()) {
+      notes.add("No trial ended within the budget: give the search more time.");
+    }
     boolean isUnchecked =
         trials.findings().isEmpty()
             && !end.interrupted().getAsBoolean()
