@@ -53,7 +53,8 @@ public final class Keeping {
       throws E {
     while (true) {
       on = ClassHeaders.areKnown();
-
+      KEEPING.clear();
+      REUSING.clear();
       try {
         T result = simulation.run();
         if (OBSTACLES.isEmpty()) {
@@ -65,8 +66,7 @@ public final class Keeping {
         }
       } finally {
         on = false;
-        KEEPING.clear();
-        REUSING.clear();
+
         BY_HOST.values().removeIf(kept -> UNFIT.contains(kept.source()));
         all = BY_HOST.values().toArray(new KeptClasses[0]);
         // Static fields lead to the whole simulation.
@@ -112,12 +112,12 @@ public final class Keeping {
 
   /** Returns the hosts of the present simulation whose classes are kept. */
   public static Set<String> keepingHosts() {
-    return Set.copyOf(KEEPING);
+    return on ? Set.copyOf(KEEPING) : Set.of();
   }
 
   /** Returns those on which a process has got the classes of an earlier one. */
   public static Set<String> reusingHosts() {
-    return Set.copyOf(REUSING);
+    return on ? Set.copyOf(REUSING) : Set.of();
   }
 
   /** Returns the classes of a loader; null unless they are kept. */
@@ -144,7 +144,7 @@ public final class Keeping {
   }
 
   /**
-   * Returns whether a process of the present simulation has got the classes of an earlier one.
+   * Returns whether a process of the last {@link #run} got the classes of an earlier one.
    *
    * @deprecated use {@link #reusingHosts}
    */
