@@ -31,6 +31,8 @@ final class ProgramOutput {
 
   private static final Pattern THROWN = Pattern.compile("\\w{0,60}[Ee]rror( \\[\\w+])?:");
 
+  private static final Pattern RUBY_FRAME = Pattern.compile("(from )?\\S+:\\d+:in [`'][^']*'");
+
   private static final int GO_PANIC = 2;
   private static final int RUST_PANIC = 101;
   private static final int RECENT_LINES = 5;
@@ -62,7 +64,7 @@ final class ProgramOutput {
 
   private void read(String printed) {
     String line = printed.strip();
-    if (line.isEmpty()) {
+    if (line.isEmpty() || (line.endsWith("'") && RUBY_FRAME.matcher(line).matches())) {
       return;
     }
     if (crash != null && crash.endsWith(":")) {

@@ -23,4 +23,18 @@ class ProgramOutputTests {
 
     assertThat(output.lastWords()).contains("Error: Connection terminated");
   }
+
+  @Test
+  void the_last_words_of_ruby_are_its_error_and_not_a_frame() {
+    ProgramOutput output =
+        new ProgramOutput(
+            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+    String error = "a.rb:3:in `connect': no such host (SocketError)";
+
+    output.write(
+        (error + "\n\tfrom a.rb:9:in `run'\n/usr/bin/job:25:in `<main>'\n")
+            .getBytes(StandardCharsets.UTF_8));
+
+    assertThat(output.lastWords()).contains(error);
+  }
 }
