@@ -16,6 +16,7 @@ import dev.ordeal.harness.scenario.Failure;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioText;
 import dev.ordeal.harness.scenario.ScenarioTrial;
+import dev.ordeal.harness.target.TestCommandsTarget;
 import dev.ordeal.history.Event;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.JsonlHistory;
@@ -174,7 +175,7 @@ public final class Explainer {
       }
     }
     StringBuilder lines = new StringBuilder();
-    for (long nanos : moments.descendingSet().stream().limit(LOOKS_MAX).toList()) {
+    for (long nanos : moments.descendingSet().stream().limit(looks()).toList()) {
       SimulatedState state = ScenarioTrial.lookBefore(scenario, trial.begunAtNanos() + nanos, way);
       lines.append(JSON.writeValueAsString(new Leaders(nanos - 1, state.leaders()))).append('\n');
       for (TimedEvent each : state.events()) {
@@ -184,6 +185,14 @@ public final class Explainer {
       }
     }
     Files.writeString(told.events(), lines, StandardOpenOption.APPEND);
+  }
+
+  /** Without a client nothing can ask for a leader, and the last moment alone shows all traps. */
+  private int looks() {
+    if (!TestCommandsTarget.isIn(scenario.plan().target())) {
+      return LOOKS_MAX;
+    }
+    return scenario.steps().stream().anyMatch(step -> !step.equals(step.action())) ? 1 : 0;
   }
 
   private static Trap trap(TimedEvent timed, SimulatedTrial trial) {
