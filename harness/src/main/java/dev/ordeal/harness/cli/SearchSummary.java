@@ -81,7 +81,8 @@ record SearchSummary(ClusterSearch.Result ended, Explorer.Bounds bounds) {
             .filter(reason -> reason.kind() == Doubt.Kind.NO_EFFECT)
             .mapToLong(Coverage.Reason::trials)
             .sum();
-    if (withoutEffect > 0) {
+    // A recovery table says in its cells which faults had no effect.
+    if (withoutEffect > 0 && search().recovery().isEmpty()) {
       parts.add("in %s the fault had no effect".formatted(withoutEffect));
     }
     if (tried.undecided() > withoutEffect) {
