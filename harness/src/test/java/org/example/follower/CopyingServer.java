@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -20,9 +21,24 @@ import java.util.concurrent.TimeUnit;
 public final class CopyingServer {
   private static final Map<String, String> VALUES = new ConcurrentHashMap<>();
 
+  private static final Set<String> ASKED = ConcurrentHashMap.newKeySet();
+
+  /** What is wrong with a restarted node's copy of the workload's keys. */
+  enum Flaw {
+    NONE,
+    /** It lacks them. */
+    GAP,
+    /** Each gets its value just after its first read. */
+    LATE_WRITE,
+    UNREADABLE
+  }
+
   private CopyingServer() {}
 
-  /** Takes its name, host and port, and for how many seconds after a restart it copies nothing. */
+  /**
+   * Takes its name, host and port, for how many seconds after a restart it copies nothing, and a
+   * flaw.
+   */
   public static void main(String[] arguments) throws IOException {
     boolean isRestart = !new File("started").createNewFile();
     long copiesFrom =
@@ -31,11 +47,13 @@ public final class CopyingServer {
         exchange -> {
           String path = exchange.getRequestURI().getPath();
           boolean isStale = path.startsWith("/local") && System.nanoTime() - copiesFrom < 0;
+          Flaw flaw =
+              isRestart && path.startsWith("/local/k") ? Flaw.valueOf(arguments[4]) : Flaw.NONE;
           String answer =
-              isStale
+              isStale || flaw == Flaw.GAP || (flaw == Flaw.LATE_WRITE && ASKED.add(path))
                   ? "null"
                   : arguments[0].equals("n1") ? execute(path.split("/", -1)) : forward(path);
-          exchange.sendResponseHeaders(200, answer.length());
+          exchange.sendResponseHeaders(flaw == Flaw.UNREADABLE ? 500 : 200, answer.length());
           exchange.getResponseBody().write(answer.getBytes(UTF_8));
           exchange.close();
         };

@@ -137,6 +137,11 @@ public record EtcdTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of(
         "read",

@@ -209,6 +209,11 @@ public record JGroupsRaftTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of("read", "write", "cas", "delete", "read-local");
   }

@@ -173,6 +173,11 @@ public record JRaftTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of("read", "write", "cas", "delete", "read-local");
   }

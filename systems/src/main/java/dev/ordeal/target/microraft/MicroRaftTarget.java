@@ -121,6 +121,11 @@ public record MicroRaftTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of("read", "write", "cas", "delete", "change", "watch", "read-local");
   }

@@ -148,6 +148,11 @@ public record PostgresTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of("read", "write", "cas", "delete", "transfer", "txn", "read-local");
   }

@@ -160,6 +160,11 @@ public record RatisTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of("read", "write", "cas", "delete", "read-local");
   }

@@ -99,6 +99,11 @@ public record RedisTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
     return Set.of("add", "read", "acquire", "release", "read-local");
   }

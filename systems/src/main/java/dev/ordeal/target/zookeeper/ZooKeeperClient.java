@@ -57,7 +57,8 @@ final class ZooKeeperClient implements Client {
       }
       String path = path(operation.key());
       return switch (operation.f()) {
-        case "read" -> read(path);
+        case "read" -> read(get(path));
+        case "read-local" -> read(session.get(path));
         case "write" -> write(operation, path, text(operation.value()), ATTEMPTS);
         case "delete" -> delete(operation, path);
         case "cas" -> cas(operation, path, ATTEMPTS);
@@ -77,13 +78,10 @@ final class ZooKeeperClient implements Client {
     return "".equals(value) ? "" : json.writeValueAsString(value);
   }
 
-  private CompletionStage<Completion> read(String path) {
-    return get(path)
-        .thenApply(
-            reply ->
-                isValue(reply)
-                    ? Completion.ok(value(reply))
-                    : Completion.fail(null, reason(reply)));
+  private CompletionStage<Completion> read(CompletionStage<Reply> request) {
+    return request.thenApply(
+        reply ->
+            isValue(reply) ? Completion.ok(value(reply)) : Completion.fail(null, reason(reply)));
   }
 
   /** Reads a znode in the chosen way; the reply is of the first request that failed. */

@@ -397,8 +397,13 @@ public record ZooKeeperTarget(Settings settings)
   }
 
   @Override
+  public boolean replicatesOneLog() {
+    return true;
+  }
+
+  @Override
   public Set<String> functions() {
-    return Set.of("read", "write", "cas", "delete", "change", "watch");
+    return Set.of("read", "write", "cas", "delete", "change", "watch", "read-local");
   }
 
   @Override

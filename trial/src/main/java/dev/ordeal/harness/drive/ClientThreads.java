@@ -16,11 +16,14 @@ import dev.ordeal.workload.Step;
 import dev.ordeal.workload.Workload;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
@@ -61,6 +64,7 @@ public final class ClientThreads {
   private final UnaryOperator<Client> adapter;
   private final ToLongFunction<String> timeoutNanos;
   private final List<Slot> slots = new ArrayList<>();
+  private final Set<String> keys = new LinkedHashSet<>();
 
   /** The process of each thread, as generators see it. */
   private final int[] processes;
@@ -175,6 +179,11 @@ public final class ClientThreads {
     invoke(slots.get(thread), operation);
   }
 
+  /** Returns the keys of all operations so far, including null if an operation had none. */
+  Set<String> keys() {
+    return Collections.unmodifiableSet(keys);
+  }
+
   /** Returns the operations of the final phase that never succeeded, in words. */
   List<String> unanswered() {
     return List.copyOf(unanswered.values());
@@ -244,6 +253,7 @@ public final class ClientThreads {
     if (slot.client == null) {
       slot.client = adapter.apply(deployment.client(slot.process, slot.node));
     }
+    keys.add(operation.key());
     slot.current = operation;
     setFree(slot, false);
     long invocation = ++invocations;

@@ -2,11 +2,13 @@ package dev.ordeal.harness.drive;
 
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.nemesis.Heal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -21,6 +23,7 @@ public final class FinalPhase {
   private final Runnable done;
   private final List<String> remarks = new ArrayList<>();
   private final List<Doubt> doubts = new ArrayList<>();
+  private ReplicaCheck.Result replicas = ReplicaCheck.Result.NONE;
   private String phase = "healing";
 
   /**
@@ -59,6 +62,16 @@ public final class FinalPhase {
   /** Returns the same as reasons why the verdict cannot be valid. */
   public List<Doubt> doubts() {
     return List.copyOf(doubts);
+  }
+
+  /** Returns how the nodes' own copies differ, if the target promises equal ones. */
+  public Optional<ObservedViolation> violation() {
+    return replicas.violation();
+  }
+
+  /** Returns the same in words, if it does not. */
+  public Optional<String> warning() {
+    return replicas.warning();
   }
 
   private void settle() {
@@ -126,10 +139,9 @@ public final class FinalPhase {
     phase = "catching up";
     ReplicaCheck.run(
         trial,
-        undecided -> {
-          undecided.ifPresent(
-              why ->
-                  doubts.add(Doubt.of("It is not known whether all nodes catch up: " + why + ".")));
+        result -> {
+          replicas = result;
+          result.doubt().ifPresent(doubts::add);
           comeToRest(healed);
         });
   }

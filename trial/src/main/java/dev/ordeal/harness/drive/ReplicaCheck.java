@@ -1,31 +1,42 @@
 package dev.ordeal.harness.drive;
 
+import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
+import dev.ordeal.harness.environment.Trace;
+import dev.ordeal.harness.target.PromisingTarget;
+import dev.ordeal.harness.target.TargetAbilities;
+import dev.ordeal.harness.target.Violation;
 import dev.ordeal.history.EventType;
 import dev.ordeal.history.Operation;
 import dev.ordeal.nemesis.Scheduler;
-import dev.ordeal.workload.Client;
-import dev.ordeal.workload.Completion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Checks that the own copy of every node still gets writes, after the final reads and outside the
- * history.
+ * Checks that the own copy of every node still gets writes, and then that all copies are equal. It
+ * runs after the final reads and outside the history.
  *
  * <p>Each round writes one key anew, and a node has caught up once it shows any of these writes. So
  * a system may lose some of them, or pass one on only with the next.
+ *
+ * <p>A difference counts only if it is unchanged after all nodes have caught up once more. With one
+ * log, that rules out a lagging node and a late write, however slow the machine is.
  */
 final class ReplicaCheck {
+  /** What the check found besides a stall. */
+  record Result(
+      Optional<ObservedViolation> violation, Optional<Doubt> doubt, Optional<String> warning) {
+    static final Result NONE = new Result(Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
   private static final String KEY = "replicated";
-  private static final Operation READ = new Operation("read-local", KEY, null);
   private static final Set<String> OF_REGISTERS = Set.of("read", "write", "cas", "delete");
   private static final long SECOND = 1_000_000_000L;
-  private static final long ANSWER_NANOS = 10 * SECOND;
+  private static final long BETWEEN_PASSES_NANOS = 5 * SECOND;
+  private static final int PASSES = 5;
   private static final long REAL_NANOS = 30 * SECOND;
   private static final long FIRST_PAUSE_NANOS = SECOND / 10;
   private static final long LONGEST_PAUSE_NANOS = 30 * SECOND;
@@ -34,55 +45,63 @@ final class ReplicaCheck {
   private final Scheduler scheduler;
   private final Supervisor supervisor;
   private final List<String> nodes;
-  private final List<String> behind;
+  private final List<String> behind = new ArrayList<>();
+  private final ReplicaClients clients;
+  private final CopyComparison copies;
   private final String change;
-  private final Consumer<Optional<String>> then;
+  private final Consumer<Result> then;
 
   /** When the first write was acknowledged; until then, when the check began. */
   private long began;
 
-  /** Far from the processes of the trial and of the client's check. */
-  private int process = Integer.MAX_VALUE / 2;
-
   private long writes;
+
+  /** The writes before the last comparison, which do not show that a node has caught up since. */
+  private long earlierWrites;
+
+  private int passes;
   private int writer;
   private boolean isWritten;
   private boolean wasEverWritten;
   private String lastAnswer = "";
 
-  private ReplicaCheck(RunningTrial trial, String change, Consumer<Optional<String>> then) {
+  private ReplicaCheck(RunningTrial trial, String change, Consumer<Result> then) {
     this.trial = trial;
     this.scheduler = trial.scheduler();
     this.supervisor = new Supervisor(trial.deployment(), trial.deployment().cluster()::start);
     this.nodes = trial.withClients();
-    this.behind = new ArrayList<>(nodes);
+    this.clients = new ReplicaClients(trial);
+    this.copies = new CopyComparison(clients, nodes, trial.clients().keys(), change.equals("add"));
     this.change = change;
     this.then = then;
-    this.began = scheduler.now();
   }
 
-  /**
-   * Checks the nodes if the target can read their copies, and tells the trial's {@link Stalls}.
-   *
-   * @param then told why the check could not decide; empty if it could, or does not apply
-   */
-  static void run(RunningTrial trial, Consumer<Optional<String>> then) {
+  /** Checks the nodes if the target can read their copies. A stall goes to {@link Stalls}. */
+  static void run(RunningTrial trial, Consumer<Result> then) {
     Set<String> known = trial.target().functions();
     Set<String> used = trial.workload().functions();
     // For other workloads, such as locks, a target has clients that know neither change.
     boolean isOnRegisters = OF_REGISTERS.containsAll(used) || !known.containsAll(used);
     String change = isOnRegisters ? "write" : "add";
-    if (known.containsAll(List.of(READ.f(), change))
+    if (known.containsAll(List.of(ReplicaClients.READ_LOCAL, change))
         && (isOnRegisters || trial.workload().name().equals("set"))
         && trial.withClients().size() > 1) {
-      new ReplicaCheck(trial, change, then).write(1);
+      new ReplicaCheck(trial, change, then).catchUp();
     } else {
-      then.accept(Optional.empty());
+      then.accept(Result.NONE);
     }
   }
 
+  private void catchUp() {
+    behind.addAll(nodes);
+    earlierWrites = writes;
+    wasEverWritten = false;
+    began = scheduler.now();
+    write(1);
+  }
+
   private void write(int attempt) {
-    ask(
+    clients.ask(
         nodes.get(writer),
         new Operation(change, KEY, ++writes),
         completion -> {
@@ -99,7 +118,7 @@ final class ReplicaCheck {
           }
           long pause = Math.min(FIRST_PAUSE_NANOS + waited() / 2, LONGEST_PAUSE_NANOS);
           List<String> asked = List.copyOf(behind);
-          scheduler.schedule(scheduler.now() + pause, () -> read(asked, 0));
+          after(pause, () -> read(asked, 0));
         });
   }
 
@@ -108,17 +127,23 @@ final class ReplicaCheck {
       judge(asked);
       return;
     }
-    ask(
+    clients.readCopy(
         asked.get(next),
-        READ,
+        KEY,
         completion -> {
-          Object value = completion.value();
-          if (completion.type() == EventType.OK
-              && (value instanceof Number || (value instanceof List<?> set && !set.isEmpty()))) {
+          boolean isOk = completion.type() == EventType.OK;
+          lastAnswer = asked.get(next) + ": " + (isOk ? completion.value() : completion.error());
+          if (isOk && isNew(completion.value())) {
             behind.remove(asked.get(next));
           }
           read(asked, next + 1);
         });
+  }
+
+  private boolean isNew(Object value) {
+    return value instanceof List<?> set
+        ? set.stream().anyMatch(this::isNew)
+        : value instanceof Number write && write.longValue() > earlierWrites;
   }
 
   private void judge(List<String> asked) {
@@ -126,7 +151,7 @@ final class ReplicaCheck {
     boolean othersGetWrites = isWritten && behind.size() < nodes.size();
     if (behind.isEmpty()) {
       stalls.recovered(asked, waited());
-      then.accept(Optional.empty());
+      compare();
     } else if (!(trial.deployment() instanceof SimulatedPrograms programs)) {
       if (waited() < REAL_NANOS) {
         write(1);
@@ -156,46 +181,65 @@ final class ReplicaCheck {
     if (othersGetWrites) {
       fail(LivenessFailure.staleCopy(behind, nanos));
     } else {
-      then.accept(
-          Optional.of(
-              isWritten
-                  ? "read-local showed an acknowledged write at no node (" + lastAnswer + ")"
-                  : "no node took a write after the final reads"));
+      String why =
+          isWritten
+              ? "read-local showed an acknowledged write at no node (" + lastAnswer + ")"
+              : "no node took a write after the final reads";
+      Doubt doubt = Doubt.of("It is not known whether all nodes catch up: " + why + ".");
+      end(new Result(Optional.empty(), Optional.of(doubt), Optional.empty()));
     }
   }
 
   private void fail(StoppedNodes how) {
     trial.stalls().stoppedForGood(how);
-    then.accept(Optional.empty());
+    end(Result.NONE);
   }
 
-  private void ask(String node, Operation operation, Consumer<Completion> answered) {
-    Client client = trial.deployment().client(process++, node);
-    CompletableFuture<Completion> first = new CompletableFuture<>();
-    Scheduler.Timer timer =
-        scheduler.schedule(
-            scheduler.now() + ANSWER_NANOS,
-            () -> first.complete(Completion.info(null, "time-out")));
-    client
-        .invoke(operation)
-        .exceptionally(failure -> Completion.info(null, failure.toString()))
-        .thenAccept(first::complete);
-    first
-        .minimalCompletionStage()
-        .thenAccept(
-            completion ->
-                scheduler.execute(
-                    () -> {
-                      timer.cancel();
-                      client.close();
-                      lastAnswer =
-                          node
-                              + ": "
-                              + (completion.type() == EventType.OK
-                                  ? completion.value()
-                                  : completion.error());
-                      answered.accept(completion);
-                    }));
+  private void compare() {
+    copies.pass(
+        () -> {
+          if (copies.undecided().isPresent()
+              && copies.difference().isEmpty()
+              && ++passes < PASSES) {
+            after(BETWEEN_PASSES_NANOS, this::catchUp);
+          } else {
+            end(ofCopies());
+          }
+        });
+  }
+
+  /** A store of quorums may leave an old value at a minority for good, so this needs a promise. */
+  private Result ofCopies() {
+    TargetAbilities abilities = TargetAbilities.of(trial.target());
+    Optional<Violation> difference = copies.difference();
+    Optional<String> undecided =
+        copies.undecided().map(why -> "It is not known whether all copies are equal: " + why + ".");
+    if (abilities.promisesOneLog()) {
+      long event = trial.deployment().trace().map(Trace::events).orElse(0L);
+      return new Result(
+          difference.map(how -> new ObservedViolation(how, scheduler.now(), event)),
+          undecided.filter(any -> difference.isEmpty()).map(Doubt::of),
+          Optional.empty());
+    }
+    String advice =
+        ". That is no failure, because the target does not promise equal copies; this would: "
+            + (abilities.has(PromisingTarget.class)
+                ? "one-log: true"
+                : "SearchableTarget's replicatesOneLog() { return true; }");
+    return new Result(
+        Optional.empty(),
+        Optional.empty(),
+        difference.map(how -> how.observed() + advice).or(() -> undecided));
+  }
+
+  private void after(long nanos, Runnable next) {
+    clients.disconnect();
+    scheduler.schedule(scheduler.now() + nanos, next);
+  }
+
+  private void end(Result result) {
+    clients.disconnect();
+    then.accept(result);
   }
 
   private long waited() {

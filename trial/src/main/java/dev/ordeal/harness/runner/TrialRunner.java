@@ -17,6 +17,7 @@ import dev.ordeal.harness.drive.RunningTrial;
 import dev.ordeal.harness.drive.Stalls;
 import dev.ordeal.harness.environment.Deployment;
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.history.EventType;
@@ -279,8 +280,13 @@ final class TrialRunner {
       races = programs.races();
       connections = programs.connections();
     }
+    Optional<ObservedViolation> ofCluster =
+        stalls.failure().or(() -> finalPhase.flatMap(FinalPhase::violation));
+    List<String> warnings = new ArrayList<>(deployment.warnings());
+    stalls.unpromised().ifPresent(warnings::add);
+    finalPhase.flatMap(FinalPhase::warning).ifPresent(warnings::add);
     return new Course(
-        Stream.concat(deployment.violations().stream(), stalls.failure().stream())
+        Stream.concat(deployment.violations().stream(), ofCluster.stream())
             .map(violation -> violation.since(begunAtNanos()))
             .toList(),
         all,
@@ -290,7 +296,7 @@ final class TrialRunner {
         stalls.lateRecoveries(),
         driven.serving().orElse(Liveness.of(plan.environment()).serving()),
         races,
-        Stream.concat(deployment.warnings().stream(), stalls.unpromised().stream()).toList(),
+        warnings,
         driven.course().events(),
         stalls.stoppedNodes(),
         gaps,

@@ -3,6 +3,7 @@ package dev.ordeal.harness.scenario;
 import dev.ordeal.check.Counterexample;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
+import dev.ordeal.harness.drive.CopyComparison;
 import dev.ordeal.harness.drive.LivenessFailure;
 import dev.ordeal.harness.environment.ObservedViolation;
 import dev.ordeal.harness.runner.LostWrites;
@@ -123,7 +124,16 @@ public record Failure(String kind, String words, String cause) {
   /** Returns the failure of a trial in any environment; empty if it passed. */
   public static Optional<Failure> of(
       List<ObservedViolation> violations, Verdict verdict, History history) {
-    return of(violations, LostWrites.named(verdict, history));
+    Verdict clients = violations.isEmpty() ? verdict : ofClients(verdict);
+    return of(violations, verdict)
+        .filter(failure -> !failure.isWrongAnswer())
+        .or(() -> of(List.of(), LostWrites.named(clients, history)));
+  }
+
+  /** Returns the part about the history, of the verdict of a trial that violated an invariant. */
+  private static Verdict ofClients(Verdict verdict) {
+    List<Verdict> parts = verdict.findings().parts();
+    return parts.isEmpty() ? verdict : parts.get(parts.size() - 1);
   }
 
   /**
@@ -166,11 +176,12 @@ public record Failure(String kind, String words, String cause) {
   public static Optional<Failure> of(List<ObservedViolation> violations, Verdict verdict) {
     if (!violations.isEmpty()) {
       Violation first = violations.get(0).violation();
-      List<Verdict> parts = verdict.findings().parts();
-      Verdict clients = parts.isEmpty() ? verdict : parts.get(parts.size() - 1);
-      // A wrong answer is worse than a standstill, and must not hide behind one.
+      Verdict clients = ofClients(verdict);
+      // A wrong answer is worse than these, and must not hide behind them.
       boolean ofProgram =
-          LivenessFailure.isOne(first.invariant()) || QUOTING.contains(first.invariant());
+          LivenessFailure.isOne(first.invariant())
+              || QUOTING.contains(first.invariant())
+              || first.invariant().equals(CopyComparison.COPIES_DIFFER);
       if (ofProgram && clients.status() == Verdict.Status.INVALID) {
         return of(List.of(), clients);
       }

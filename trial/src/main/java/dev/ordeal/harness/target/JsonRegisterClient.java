@@ -8,6 +8,7 @@ import dev.ordeal.history.JsonValue;
 import dev.ordeal.history.Operation;
 import dev.ordeal.workload.RefusedException;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /**
  * A client of a store that holds a text under each key. It stores each value as JSON, so that any
@@ -61,7 +62,7 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
   /**
    * Returns the text that the client's node has in its own copy, however stale, or null. Only a
    * target with the function {@code read-local} needs it; its trials end with a check that every
-   * node still gets writes.
+   * node still gets writes, and compare the copies.
    *
    * @throws Exception as {@link #execute}
    */
@@ -82,21 +83,10 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
     String key = operation.key() == null ? SINGLE_KEY : operation.key();
     switch (operation.f()) {
       case "read" -> {
-        String text = read(connection, key);
-        if (storesEmptyText() && "".equals(text)) {
-          return text;
-        }
-        try {
-          return text == null ? null : stored.json(text);
-        } catch (DamagedValueException e) {
-          // This throws if the text was only cut short by the end of the connection.
-          read(connection, key);
-          return text;
-        }
+        return value(() -> read(connection, key));
       }
       case "read-local" -> {
-        String text = readLocal(connection, key);
-        return text == null ? null : stored.json(text);
+        return value(() -> readLocal(connection, key));
       }
       case "write" -> write(connection, key, text(operation.value()));
       case "delete" -> deleteKey(connection, key);
@@ -110,6 +100,20 @@ public abstract class JsonRegisterClient<C extends AutoCloseable> extends Blocki
       default -> throw new RefusedException("unknown function " + operation.f());
     }
     return operation.value();
+  }
+
+  private Object value(Callable<String> read) throws Exception {
+    String text = read.call();
+    if (storesEmptyText() && "".equals(text)) {
+      return text;
+    }
+    try {
+      return text == null ? null : stored.json(text);
+    } catch (DamagedValueException e) {
+      // This throws if the text was only cut short by the end of the connection.
+      read.call();
+      return text;
+    }
   }
 
   /** Returns the same text for equal values. */

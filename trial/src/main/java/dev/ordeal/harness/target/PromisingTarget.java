@@ -14,4 +14,7 @@ public interface PromisingTarget extends Target {
 
   /** Returns the faults that the system survives, such as {@code disk:slow}, if they are stated. */
   Optional<List<String>> survivedFaults();
+
+  /** Returns whether it {@linkplain SearchableTarget#replicatesOneLog has one log}, if stated. */
+  Optional<Boolean> oneLog();
 }

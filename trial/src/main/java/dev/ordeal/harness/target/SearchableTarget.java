@@ -51,6 +51,15 @@ public interface SearchableTarget extends Target {
     return true;
   }
 
+  /**
+   * Returns whether all nodes apply the same writes in the same order, as with one Raft group or
+   * one primary. Then a trial fails if the function {@code read-local} shows a lasting difference
+   * between nodes that have caught up.
+   */
+  default boolean replicatesOneLog() {
+    return false;
+  }
+
   /** Returns the artifact on Maven Central whose version is on trial, as {@code group:artifact}. */
   default Optional<String> artifact() {
     return Optional.empty();

@@ -177,6 +177,15 @@ public final class TargetAbilities {
         : Optional.empty();
   }
 
+  /** Returns whether the nodes that serve clients promise to apply the same writes in order. */
+  public boolean promisesOneLog() {
+    if (target instanceof PromisingTarget stated && stated.oneLog().isPresent()) {
+      return stated.oneLog().get();
+    }
+    return (target instanceof SearchableTarget own && own.replicatesOneLog())
+        || (!wrapped.isEmpty() && wrapped.get(wrapped.size() - 1).promisesOneLog());
+  }
+
   public boolean promisesMajority() {
     return survives().equals(Optional.of(Survives.MINORITY));
   }

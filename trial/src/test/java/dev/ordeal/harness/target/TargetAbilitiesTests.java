@@ -157,7 +157,8 @@ class TargetAbilitiesTests {
               case "name", "toString" -> "inner";
               case "ports" -> List.of(new Port("client", 1, Port.Role.CLIENT));
               case "roles" -> List.of(new Role("part", 1, having(Promising.class)));
-              case "borrowedClients", "survivedLoss", "survivedFaults" -> Optional.empty();
+              case "borrowedClients", "survivedLoss", "survivedFaults", "oneLog" ->
+                  Optional.empty();
               case "joining" -> proxy;
               case "valueBytes" -> 7;
               case "clients" -> having(Promising.class);
@@ -171,6 +172,11 @@ class TargetAbilitiesTests {
     @Override
     default Optional<String> unpromised(Fault fault) {
       return Optional.of("no fsync").filter(why -> fault.equals(POWER));
+    }
+
+    @Override
+    default boolean replicatesOneLog() {
+      return true;
     }
 
     @Override
@@ -212,6 +218,7 @@ class TargetAbilitiesTests {
       assertThat(abilities.unpromised(POWER)).as("%s", inner).contains("no fsync");
       assertThat(abilities.unpromised(KILL)).isEmpty();
       assertThat(LargeValueTarget.valueBytes(wrapped)).isEqualTo(7);
+      assertThat(abilities.promisesOneLog()).isTrue();
       assertThat(abilities.promisesMajority())
           .isEqualTo(outer != Wrapper.ROLE && inner != Wrapper.ROLE);
     }

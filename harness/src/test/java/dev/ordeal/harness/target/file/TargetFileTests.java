@@ -54,7 +54,7 @@ class TargetFileTests {
   private static final String BUILT_IN =
       """
       {"built-in": "paxos", "port": 7, "ports": {"b": 8}, "node": {"command": ["b"], "image": "a/b:1"},
-       "survives": {"nodes": "one", "faults": ["kill", "disk:slow"]}}
+       "one-log": false, "survives": {"nodes": "one", "faults": ["kill", "disk:slow"]}}
       """;
 
   private static final String AWKWARD = "a: ${key} $${X} \\ $1 '\"";

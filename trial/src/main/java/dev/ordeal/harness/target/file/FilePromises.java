@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The section {@code survives} of a target file. */
-record FilePromises(Optional<Survives> nodes, Optional<List<String>> faults) {
+/** The section {@code survives} and the key {@code one-log} of a target file. */
+record FilePromises(
+    Optional<Survives> nodes, Optional<List<String>> faults, Optional<Boolean> oneLog) {
   private static final List<String> LOSSES = List.of("minority", "one", "all-but-one", "nothing");
 
   /** The families of faults, and the single faults of disks. */
@@ -32,7 +33,8 @@ record FilePromises(Optional<Survives> nodes, Optional<List<String>> faults) {
             .map(word -> ValueType.oneOf(Survives.class).parse(word.oneOf(LOSSES))),
         section
             .flatMap(fields -> fields.optional("faults"))
-            .map(list -> list.list().stream().map(FilePromises::fault).toList()));
+            .map(list -> list.list().stream().map(FilePromises::fault).toList()),
+        file.optional("one-log").map(Value::flag));
   }
 
   private static String fault(Value word) {

@@ -197,6 +197,11 @@ record FileTarget(
   }
 
   @Override
+  public Optional<Boolean> oneLog() {
+    return promises.oneLog();
+  }
+
+  @Override
   public Optional<String> promisedLevel() {
     return TargetAbilities.of(clients)
         .find(TransactionalTarget.class)

@@ -35,6 +35,7 @@ public final class TargetFile {
           "maintenance",
           "members",
           "survives",
+          "one-log",
           "ready",
           "start-limit");
 
