@@ -1,5 +1,4 @@
 import dev.ordeal.harness.explore.Corpus;
-import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.SearchListener;
@@ -19,7 +18,8 @@ import java.util.Set;
 /**
  * Prints for {@code compare} how many rounds a search of three nodes finishes in a minute of
  * processor time. A round is a step that brings back a node which a fault took out. The time
- * includes the probe and a trial that the limit cuts off. Failures are neither repeated nor shrunk.
+ * includes the probe, comparisons without shortcuts, and a trial that the limit cuts off. Failures
+ * are neither repeated nor shrunk.
  */
 public final class Heavy implements SearchListener {
   private final Breadth log = new Breadth();
@@ -38,15 +38,20 @@ public final class Heavy implements SearchListener {
     Heavy counts = new Heavy();
     try (TrialSimulator simulator = new TrialSimulator()) {
       long begun = System.nanoTime();
-      SystemProbe probe = SystemProbe.run(given, simulator);
+      Shortcuts shortcuts = new Shortcuts();
+      SystemProbe probe = SystemProbe.run(given, simulator, shortcuts);
       Duration probing = Duration.ofNanos(System.nanoTime() - begun);
       counts.log.ended(probe.path(), probe.outcome());
       ExplorationSpace space = probe.profile().orElseThrow().applyTo(given);
       Corpus corpus = new Corpus(seed, 1, List.of());
-      tell(corpus.plan(space), probe, probing);
+      corpus.plan(space).took(probe.path(), probing);
+      callIfOffered(corpus.plan(space), "learn", probe);
       Duration time = Duration.ofSeconds(Long.parseLong(args[2]));
-      new Explorer(space, new Explorer.Bounds(seed, Long.MAX_VALUE, time, 1, 1), corpus, simulator)
-          .taking(new Shortcuts(), () -> false)
+      Explorer.Bounds bounds = new Explorer.Bounds(seed, Long.MAX_VALUE, time, 1, 1);
+      Explorer explorer = new Explorer(space, bounds, corpus, simulator);
+      callIfOffered(explorer, "endingWithin", time.multipliedBy(107).dividedBy(100));
+      explorer
+          .taking(shortcuts, () -> false)
           .onlyFor((path, failure) -> false)
           .telling(counts)
           .run(any -> {});
@@ -58,12 +63,11 @@ public final class Heavy implements SearchListener {
     System.exit(0);
   }
 
-  private static void tell(CoveragePlan plan, SystemProbe probe, Duration time) throws Exception {
-    plan.took(probe.path(), time);
+  private static void callIfOffered(Object on, String method, Object argument) throws Exception {
     try {
-      CoveragePlan.class.getMethod("learn", SystemProbe.class).invoke(plan, probe);
+      on.getClass().getMethod(method, argument.getClass()).invoke(on, argument);
     } catch (NoSuchMethodException e) {
-      // 4f00c230 goes by the time alone.
+      // The search of 4f00c230 goes without it.
     }
   }
 

@@ -46,6 +46,7 @@ public final class Shortcuts {
   private boolean hasTriedDisks;
   private Optional<Sample> next = Optional.empty();
   private Optional<Sample> required = Optional.empty();
+  private Optional<Sample> probe = Optional.empty();
   private final Set<Shortcut> compared = EnumSet.noneOf(Shortcut.class);
 
   /** The cheapest run for each shortcut that was used, but by no compared run. */
@@ -68,6 +69,7 @@ public final class Shortcuts {
       return false;
     }
     isOutdated = false;
+    probe = Optional.empty();
     hasSamples = false;
     next = Optional.empty();
     required = Optional.empty();
@@ -160,11 +162,20 @@ public final class Shortcuts {
             || (sample.hasUsed(Shortcut.KEPT_DISKS) && !keepsDisks)
             || (sample.hasUsed(Shortcut.WORLD) && !hasWorldShortcuts);
     hasSamples |= !sample.used().isEmpty();
-    // The probe has a far larger budget than a trial.
-    if (!sample.used().isEmpty() && sample.trial().path().kind() != SeedPath.Kind.PROBE) {
+    SeedPath.Kind kind = sample.trial().path().kind();
+    if (kind == SeedPath.Kind.PROBE) {
+      probe = Optional.of(sample).filter(Sample::isValid);
+    } else if (!sample.used().isEmpty()) {
       uncompared++;
       next = Optional.of(BinaryOperator.maxBy(mostTelling).apply(sample, next.orElse(sample)));
-      sample.used().forEach(each -> unchecked.merge(each, sample, BinaryOperator.maxBy(CHEAPEST)));
+      // The probe has a far larger budget than a trial, so it stands in only for a long walk.
+      Sample cheapest =
+          probe
+              .filter(run -> kind == SeedPath.Kind.LONG && run.used().containsAll(sample.used()))
+              .orElse(sample);
+      sample
+          .used()
+          .forEach(each -> unchecked.merge(each, cheapest, BinaryOperator.maxBy(CHEAPEST)));
       unchecked.keySet().removeAll(compared);
     }
   }

@@ -1,12 +1,15 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.harness.environment.compose.ComposeTarget;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.walk.WalkStep;
 import dev.ordeal.harness.walk.WalkText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
@@ -27,12 +30,19 @@ final class WalkLengths {
 
   private Duration probeTime = Duration.ZERO;
   private Duration walkTime = Duration.ZERO;
-  private Duration spent = Duration.ZERO;
+  private Optional<Duration> longestWalk = Optional.empty();
+
+  /** When the first walk was chosen. */
+  private OptionalLong begunNanos = OptionalLong.empty();
+
+  /** The probe boots afresh, so it cannot check this shortcut in place of a long walk. */
+  private boolean mayKeepDisks;
 
   void learn(RunOutcome probe) {
+    mayKeepDisks = ComposeTarget.of(probe.plan().target()).isPresent();
     List<Course.Taken> steps = probe.run().map(run -> run.course().steps()).orElse(List.of());
     if (!steps.isEmpty() && restartCost(probe, steps) >= COSTLY_RESTART) {
-      double cost = steps.get(0).cost() + WalkText.COST_OF_LONG;
+      double cost = 2 * steps.get(0).cost() + WalkText.COST_OF_LONG;
       probesPerLongWalk = OptionalDouble.of(cost / steps.get(steps.size() - 1).cost());
     }
   }
@@ -64,8 +74,8 @@ final class WalkLengths {
   void took(SeedPath path, boolean hasFewNodes, Duration time) {
     if (path.kind() == SeedPath.Kind.PROBE) {
       probeTime = time;
-    } else {
-      spent = spent.plus(time);
+    } else if (path.kind() == SeedPath.Kind.LONG) {
+      longestWalk = Optional.of(longestWalk.filter(most -> most.compareTo(time) > 0).orElse(time));
     }
     if (path.walks() && !hasFewNodes) {
       boolean isPart = path.kind() == SeedPath.Kind.SHORT || path.kind() == SeedPath.Kind.PROBE;
@@ -88,15 +98,20 @@ final class WalkLengths {
     return !isCounted(bounds) && walkTime.compareTo(DEAR) > 0 && affordable(bounds) < 12;
   }
 
+  private boolean fitsLongWalk(Explorer.Bounds bounds) {
+    begunNanos = OptionalLong.of(begunNanos.orElseGet(System::nanoTime));
+    long left = bounds.time().toNanos() - (System.nanoTime() - begunNanos.getAsLong());
+    if (longestWalk.isPresent()) {
+      return longestWalk.get().toNanos() < left;
+    }
+    // A pass needs a repeat without shortcuts, and the first walk may stay the only one.
+    double walk = probesPerLongWalk.orElseThrow();
+    return (walk + (mayKeepDisks ? walk : 1)) * probeTime.toNanos() < left;
+  }
+
   /** A single node gets no long walk, because cuts and pauses test little there. */
   SeedPath.Kind next(Explorer.Bounds bounds, int nodes) {
-    long millisLeft = bounds.time().minus(spent.dividedBy(bounds.threads())).toMillis();
-    // A pass needs one trial to run again without shortcuts, and the first may stay the only one.
-    int runs = spent.isZero() ? 2 : 1;
-    if (nodes > 1
-        && probesPerLongWalk.isPresent()
-        && (isCounted(bounds)
-            || runs * probesPerLongWalk.getAsDouble() * probeTime.toMillis() < millisLeft)) {
+    if (nodes > 1 && probesPerLongWalk.isPresent() && (isCounted(bounds) || fitsLongWalk(bounds))) {
       return SeedPath.Kind.LONG;
     }
     return areDear(bounds) ? SeedPath.Kind.SHORT : SeedPath.Kind.WALK;

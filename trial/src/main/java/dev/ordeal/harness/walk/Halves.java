@@ -4,8 +4,8 @@ import dev.ordeal.harness.walk.WalkStep.Way;
 import java.util.List;
 
 /**
- * Divides a long walk in two halves of equal {@link Walk.Position#cost}: one with the faults that
- * end a process, and one with those that do not.
+ * Divides a long walk in two halves of equal {@link Walk.Position#cost}. One has the first start
+ * and the faults that end a process, and the other has the remaining faults.
  */
 final class Halves {
   /** Ends a half whose rounds cost little, or are not counted, as on real nodes. */
@@ -13,6 +13,7 @@ final class Halves {
 
   private final List<Way> all;
   private boolean restarts;
+  private long startCost;
   private int begun;
   private long lastCost;
   private int lastRound;
@@ -26,9 +27,9 @@ final class Halves {
   /** Takes the cost and the rounds so far, and begins the next half if that is due. */
   void advance(long cost, int rounds) {
     if (cost >= lastCost || rounds >= lastRound) {
-      begun++;
+      startCost = begun++ == 0 ? cost : startCost;
       restarts = !restarts;
-      lastCost = cost + WalkText.COST_OF_LONG / 2;
+      lastCost = cost + WalkText.COST_OF_LONG / 2 + (restarts ? 0 : startCost);
       lastRound = rounds + ROUNDS_MAX;
     }
   }

@@ -32,6 +32,7 @@ final class Rounds implements Walk.Steps {
   private final StepDraw draw;
   private final ActionRounds actions;
   private final Optional<Halves> halves;
+  private final Outages outages = new Outages();
 
   /** The members at the beginning of the round. */
   private List<String> nodes;
@@ -68,6 +69,7 @@ final class Rounds implements Walk.Steps {
   private int stalls;
   private boolean isSlow;
   private boolean hasLoaded;
+  private boolean hasGathered;
 
   /** Each injected fault gets one extra round, since a search counts on it. */
   private final Deque<Fault> unused;
@@ -105,6 +107,9 @@ final class Rounds implements Walk.Steps {
     if (position.sprung() || position.stalled()) {
       round.clear();
     }
+    if (halves.filter(each -> !each.areOver()).isPresent()) {
+      limitOutages();
+    }
     if (round.isEmpty() && halves.isPresent()) {
       halves.get().advance(position.cost(), rounds);
       // Only a restart may end a stall, or a full disk.
@@ -129,6 +134,9 @@ final class Rounds implements Walk.Steps {
       position.removeTraps();
       drawRound();
     }
+    if (halves.isPresent()) {
+      splitRead();
+    }
     WalkStep step = round.poll();
     if (step instanceof WalkStep.AtEvent trap && trap.then().way() == Way.FULL) {
       filling.addAll(trap.nodes());
@@ -138,6 +146,39 @@ final class Rounds implements Walk.Steps {
             || step instanceof WalkStep.Inject
             || (isSlow && !(step instanceof WalkStep.Fast));
     return Optional.ofNullable(step);
+  }
+
+  /**
+   * Brings all nodes back after a request without an answer, or before a round that may have one.
+   */
+  private void limitOutages() {
+    outages.note(position);
+    boolean isBetweenRounds = round.isEmpty() && deposition.isEmpty() && !position.sprung();
+    if ((position.unanswered() || (isBetweenRounds && outages.areTooCostly()))
+        && !hasGathered
+        && !position.stalled()
+        && !position.in().containsAll(members())) {
+      hasGathered = true;
+      nodes = members();
+      round.clear();
+      deposition = Optional.empty();
+      position.removeTraps();
+      if (!position.unanswered()) {
+        // A round can be over in milliseconds, before any node has missed a heartbeat.
+        round.add(draw.aWhile(10));
+      }
+      round.add(new WalkStep.Fast());
+      gather();
+    }
+  }
+
+  /** A read waits for each of its nodes in turn, and could not be given up after the first. */
+  private void splitRead() {
+    if (round.peek() instanceof WalkStep.Read read && read.nodes().size() > 1) {
+      round.pop();
+      round.push(new WalkStep.Read(read.nodes().subList(1, read.nodes().size())));
+      round.push(new WalkStep.Read(read.nodes().subList(0, 1)));
+    }
   }
 
   /** A sweep restarts the victims at once, and aims at their recovery. */
@@ -161,8 +202,13 @@ final class Rounds implements Walk.Steps {
     return draw.aimed(nodes, any -> true, rounds >= LATE_ROUND);
   }
 
+  private List<String> members() {
+    return walk.nodes().stream().filter(position::isMember).toList();
+  }
+
   private void drawRound() {
-    nodes = walk.nodes().stream().filter(position::isMember).toList();
+    hasGathered = false;
+    nodes = members();
     filling.removeAll(position.in());
     if (position.sprung() && !filling.isEmpty()) {
       round.addAll(draw.afterFilling(List.copyOf(filling)));
@@ -215,7 +261,8 @@ final class Rounds implements Walk.Steps {
     } else if (!position.sprung() && lot >= 12 - minorities) {
       gather();
       deposition = Optional.of(Deposition.ofMinority(nodes, position, draw));
-    } else if (position.sprung() || lot >= depositions + staircases) {
+    } else if (position.sprung()
+        || lot >= depositions + (outages.areTooCostly() ? 0 : staircases)) {
       shift();
     } else if (lot < depositions) {
       gather();

@@ -35,6 +35,11 @@ public interface Walk {
      */
     long events(List<String> nodes, ProgramEvent.Kind kind);
 
+    /** Returns whether the last step has waited in vain for an answer that was not promised. */
+    default boolean unanswered() {
+      return false;
+    }
+
     /** Returns whether a quorum has failed all writes for longer than a failover takes. */
     default boolean refusesWrites() {
       return false;

@@ -36,7 +36,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
   /** The word for a walk in two {@link Halves}. */
   private static final String LONG = "walk:long";
 
-  /** The {@link Walk.Position#cost} of a long walk, without the start of its cluster. */
+  /** The {@link Walk.Position#cost} of a long walk whose cluster starts for free. */
   public static final long COST_OF_LONG = 1_200_000;
 
   /** The faults that take a node out. */

@@ -13,6 +13,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparisonChoiceTests {
   private final ExplorationSpace space = DrawnSettingsTests.space("all");
@@ -80,6 +82,25 @@ class ComparisonChoiceTests {
 
     assertThat(shortcuts.cheapest()).containsSame(shortest);
     assertThat(shortcuts.hasUnchecked()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"l2, WORLD, p1", "w2, WORLD, w2", "l2, KEPT_DISKS, l2"})
+  void the_probe_stands_in_only_for_a_long_walk_with_its_shortcuts(
+      String walk, Shortcut used, String compared) {
+    addValid("p1", Shortcut.WORLD);
+    assertThat(shortcuts.hasUnchecked()).isFalse();
+    addValid(walk, used);
+
+    assertThat(shortcuts.cheapest().orElseThrow().trial().path()).hasToString(compared);
+    assertThat(shortcuts.hasUnchecked()).isFalse();
+  }
+
+  private void addValid(String seed, Shortcut used) {
+    SeedPath path = SeedPath.parse(seed);
+    TrialPlan plan = path.plan(space);
+    RunOutcome valid = RunOutcome.of(plan, run(1, 1).judged(new Verdict.Valid("It is empty.")));
+    shortcuts.add(new Sample(new Strategy.Choice(path, plan), valid, Set.of(used)));
   }
 
   @Test

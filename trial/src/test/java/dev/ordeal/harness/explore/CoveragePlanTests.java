@@ -161,7 +161,7 @@ class CoveragePlanTests {
     CoveragePlan plan = probed(100_000, Duration.ofSeconds(45));
 
     SeedPath first = SeedPath.parse(plan.next(BOUNDS).toString());
-    plan.took(first, Duration.ofMinutes(3));
+    plan.took(first, BOUNDS.time());
 
     assertThat(first.plan(space).nemesis().text())
         .startsWith("walk:long,")
@@ -173,7 +173,7 @@ class CoveragePlanTests {
 
   @Test
   void the_first_long_walk_must_leave_time_to_check_its_shortcuts() {
-    assertThat(probed(100_000, Duration.ofMinutes(1)).next(BOUNDS).kind())
+    assertThat(probed(100_000, Duration.ofSeconds(75)).next(BOUNDS).kind())
         .isEqualTo(SeedPath.Kind.SHORT);
   }
 

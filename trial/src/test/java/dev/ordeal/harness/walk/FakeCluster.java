@@ -15,6 +15,7 @@ final class FakeCluster implements Walk.Position {
   private boolean refusesWrites;
   private long writes;
   private long cost;
+  private boolean unanswered;
 
   FakeCluster(List<String> nodes, List<EventKind> kinds) {
     this.in = new ArrayList<>(nodes);
@@ -63,6 +64,15 @@ final class FakeCluster implements Walk.Position {
   @Override
   public long cost() {
     return cost;
+  }
+
+  void leaveUnanswered(boolean is) {
+    unanswered = is;
+  }
+
+  @Override
+  public boolean unanswered() {
+    return unanswered;
   }
 
   void refuseWrites() {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,22 +42,50 @@ class RoundsTests {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void a_long_walk_spends_half_of_its_cost_on_restarts(long seed) {
+  void a_long_walk_spends_half_of_its_cost_on_starts(long seed) {
     WalkText text = WalkText.parse("walk:long,kill,partition,pause").orElseThrow();
     Walk.Steps steps = new RandomWalk(NODES, List.of(NODES), text, 1, seed).begin(cluster);
-    long ofRestarts = 0;
+    long ofRestarts = WalkText.COST_OF_LONG;
+    cluster.spend(ofRestarts);
     for (Optional<WalkStep> step = steps.next(); step.isPresent(); step = steps.next()) {
       cluster.take(step.get());
       if (step.get() instanceof WalkStep.Out fault) {
         boolean isKill = fault.way() == WalkStep.Way.KILL;
-        long cost = WalkText.COST_OF_LONG / (isKill ? 12 : 80);
+        long cost = WalkText.COST_OF_LONG / (isKill ? 12 : 24);
         cluster.spend(cost);
         ofRestarts += isKill ? cost : 0;
       }
     }
 
-    assertThat((double) cluster.cost() / WalkText.COST_OF_LONG).isBetween(1.0, 1.2);
+    assertThat((double) cluster.cost() / WalkText.COST_OF_LONG).isBetween(3.0, 3.3);
     assertThat((double) ofRestarts / cluster.cost()).isBetween(0.4, 0.6);
+  }
+
+  /** The cluster stops serving once two nodes have been out, until all are back. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void a_long_walk_spends_little_on_a_cluster_that_does_not_answer(long seed) {
+    WalkText text = WalkText.parse("walk:long,kill,partition").orElseThrow();
+    Walk.Steps steps = new RandomWalk(NODES, List.of(NODES), text, 1, seed).begin(cluster);
+    Set<String> behind = new HashSet<>();
+    long waiting = 0;
+    for (Optional<WalkStep> step = steps.next(); step.isPresent(); step = steps.next()) {
+      cluster.take(step.get());
+      if (step.get() instanceof WalkStep.Out) {
+        behind.addAll(step.get().nodes());
+        cluster.spend(10_000);
+      } else if (cluster.in().containsAll(NODES)) {
+        behind.clear();
+      }
+      cluster.leaveUnanswered(
+          behind.size() > 1
+              && (step.get() instanceof WalkStep.Read || step.get() instanceof WalkStep.Write));
+      long cost = cluster.unanswered() ? 20_000L * step.get().nodes().size() : 0;
+      cluster.spend(cost);
+      waiting += cost;
+    }
+
+    assertThat((double) waiting / cluster.cost()).isBetween(0.05, 0.2);
   }
 
   @Test

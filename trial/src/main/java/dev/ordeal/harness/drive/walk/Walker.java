@@ -65,6 +65,7 @@ public final class Walker implements Walk.Position {
 
   private boolean sprung;
   private boolean stalled;
+  private boolean unanswered;
   private boolean ending;
   private boolean hasStalled;
 
@@ -169,6 +170,7 @@ public final class Walker implements Walk.Position {
     Optional<WalkStep> step = isDecided() ? Optional.empty() : steps.next();
     sprung = false;
     stalled = false;
+    unanswered = false;
     clients.beginStep(traps.isAnySet());
     if (step.isPresent()) {
       take(routing.routed(step.get()), nextStep());
@@ -373,6 +375,7 @@ public final class Walker implements Walk.Position {
           request,
           answered -> {
             if (!answered) {
+              unanswered = true;
               stalled = hasStalled;
               noteSilence(asked, what);
               if (couldBePromised() && hasMajorities()) {
@@ -553,6 +556,11 @@ public final class Walker implements Walk.Position {
   @Override
   public boolean sprung() {
     return sprung;
+  }
+
+  @Override
+  public boolean unanswered() {
+    return unanswered;
   }
 
   @Override
