@@ -136,6 +136,7 @@ final class ExploreCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     PrintWriter out = spec.commandLine().getOut();
+    PrintWriter err = spec.commandLine().getErr();
     try {
       if (shard != null && seed == null) {
         throw new IllegalArgumentException(
@@ -144,7 +145,7 @@ final class ExploreCommand implements Callable<Integer> {
       if (plant == null || !(plant.equals("all") || plant.contains(","))) {
         try (TrialSimulator simulator =
                 timeLimit == null ? new TrialSimulator() : TrialSimulator.forSearchOf(timeLimit);
-            ExploreOutput output = new ExploreOutput(out, json, coverage::add)) {
+            ExploreOutput output = new ExploreOutput(out, err, json, coverage::add)) {
           return one(out, output, simulator);
         } finally {
           coverage.close();
@@ -158,7 +159,9 @@ final class ExploreCommand implements Callable<Integer> {
         throw new IllegalArgumentException(
             "--coverage cannot be combined with several planted bugs");
       }
-      return matrix(out, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
+      try (ExploreLine line = new ExploreLine(out, err, json)) {
+        return matrix(out, line, plant.equals("all") ? List.of() : List.of(plant.split(",", -1)));
+      }
     } catch (NoTestsException e) {
       spec.commandLine()
           .getErr()
@@ -293,14 +296,14 @@ final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private int matrix(PrintWriter out, List<String> bugs)
+  private int matrix(PrintWriter out, ExploreLine line, List<String> bugs)
       throws TrialException, EnvironmentException, IOException, InterruptedException {
     Registry registry = options.registry();
     Target system = options.target(registry);
     new SimEnvironment().check(system);
     // Rejects an unknown id before anything is printed.
     bugs.forEach(system::planted);
-    ExploreLine line = ExploreLine.on(out);
+
     BugMatrix matrix =
         new BugMatrix(
             registry,
@@ -308,7 +311,7 @@ final class ExploreCommand implements Callable<Integer> {
             bug -> options.space(registry, bug),
             bounds(out, false),
             store.path(),
-            each -> show(line, each));
+            line::show);
     if (!json) {
       out.print(ExploreTable.HEAD);
       out.flush();
@@ -367,12 +370,6 @@ final class ExploreCommand implements Callable<Integer> {
           "no invariant found "
               + row.bug().map(each -> each.id()).orElse("the failure without a planted bug")
               + ", only the checker did");
-    }
-  }
-
-  private void show(ExploreLine line, ExplorationProgress progress) {
-    if (!json) {
-      line.show(progress);
     }
   }
 }

@@ -1,74 +1,52 @@
 package dev.ordeal.harness.cli;
 
-import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
+import dev.ordeal.harness.explore.Heartbeat;
 import java.io.PrintWriter;
-import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
- * Shows what a search is doing after every ten seconds without output. On a terminal, it also
- * updates the count of trials in place. Thread-safe.
+ * The {@link Heartbeat} of a search. On a terminal, it also updates the count of trials in place.
+ * Beside JSON, it goes to standard error. Thread-safe.
  */
-final class ExploreLine {
-  private static final long QUIET_NANOS = 10_000_000_000L;
-
+final class ExploreLine implements AutoCloseable {
   private final LiveLine line;
-  private final LongSupplier clock;
-  private final long startNanos;
-  private long printedNanos;
-  private String status = "still preparing the system";
-  private String ofPlan = "";
+  private final boolean json;
+  private final Heartbeat heartbeat;
+  private volatile String ofPlan = "";
 
-  ExploreLine(LiveLine line, LongSupplier clock) {
-    this.line = line;
-    this.clock = clock;
-    startNanos = clock.getAsLong();
-    printedNanos = startNanos;
+  ExploreLine(PrintWriter out, PrintWriter err, boolean json) {
+    this.json = json;
+    line = LiveLine.on(out);
+    heartbeat = Heartbeat.start("still preparing the system", json ? err::println : line::show);
   }
 
-  static ExploreLine on(PrintWriter out) {
-    return new ExploreLine(LiveLine.on(out), System::nanoTime);
-  }
-
-  synchronized void planned(CoveragePlan.Status plan) {
+  void planned(CoveragePlan.Status plan) {
     ofPlan = ", " + plan.percent() + " % of the plan";
   }
 
-  synchronized void working(String activity) {
-    status = "still " + activity;
+  void working(String activity) {
+    heartbeat.setStatus("still " + activity);
   }
 
-  synchronized void show(ExplorationProgress progress) {
-    status =
-        progress.seeds() == 0
-            ? "still in the first trial"
-            : "%s, %s failed%s"
-                .formatted(Phrases.count(progress.seeds(), "trial"), progress.failed(), ofPlan);
-    if (line.terminal().present()) {
-      print();
-    } else {
-      showIfQuiet();
+  void show(ExplorationProgress progress) {
+    heartbeat.setStatus(progress.status() + (progress.seeds() == 0 ? "" : ofPlan));
+    if (!json && line.terminal().present()) {
+      heartbeat.print();
     }
-  }
-
-  synchronized void showIfQuiet() {
-    if (clock.getAsLong() - printedNanos >= QUIET_NANOS) {
-      print();
-    }
-  }
-
-  private void print() {
-    printedNanos = clock.getAsLong();
-    line.show(
-        "after %s s: %s"
-            .formatted(Duration.ofNanos(printedNanos - startNanos).toSeconds(), status));
   }
 
   /** Clears the line before other output. */
-  synchronized void clear() {
-    line.clear();
-    printedNanos = clock.getAsLong();
+  void clear() {
+    if (!json) {
+      heartbeat.postpone();
+      line.clear();
+    }
+  }
+
+  @Override
+  public void close() {
+    heartbeat.close();
+    clear();
   }
 }

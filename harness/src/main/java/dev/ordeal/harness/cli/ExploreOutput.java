@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Timer;
-import java.util.TimerTask;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -39,7 +37,6 @@ import java.util.stream.Collectors;
 final class ExploreOutput implements SearchProgress, AutoCloseable {
 
   private static final int GLANCE_EVENTS = 20;
-  private static final long TICK_MILLIS = 1_000;
 
   /** What helps against each reason for a missing verdict. */
   private static final Map<Doubt.Kind, String> ADVICE =
@@ -61,32 +58,17 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
   private final Set<SeedPath> told = new HashSet<>();
 
   private final Consumer<TrialPlan> trials;
-  private final Timer ticker = new Timer("ordeal-explore-status", /* isDaemon= */ true);
 
-  ExploreOutput(PrintWriter out, boolean silent, Consumer<TrialPlan> trials) {
+  ExploreOutput(PrintWriter out, PrintWriter err, boolean silent, Consumer<TrialPlan> trials) {
     this.trials = trials;
     this.out = out;
     this.silent = silent;
-    this.line = ExploreLine.on(out);
-    if (!silent) {
-      ticker.schedule(
-          new TimerTask() {
-            @Override
-            public void run() {
-              line.showIfQuiet();
-            }
-          },
-          TICK_MILLIS,
-          TICK_MILLIS);
-    }
+    this.line = new ExploreLine(out, err, silent);
   }
 
   @Override
   public void close() {
-    ticker.cancel();
-    if (!silent) {
-      line.clear();
-    }
+    line.close();
   }
 
   /** Says how long the search will take. */
@@ -188,9 +170,7 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
             .ifPresent(advice -> say("  to do: " + advice));
       }
     }
-    if (!silent) {
-      line.show(progress);
-    }
+    line.show(progress);
   }
 
   /** Prints a finding as soon as it is shrunk, since the others may take minutes more. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cli;
 
+import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.file.FileException;
 import dev.ordeal.harness.nightly.MergedNight;
 import dev.ordeal.harness.nightly.NightFile;
@@ -109,13 +110,15 @@ final class NightlyCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
-    try {
+    PrintWriter status = json ? spec.commandLine().getErr() : out;
+    try (Heartbeat heartbeat = Heartbeat.start("still preparing", status::println)) {
+      Lines lines = new Lines(out, json, heartbeat);
       Registry registry = classPath.registry();
       NightFile night = NightFile.read(file);
       night = budget == null ? night : night.within(budget);
       Nightly.Options options = options();
       if (merge != null) {
-        return exitCode(merge(night, registry, out));
+        return exitCode(merge(night, registry, lines));
       }
       if (dryRun) {
         NightPlan plan = Nightly.plan(night, registry, options);
@@ -123,7 +126,7 @@ final class NightlyCommand implements Callable<Integer> {
         show(plan, out);
         return ExitCode.VALID;
       }
-      NightResult result = Nightly.run(night, registry, options, new Lines(out, json));
+      NightResult result = Nightly.run(night, registry, options, lines);
       return exitCode(result);
     } catch (FileException | LaterVersionException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
@@ -132,8 +135,7 @@ final class NightlyCommand implements Callable<Integer> {
     }
   }
 
-  private NightResult merge(NightFile night, Registry registry, PrintWriter out)
-      throws IOException {
+  private NightResult merge(NightFile night, Registry registry, Lines lines) throws IOException {
     if (seed != null || dryRun || regressions != null || !shard.equals(Shard.WHOLE)) {
       throw new CommandFailure(
           ExitCode.BAD_ARGUMENTS,
@@ -148,7 +150,7 @@ final class NightlyCommand implements Callable<Integer> {
             stepSummary(),
             Shell.ordeal("nightly", file, "--merge", merge) + UserClassPath.option());
     try {
-      return MergedNight.of(night, registry, options, merge, new Lines(out, json));
+      return MergedNight.of(night, registry, options, merge, lines);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.BAD_ARGUMENTS, e.getMessage(), e);
     }
@@ -197,7 +199,8 @@ final class NightlyCommand implements Callable<Integer> {
   }
 
   /** Prints one line per trial, or everything as one JSON object at the end. */
-  private record Lines(PrintWriter out, boolean json) implements Nightly.Listener {
+  private record Lines(PrintWriter out, boolean json, Heartbeat heartbeat)
+      implements Nightly.Listener {
 
     @Override
     public void planned(NightPlan plan, Path directory) {
@@ -228,7 +231,13 @@ final class NightlyCommand implements Callable<Integer> {
     }
 
     @Override
+    public void status(String words) {
+      heartbeat.setStatus(words);
+    }
+
+    @Override
     public void begins(NightTrial trial, int number, int of) {
+      status("still in trial " + number);
       if (!json) {
         out.print(
             "%4d/%d  %s%s: "
@@ -307,6 +316,7 @@ final class NightlyCommand implements Callable<Integer> {
 
     private void text(String line) {
       if (!json) {
+        heartbeat.postpone();
         out.println(line);
         out.flush();
       }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.compose.ComposeTarget;
+import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.registry.UserClassPath;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.scenario.Scenario;
@@ -83,7 +84,10 @@ final class RecheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    try (TrialSimulator simulator = new TrialSimulator()) {
+    try (TrialSimulator simulator = new TrialSimulator();
+        Heartbeat heartbeat =
+            Heartbeat.start(
+                "still running variants of the scenario", spec.commandLine().getErr()::println)) {
       if (threads < 1 || (runs != null && (runs < 1 || runs > RUNS_MAX))) {
         throw new IllegalArgumentException(
             "--threads must be at least 1, and --runs from 1 to " + RUNS_MAX);
@@ -99,6 +103,7 @@ final class RecheckCommand implements Callable<Integer> {
       if (save && !result.same().isEmpty()) {
         ScenarioFile.save(path, result);
       }
+      heartbeat.setStatus("still writing the report");
       print(result, simulator);
       return switch (result.answer()) {
         case STILL_FAILS, FAILS_IN_ANOTHER_WAY -> ExitCode.INVALID;

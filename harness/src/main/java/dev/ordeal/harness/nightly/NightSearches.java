@@ -3,8 +3,10 @@ package dev.ordeal.harness.nightly;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
+import dev.ordeal.harness.explore.FailureStore;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -103,6 +105,16 @@ final class NightSearches {
             @Override
             public void say(String words) {
               listener.said("  " + words);
+            }
+
+            @Override
+            public void working(String activity) {
+              listener.status("still " + activity);
+            }
+
+            @Override
+            public void progress(ExplorationProgress now, FailureStore failures) {
+              listener.status(now.status());
             }
 
             @Override

@@ -63,6 +63,9 @@ public final class Nightly {
     /** Called with a remark for the user, in one line. */
     void said(String line);
 
+    /** Called with the present state of a search, about once a second. */
+    default void status(String words) {}
+
     /** Called before a trial. */
     void begins(NightTrial trial, int number, int of);
 

@@ -7,15 +7,12 @@ import dev.ordeal.harness.search.SearchPlan;
 import dev.ordeal.simulator.SimulatorJvm;
 import dev.ordeal.testing.Needs;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.example.journal.JournalStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,24 +88,6 @@ class ExploreCommandTests {
             $""");
     assertThat(result.exitCode()).isZero();
     assertThat(store.toFile().list()).containsExactly("searches");
-  }
-
-  @Test
-  void ten_quiet_seconds_bring_a_line_about_the_present_work() {
-    StringWriter out = new StringWriter();
-    AtomicLong seconds = new AtomicLong();
-    ExploreLine line =
-        new ExploreLine(LiveLine.on(new PrintWriter(out)), () -> seconds.get() * 1_000_000_000L);
-
-    seconds.set(5);
-    line.clear();
-    line.working("shrinking");
-    while (seconds.incrementAndGet() < 30) {
-      line.showIfQuiet();
-    }
-
-    assertThat(out.toString().lines())
-        .containsExactly("after 15 s: still shrinking", "after 25 s: still shrinking");
   }
 
   @Test

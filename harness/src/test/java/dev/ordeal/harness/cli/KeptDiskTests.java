@@ -14,6 +14,7 @@ import dev.ordeal.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,6 +114,21 @@ class KeptDiskTests {
 
     services("db: {<<: *db, environment: [WORD=more]}");
     assertThat(run(true).verdict().reason()).contains(": xxtwo more.");
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_changed_image_gets_a_new_disk() throws Exception {
+    stack("cat /version >made", ":", "cat starts made");
+    Path image = Files.createDirectory(folder.resolve("image"));
+    Files.writeString(image.resolve("Dockerfile"), "FROM debian:bookworm-slim\nCOPY version /");
+
+    for (String version : List.of("one", "two")) {
+      Files.writeString(image.resolve("version"), version);
+      services("db: {build: image, command: sh /app/entry, volumes: ['./app:/app:ro']}");
+
+      assertThat(run(true).verdict().reason()).contains(": xx" + version);
+    }
   }
 
   @ParameterizedTest

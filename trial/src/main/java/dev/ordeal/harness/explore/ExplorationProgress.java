@@ -1,5 +1,6 @@
 package dev.ordeal.harness.explore;
 
+import dev.ordeal.check.explain.Phrases;
 import java.util.List;
 import java.util.Optional;
 
@@ -54,6 +55,13 @@ public record ExplorationProgress(
         findings,
         Coverage.NONE,
         Optional.empty());
+  }
+
+  /** Returns the counts for a status line. */
+  public String status() {
+    return seeds == 0
+        ? "still in the first trial"
+        : "%s, %s failed".formatted(Phrases.count(seeds, "trial"), failed);
   }
 
   /** Returns whether there were trials, and at least half of them had a verdict. */

@@ -85,6 +85,9 @@ final class SearchRunner {
         || seen.run().filter(check.isAbandoned()).isPresent()) {
       seen.failure().ifPresent(failure -> listener.suspected(trial.path(), failure));
       Work<RunOutcome> repeat = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
+      if (seen.failure().isEmpty()) {
+        return among(neededForPass, repeat);
+      }
       return seen.isStall() ? examineStall(seen, repeat) : repeat.run();
     }
     shortcuts.add(sample);

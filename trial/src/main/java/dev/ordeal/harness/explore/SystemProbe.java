@@ -15,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +34,8 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
 
   /** A second probe waits this long, before the search concludes that no loss is survived. */
   private static final Duration SLOW_FAILOVER = Duration.ofMinutes(5);
+
+  private static final Duration ABORT_EVERY = Duration.ofMillis(200);
 
   private static final long SEED = 1;
   private static final long SEED_OF_SECOND = 2;
@@ -65,27 +71,60 @@ public record SystemProbe(SeedPath path, RunOutcome outcome) {
   /** The same for a search with these shortcuts, which must not be why it learns nothing. */
   public static SystemProbe run(
       ExplorationSpace space, TrialSimulator simulator, Shortcuts shortcuts) throws TrialException {
-    SystemProbe first = run(space, SEED, simulator, shortcuts);
+    return run(space, runner(space, simulator, shortcuts));
+  }
+
+  private static SystemProbe run(ExplorationSpace space, SearchRunner runner)
+      throws TrialException {
+    SystemProbe first = run(space, SEED, runner);
     boolean mayBeSlow =
         first.failed().isEmpty()
             && first.profile().filter(profile -> !profile.fatal().isEmpty()).isPresent()
             && Liveness.DEFAULT.with(space.world()).survives(space.target()).isEmpty();
-    return mayBeSlow ? run(space, SEED_OF_SECOND, simulator, shortcuts) : first;
+    return mayBeSlow ? run(space, SEED_OF_SECOND, runner) : first;
   }
 
-  private static SystemProbe run(
-      ExplorationSpace space, long seed, TrialSimulator simulator, Shortcuts shortcuts)
+  private static SystemProbe run(ExplorationSpace space, long seed, SearchRunner runner)
       throws TrialException {
     SeedPath path = new SeedPath(seed, List.of(), SeedPath.Kind.PROBE);
-    SearchRunner runner =
-        new SearchRunner(
-            new ShortcutCheck(shortcuts, simulator, space.world()::containsKey, any -> false));
+
     return new SystemProbe(
         path,
         runner.run(
             new Strategy.Choice(path, path.plan(space)),
             seen -> seen.run().filter(run -> !run.course().steps().isEmpty()).isEmpty(),
             SearchListener.NONE));
+  }
+
+  /** Runs it, and returns nothing if it had to be aborted after this time. */
+  public static Optional<SystemProbe> within(
+      Duration time, ExplorationSpace space, TrialSimulator simulator, Shortcuts shortcuts)
+      throws TrialException {
+    SearchRunner runner = runner(space, simulator, shortcuts);
+    long begun = System.nanoTime();
+    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    // An abort between two runs hits nothing, so it is repeated.
+    Future<?> aborting =
+        timer.scheduleWithFixedDelay(
+            runner::abortAll, time.toNanos(), ABORT_EVERY.toNanos(), TimeUnit.NANOSECONDS);
+    try {
+      return Optional.of(run(space, runner));
+    } catch (TrialException e) {
+      if (e.kind() != TrialException.Kind.INTERRUPTED
+          || System.nanoTime() - begun < time.toNanos()) {
+        throw e;
+      }
+      return Optional.empty();
+    } finally {
+      aborting.cancel(false);
+      timer.shutdown();
+    }
+  }
+
+  private static SearchRunner runner(
+      ExplorationSpace space, TrialSimulator simulator, Shortcuts shortcuts) {
+    return new SearchRunner(
+        new ShortcutCheck(shortcuts, simulator, space.world()::containsKey, any -> false));
   }
 
   static TrialPlan plan(ExplorationSpace space, long seed) {

@@ -5,9 +5,11 @@ import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialResult;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.ExplorationSpace;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.FailureStore;
+import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.SystemProbe;
 import dev.ordeal.harness.registry.Registry;
@@ -144,11 +146,22 @@ public final class Search {
     hasRun = true;
     Optional<String> replay = test.getConfigurationParameter(REPLAY);
     if (replay.filter(SeedPath::isOne).isPresent()) {
-      repeat(SeedPath.parse(replay.get()));
+      withHeartbeat("still repeating the trial", any -> repeat(SeedPath.parse(replay.get())));
     } else if (replay.isPresent()) {
       recheck(Path.of(replay.get()));
     } else {
-      search();
+      withHeartbeat("still preparing the system", this::search);
+    }
+  }
+
+  private interface Work {
+    void run(Heartbeat heartbeat) throws TrialException, IOException, InterruptedException;
+  }
+
+  private void withHeartbeat(String status, Work work)
+      throws TrialException, IOException, InterruptedException {
+    try (Heartbeat heartbeat = Heartbeat.start(status, this::print)) {
+      work.run(heartbeat);
     }
   }
 
@@ -173,7 +186,8 @@ public final class Search {
         .map(file -> DynamicTest.dynamicTest(file.getFileName().toString(), () -> recheck(file)));
   }
 
-  private void search() throws TrialException, IOException, InterruptedException {
+  private void search(Heartbeat heartbeat)
+      throws TrialException, IOException, InterruptedException {
     long first = firstSeed(new SplittableRandom().nextInt(1, 1_000_000));
     int most =
         SimulationSearch.setting(
@@ -195,12 +209,26 @@ public final class Search {
             Set.of(),
             run.store(),
             commands);
+    SearchProgress progress =
+        new SearchProgress() {
+          @Override
+          public void say(String words) {
+            heartbeat.postpone();
+            print(words);
+          }
+
+          @Override
+          public void working(String activity) {
+            heartbeat.setStatus("still " + activity);
+          }
+
+          @Override
+          public void progress(ExplorationProgress now, FailureStore failures) {
+            heartbeat.setStatus(now.status());
+          }
+        };
     SearchPage page =
-        ClusterSearch.run(
-                plan,
-                SimulationSearch.simulator(test, List.of()),
-                new SearchProgress() {},
-                () -> false)
+        ClusterSearch.run(plan, SimulationSearch.simulator(test, List.of()), progress, () -> false)
             .page();
     SearchRecord search = page.search();
     List<String> lines = new ArrayList<>(List.of(search.summary()));
@@ -245,10 +273,16 @@ public final class Search {
 
   private void recheck(Path path) throws TrialException, IOException, InterruptedException {
     hasRun = true;
+    withHeartbeat("still running variants of " + path, any -> runVariants(path));
+  }
+
+  private void runVariants(Path path) throws TrialException, IOException, InterruptedException {
     TrialSimulator simulator = SimulationSearch.simulator(test, List.of());
     ScenarioFile file = ScenarioFile.read(path, registry());
+    Deadline end = Deadline.after(time(), () -> false);
     Recheck runs =
-        new Recheck.Runner(firstSeed(1), threads(), Deadline.after(time(), () -> false), simulator)
+        new Recheck.Runner(firstSeed(1), threads(), end, simulator)
+            .cutOffAt(end.withOvertimeOf(time()))
             .all(file.on(space()), Recheck.runsAfter(file.saved()), file.saved());
     String words = path + ": " + runs.answer().word() + ": " + runs.words();
     if (runs.example().isPresent()) {
@@ -268,6 +302,10 @@ public final class Search {
       throw new AssertionFailedError(words);
     }
     test.publishReportEntry("search", words);
+    print(words);
+  }
+
+  private void print(String words) {
     System.out.println(run.trialName() + ": " + words);
   }
 

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.jvm.StartDate;
+import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.runner.TrialSimulator;
 import dev.ordeal.harness.world.run.TestMethod;
 import dev.ordeal.harness.world.run.TestSearch;
@@ -45,19 +46,26 @@ final class SimulationSearch implements Consumer<ExtensionContext> {
     TestSearch search = new TestSearch(request, simulator(test, List.of()), run);
     Optional<String> faults = test.getConfigurationParameter(TestSearch.FAULTS_PROPERTY);
     int threads = setting(test, "threads", "" + usualThreads(), ValueType.whole(1, 1024)::parse);
+    Consumer<String> progress = line -> System.out.println(run.trialName() + ": " + line);
     TestSearch.Outcome outcome;
     try {
       outcome =
           faults.isPresent()
-              ? search.repeat(faults.get())
-              : search.run(threads, line -> System.out.println(run.trialName() + ": " + line));
+              ? Heartbeat.during(
+                  "still repeating the run", progress, () -> search.repeat(faults.get()))
+              : search.run(threads, progress);
     } catch (TestSkipped e) {
       // Build tools do not show why a test was skipped.
       System.out.println(run.trialName() + ": Skipped: " + e.getMessage());
       throw new TestAbortedException(e.getMessage(), e);
     }
     coverageAgent(request.test())
-        .flatMap(agent -> search.runWithoutFaults(simulator(test, List.of(agent))))
+        .flatMap(
+            agent ->
+                Heartbeat.during(
+                    "still in the run for JaCoCo",
+                    progress,
+                    () -> search.runWithoutFaults(simulator(test, List.of(agent)))))
         .ifPresent(
             why -> System.out.println(run.trialName() + ": The run for JaCoCo failed: " + why));
     if (!outcome.passed()) {

@@ -53,12 +53,6 @@ public final class ClusterSearch {
   private static final long SAVE_EVERY_NANOS = 5_000_000_000L;
 
   /**
-   * The share of the time limit that a first trial or a needed comparison may add. It stays below a
-   * tenth, since workers take a moment to stop.
-   */
-  private static final double OVERTIME = 0.07;
-
-  /**
    * A search that has ended.
    *
    * @param space with what the probe has learned
@@ -149,6 +143,10 @@ public final class ClusterSearch {
     }
   }
 
+  private Deadline cutOff() {
+    return end.withOvertimeOf(plan.bounds().time());
+  }
+
   private boolean hasBudget() {
     return plan.ending() == SearchPlan.Ending.BUDGET;
   }
@@ -157,12 +155,15 @@ public final class ClusterSearch {
       throws TrialException, IOException, InterruptedException {
     ComposeTarget.of(plan.space().target())
         .ifPresent(compose -> compose.notes().forEach(progress::say));
+    if (hasBudget()) {
+      progress.say("on top of the budget: repeating and storing each failure");
+    }
     changed();
     if (plan.known().isPresent()) {
       progress.working("running the known scenarios");
       progress.say("running the scenarios in " + plan.known().get());
       new KnownFailures(plan, plan.known().get(), list, simulator, notes::add)
-          .check(end.share(0.5), this::changed);
+          .check(end.share(0.5), cutOff(), this::changed);
     }
     return search(earlier);
   }
@@ -175,7 +176,7 @@ public final class ClusterSearch {
     if (SystemProbe.fits(given)) {
       progress.working("probing");
       progress.say("probing " + given.target().name() + ", with each node out in turn");
-      probe = Optional.of(SystemProbe.run(given, simulator, shortcuts));
+      probe = SystemProbe.within(cutOff().left(), given, simulator, shortcuts);
       if (shortcuts.beginsAgain()) {
         return search(earlier);
       }
@@ -295,7 +296,7 @@ public final class ClusterSearch {
     List<Signature> known = list.known();
     Explorer explorer =
         new Explorer(space, bounds, corpus, simulator)
-            .endingWithin(limit.left().plusNanos((long) (OVERTIME * given.time().toNanos())))
+            .endingWithin(limit.withOvertimeOf(given.time()).left())
             .taking(shortcuts, () -> !end.interrupted().getAsBoolean())
             .until(now -> end.hasPassed() || (!now.findings().isEmpty() && half.hasPassed()))
             .until(now -> recovery.filter(RecoveryTally::isStuck).isPresent())

@@ -29,9 +29,10 @@ record KnownFailures(
   /**
    * Checks all files.
    *
+   * @param cutOff ends even the first run of a file
    * @param changed called after each
    */
-  void check(Deadline deadline, Runnable changed)
+  void check(Deadline deadline, Deadline cutOff, Runnable changed)
       throws TrialException, IOException, InterruptedException {
     if (!Files.exists(folder)) {
       notes.accept("The folder " + folder + " does not exist, so no failure is known.");
@@ -42,7 +43,7 @@ record KnownFailures(
     for (int i = 0; i < paths.size() && !deadline.interrupted().getAsBoolean(); i++) {
       // Most files end with their first run, so each may take more than an equal share.
       Optional<Checked> checked =
-          run(paths.get(i), deadline.share(Math.min(1, 2.0 / (paths.size() - i))));
+          run(paths.get(i), deadline.share(Math.min(1, 2.0 / (paths.size() - i))), cutOff);
       if (checked.isPresent()
           && checked.get().runs.answer() == Recheck.Answer.FAILS_IN_ANOTHER_WAY) {
         failingOtherwise.add(checked.get());
@@ -61,7 +62,8 @@ record KnownFailures(
     }
   }
 
-  private Optional<Checked> run(Path path, Deadline deadline) throws InterruptedException {
+  private Optional<Checked> run(Path path, Deadline deadline, Deadline cutOff)
+      throws InterruptedException {
     try {
       ScenarioFile file = ScenarioFile.read(path, plan.registry());
       String target = file.scenario().plan().target().name();
@@ -75,6 +77,7 @@ record KnownFailures(
               file,
               scenario,
               plan.rechecks(deadline, simulator)
+                  .cutOffAt(cutOff)
                   .untilItFails(
                       isAccepted(path) ? scenario.failingAtStall() : scenario, file.saved())));
     } catch (IOException | TrialException | IllegalArgumentException e) {

@@ -6,7 +6,6 @@ import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.EnvironmentException;
 import dev.ordeal.harness.environment.Liveness;
-import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
@@ -20,10 +19,12 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioTrial;
 import dev.ordeal.report.RunDirectory;
 import dev.ordeal.report.page.HtmlReport;
+import dev.ordeal.workload.settings.Durations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -103,8 +104,22 @@ public record Recheck(
     }
   }
 
-  /** Runs the variants that a first seed gives. */
-  public record Runner(long firstSeed, int threads, Deadline deadline, TrialSimulator simulator) {
+  /**
+   * Runs the variants that a first seed gives.
+   *
+   * @param cutOff ends even the first run and the check of shortcuts, which outlast the deadline
+   */
+  public record Runner(
+      long firstSeed, int threads, Deadline deadline, TrialSimulator simulator, Deadline cutOff) {
+    /** Creates one without a cut-off. */
+    public Runner(long firstSeed, int threads, Deadline deadline, TrialSimulator simulator) {
+      this(firstSeed, threads, deadline, simulator, Deadline.after(Durations.LONGEST, () -> false));
+    }
+
+    public Runner cutOffAt(Deadline time) {
+      return new Runner(firstSeed, threads, deadline, simulator, time);
+    }
+
     public Recheck all(Scenario scenario, int runs, Optional<Count> before)
         throws TrialException, InterruptedException {
       return run(scenario, runs, before, any -> false);
@@ -120,7 +135,7 @@ public record Recheck(
     public Scenario withExpectation(Scenario scenario) throws TrialException, InterruptedException {
       return scenario.expected().isPresent()
           ? scenario
-          : new Runner(firstSeed, 1, deadline, simulator)
+          : new Runner(firstSeed, 1, deadline, simulator, cutOff)
               .untilItFails(scenario, Optional.empty())
               .example()
               .map(first -> scenario.expecting(first.failure))
@@ -159,12 +174,16 @@ public record Recheck(
       AtomicReference<Recheck> soFar =
           new AtomicReference<>(new Recheck(List.of(), List.of(), 0, List.of(), before));
       boolean waits = Liveness.of(scenario.plan().environment()).onStall() != Liveness.OnStall.FAIL;
+      if (cutOff.hasPassed()) {
+        return soFar.get();
+      }
       Duration time = deadline.atLeast(Duration.ofSeconds(1)).left();
-      ExplorationProgress done =
+      Explorer explorer =
           new Explorer(
                   variants,
                   new Explorer.Bounds(firstSeed, runs, time, Integer.MAX_VALUE, threads),
                   simulator)
+              .endingWithin(cutOff.left())
               .taking(shortcuts, () -> !deadline.interrupted().getAsBoolean())
               .onlyFor((path, failure) -> waits || !failure.isStall())
               .until(any -> isEnough.test(soFar.get()) || deadline.interrupted().getAsBoolean())
@@ -176,11 +195,13 @@ public record Recheck(
                         soFar.set(soFar.get().with(variants.variant(path), outcome));
                       }
                     }
-                  })
-              .run(any -> {});
-      return done.findings().isEmpty() && shortcuts.beginsAgain()
-          ? run(scenario, runs, before, isEnough, shortcuts)
-          : soFar.get();
+                  });
+      if (explorer.run(any -> {}).findings().isEmpty() && shortcuts.beginsAgain()) {
+        return run(scenario, runs, before, isEnough, shortcuts);
+      }
+      return soFar.get().example().isPresent() || explorer.hasCheckedShortcuts()
+          ? soFar.get()
+          : soFar.get().unchecked();
     }
   }
 
@@ -203,6 +224,13 @@ public record Recheck(
     return verdict.status() == Verdict.Status.VALID
         ? new Recheck(same, others, valid + 1, doubts, before)
         : new Recheck(same, others, valid, plus(doubts, why), before);
+  }
+
+  /** A shortcut may have hidden the failure in each valid run. */
+  private Recheck unchecked() {
+    List<String> all = new ArrayList<>(Collections.nCopies(valid, TrialCounts.NO_COMPARISON));
+    all.addAll(doubts);
+    return new Recheck(same, others, 0, all, before);
   }
 
   private static <T> List<T> plus(List<T> list, T more) {

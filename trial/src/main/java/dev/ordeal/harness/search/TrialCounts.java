@@ -29,6 +29,9 @@ import java.util.stream.Collectors;
 
 /** Sums up what the trials of a search try. Thread-safe. */
 final class TrialCounts {
+  static final String NO_COMPARISON =
+      "The time ran out before a trial was repeated without the simulator's shortcuts, which a pass needs.";
+
   /** Faults interrupt many actions, so a few failures mean nothing. */
   private static final int FAILURES_OF_BROKEN = 5;
 
@@ -103,10 +106,7 @@ final class TrialCounts {
 
   /** Counts all trials as undecided, since a shortcut may have hidden a failure in each. */
   synchronized Optional<String> lackComparison(String command) {
-    return undecide(
-        tried.trials() - tried.undecided(),
-        "The time ran out before a trial was repeated without the simulator's shortcuts, which a pass needs.",
-        command);
+    return undecide(tried.trials() - tried.undecided(), NO_COMPARISON, command);
   }
 
   private Optional<String> undecide(long trials, String why, String command) {

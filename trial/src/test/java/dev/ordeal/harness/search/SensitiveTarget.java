@@ -23,7 +23,8 @@ import java.util.concurrent.locks.LockSupport;
  * Sets that its clients hold, and that lose their elements depending on a shortcut.
  *
  * @param losesWith {@code kept} or {@code new} classes, {@code slow} or {@code exact} polling,
- *     {@code any} or {@code nothing}; with {@code endless}, a read with new classes does not end
+ *     {@code any} or {@code nothing}; with {@code endless}, a read with new classes does not end,
+ *     and with {@code stuck} none does
  */
 public record SensitiveTarget(String losesWith) implements Target {
   /** The state of the clients' process. */
@@ -61,6 +62,7 @@ public record SensitiveTarget(String losesWith) implements Target {
       case "kept" -> State.IS_KEPT;
       case "new" -> !State.IS_KEPT;
       case "endless" -> !State.IS_KEPT && computesEndlessly();
+      case "stuck" -> computesEndlessly();
       case "slow" -> pollsSlowly();
       case "exact" -> !pollsSlowly();
       default -> losesWith.equals("any");

@@ -49,10 +49,11 @@ class ShortcutSearchTests {
   }
 
   private SearchRecord search(String losesWith) throws Exception {
-    return search(losesWith, Duration.ofHours(1));
+    return search(losesWith, Duration.ofHours(1), SearchPlan.Ending.TRIALS);
   }
 
-  private SearchRecord search(String losesWith, Duration limit) throws Exception {
+  private SearchRecord search(String losesWith, Duration limit, SearchPlan.Ending ending)
+      throws Exception {
     ExplorationSpace space =
         ExplorationSpace.of(
                 new SensitiveTarget(losesWith),
@@ -66,7 +67,7 @@ class ShortcutSearchTests {
             space,
             Registry.load(),
             new Explorer.Bounds(1, 2, limit, 1, 1),
-            SearchPlan.Ending.TRIALS,
+            ending,
             1,
             1,
             Optional.empty(),
@@ -121,10 +122,35 @@ class ShortcutSearchTests {
   @Test
   @Tag("nightly")
   void a_search_is_no_pass_if_the_limit_cuts_its_comparison() throws Exception {
-    SearchRecord search = search("endless", Duration.ofSeconds(15));
+    SearchRecord search = search("endless", Duration.ofSeconds(15), SearchPlan.Ending.TRIALS);
 
     assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.UNKNOWN);
     assertThat(search.notes()).anyMatch(note -> note.startsWith("The time ran out"));
+  }
+
+  @Test
+  @Tag("nightly")
+  void the_end_of_a_budget_cuts_the_probe() throws Exception {
+    SearchRecord search = search("stuck", Duration.ofSeconds(6), SearchPlan.Ending.BUDGET);
+
+    assertThat(search.outcome()).isEqualTo(SearchRecord.Outcome.UNKNOWN);
+    assertThat(search.notes()).anyMatch(note -> note.startsWith("No trial ended"));
+    assertThat(Thread.interrupted()).isFalse();
+  }
+
+  @Test
+  @Tag("nightly")
+  void a_recheck_cannot_tell_if_the_limit_cuts_its_comparison() throws Exception {
+    Scenario scenario = RunOutcome.of(plan("endless"), SIMULATOR.keepingClasses()::run).scenario();
+    Deadline end = Deadline.after(Duration.ofSeconds(10), () -> false);
+
+    Recheck runs =
+        new Recheck.Runner(1, 1, end, SIMULATOR)
+            .cutOffAt(end)
+            .all(scenario, 8, Optional.of(new Recheck.Count(8, 8)));
+
+    assertThat(runs.answer()).isEqualTo(Recheck.Answer.CANNOT_TELL);
+    assertThat(runs.words()).contains("The time ran out");
   }
 
   private static TrialPlan plan(String with) {

@@ -114,6 +114,14 @@ public final class TestContainer implements ContainerTarget {
     return isServer;
   }
 
+  /** Returns whether it has yet to listen on one of its ports, as during {@code initdb}. */
+  public boolean isBooting() {
+    return !isServer
+        && node.isRunning()
+        && !mappedPorts.isEmpty()
+        && mappedPorts.keySet().stream().noneMatch(node::listens);
+  }
+
   void start() {
     started = Optional.of(node.date());
     mappedPorts.forEach(node::map);

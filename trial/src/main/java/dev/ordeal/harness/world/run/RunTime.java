@@ -5,14 +5,14 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * Measures the real time of a run against its limit. Downloading and loading classes does not
- * count, since a first run or a new worker can take minutes for that without any loop.
+ * Measures the real time of a run against its limit. Downloading, loading classes and the first
+ * boot of a container do not count, since they can take minutes without any loop.
  */
 final class RunTime {
   /** So many new classes between two looks show that a program is starting. */
   private static final long MANY_CLASSES = 50;
 
-  /** A loop may generate classes too. */
+  /** A loop may generate classes too, or keep a container from listening. */
   private static final long MOST_LOADING_MILLIS = Duration.ofMinutes(10).toMillis();
 
   private final long limitMillis;
@@ -20,6 +20,7 @@ final class RunTime {
   private long lastMillis = begunMillis;
   private long classes = loadedClasses();
   private long loadingMillis;
+  private boolean isBooting;
 
   RunTime(long limitMillis) {
     this.limitMillis = limitMillis;
@@ -35,15 +36,21 @@ final class RunTime {
     return result;
   }
 
+  /** Notes that a container boots until the next look at the clock. */
+  void noteBoot() {
+    isBooting = true;
+  }
+
   /** Looks at the clock, which the run does once in each simulated second. */
   boolean isUsedUp() {
     long nowMillis = System.currentTimeMillis();
     long loaded = loadedClasses();
-    if (loaded - classes >= MANY_CLASSES) {
+    if (isBooting || loaded - classes >= MANY_CLASSES) {
       loadingMillis += nowMillis - lastMillis;
     }
     lastMillis = nowMillis;
     classes = loaded;
+    isBooting = false;
     return nowMillis - begunMillis - Math.min(loadingMillis, MOST_LOADING_MILLIS) > limitMillis;
   }
 

@@ -193,6 +193,7 @@ final class RunningTest implements SimulatedEngine.Run {
 
   @Override
   public void create(Role role) {
+    time.noteBoot();
     bed.create(role);
     add(role);
   }
@@ -326,6 +327,9 @@ final class RunningTest implements SimulatedEngine.Run {
       over = true;
       stage.record(new Operation(TestOutcome.ABANDON, null, null), Completion.ok(null));
       done.run();
+    }
+    if (containers(roles.keySet()).anyMatch(TestContainer::isBooting)) {
+      time.noteBoot();
     }
     restartCrashed();
     stage.after(SUPERVISOR_NANOS, this::supervise);

@@ -11,6 +11,7 @@ import dev.ordeal.harness.explain.Explainer;
 import dev.ordeal.harness.explore.ExplorationProgress;
 import dev.ordeal.harness.explore.Explorer;
 import dev.ordeal.harness.explore.Finding;
+import dev.ordeal.harness.explore.Heartbeat;
 import dev.ordeal.harness.explore.SearchListener;
 import dev.ordeal.harness.explore.SeedPath;
 import dev.ordeal.harness.explore.Shortcuts;
@@ -42,8 +43,6 @@ public final class TestSearch {
 
   /** The property that lists the faults of a single run. */
   public static final String FAULTS_PROPERTY = "ordeal.faults";
-
-  private static final long PROGRESS_SECONDS = 10;
 
   /**
    * What to run.
@@ -148,9 +147,9 @@ public final class TestSearch {
 
   private final Map<SeedPath, Stored> stored = new ConcurrentHashMap<>();
   private final Shortcuts shortcuts = new Shortcuts();
-  private final long begunNanos = System.nanoTime();
+
   private TestStrategy strategy;
-  private long toldSeconds;
+  private Heartbeat heartbeat;
 
   /**
    * Prepares a search.
@@ -178,6 +177,10 @@ public final class TestSearch {
    * @throws IllegalStateException if the test cannot be set up, as when an image is missing
    */
   public Outcome run(int threads, Consumer<String> progress) {
+    progress.accept(
+        "searching for up to %s; on top of that: the first runs without and with a fault, checking shortcuts, and shrinking"
+            .formatted(Durations.text(request.budget())));
+    heartbeat = Heartbeat.start("still preparing the test", progress);
     try {
       Optional<TestRecipe> saved = folder.saved();
       boolean mayRedate = request.date().isEmpty();
@@ -200,6 +203,8 @@ public final class TestSearch {
       }
     } catch (IOException e) {
       return new Outcome(false, e.getMessage());
+    } finally {
+      heartbeat.close();
     }
   }
 
@@ -290,17 +295,11 @@ public final class TestSearch {
         .until(any -> strategy.isEnough())
         .until(this::hasFailed)
         .run(
-            any -> {
-              long seconds = Duration.ofNanos(System.nanoTime() - begunNanos).toSeconds();
-              if (seconds >= toldSeconds + PROGRESS_SECONDS) {
-                toldSeconds = seconds;
-                progress.accept(
+            any ->
+                heartbeat.setStatus(
                     strategy.runs() == 0
-                        ? "repeating the saved failure after %s s".formatted(seconds)
-                        : "in run %s of %s after %s s"
-                            .formatted(strategy.runs(), request.seeds(), seconds));
-              }
-            });
+                        ? "still repeating the saved failure"
+                        : "in run %s of %s".formatted(strategy.runs(), request.seeds())));
   }
 
   /**
@@ -356,6 +355,7 @@ public final class TestSearch {
   }
 
   private Outcome shrunk(Finding finding, String which) throws TrialException, IOException {
+    heartbeat.setStatus("still shrinking");
     Stored whole = stored.get(finding.path());
     if (whole.result().verdict().status() == Verdict.Status.VALID) {
       return new Outcome(

@@ -13,6 +13,7 @@ import dev.ordeal.harness.runner.Debugging;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.walk.TimeText;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -69,6 +70,7 @@ final class TestStrategy implements Strategy {
   private Optional<TestRecipe> saved;
   private long begunMillis;
   private long firstRunMillis;
+  private long lastRunMillis;
   private long lastSeed;
   private int runs;
   private int raceRuns;
@@ -278,6 +280,11 @@ final class TestStrategy implements Strategy {
   }
 
   @Override
+  public synchronized void took(SeedPath path, Duration time) {
+    lastRunMillis = time.toMillis();
+  }
+
+  @Override
   public int states() {
     return corpus.states();
   }
@@ -313,10 +320,14 @@ final class TestStrategy implements Strategy {
     if (races.hung().isPresent() || !abandoned.isEmpty()) {
       return true;
     }
-    return tally.seeds() == 0
-        ? !skipped.isEmpty()
-        : !tally.lacksFaults()
-            && System.currentTimeMillis() - begunMillis >= request.budget().toMillis();
+    return tally.seeds() == 0 ? !skipped.isEmpty() : !tally.lacksFaults() && !fitsAnotherRun();
+  }
+
+  /** A run that was cut off at the end of the budget could hide a loop, so it must not begin. */
+  private boolean fitsAnotherRun() {
+    long budget = request.budget().toMillis();
+    long left = budget - (System.currentTimeMillis() - begunMillis);
+    return left > 0 && lastRunMillis < left + budget / 10;
   }
 
   /** Sums up a search without a failure. A pass needs a fault, if the test has allowed any. */

@@ -1,0 +1,85 @@
+package dev.ordeal.harness.explore;
+
+import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Prints the status of long work after every ten seconds without output. Thread-safe.
+ *
+ * <p>This type is internal.
+ */
+public final class Heartbeat implements AutoCloseable {
+  private static final long QUIET_NANOS = 10_000_000_000L;
+  private static final long TICK_MILLIS = 1_000;
+
+  private final Timer ticker = new Timer("ordeal-status", /* isDaemon= */ true);
+  private final Consumer<String> out;
+  private final LongSupplier clock;
+  private final long startNanos;
+  private long printedNanos;
+  private String status;
+  private boolean isClosed;
+
+  Heartbeat(String status, Consumer<String> out, LongSupplier clock) {
+    this.status = status;
+    this.out = out;
+    this.clock = clock;
+    startNanos = clock.getAsLong();
+    printedNanos = startNanos;
+  }
+
+  /** Starts one in a thread of its own. */
+  public static Heartbeat start(String status, Consumer<String> out) {
+    Heartbeat heartbeat = new Heartbeat(status, out, System::nanoTime);
+    heartbeat.ticker.schedule(
+        new TimerTask() {
+          @Override
+          public void run() {
+            heartbeat.printIfQuiet();
+          }
+        },
+        TICK_MILLIS,
+        TICK_MILLIS);
+    return heartbeat;
+  }
+
+  /** Does work whose status stays the same. */
+  public static <T> T during(String status, Consumer<String> out, Supplier<T> work) {
+    Heartbeat heartbeat = start(status, out);
+    try (heartbeat) {
+      return work.get();
+    }
+  }
+
+  public synchronized void setStatus(String words) {
+    status = words;
+  }
+
+  /** Notes that there is other output. */
+  public synchronized void postpone() {
+    printedNanos = clock.getAsLong();
+  }
+
+  synchronized void printIfQuiet() {
+    if (!isClosed && clock.getAsLong() - printedNanos >= QUIET_NANOS) {
+      print();
+    }
+  }
+
+  public synchronized void print() {
+    postpone();
+    out.accept(
+        "after %s s: %s"
+            .formatted(Duration.ofNanos(printedNanos - startNanos).toSeconds(), status));
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    ticker.cancel();
+  }
+}

@@ -1,0 +1,27 @@
+package dev.ordeal.harness.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatTests {
+  @Test
+  void ten_quiet_seconds_bring_a_line_about_the_present_work() {
+    List<String> lines = new ArrayList<>();
+    AtomicLong seconds = new AtomicLong();
+    try (Heartbeat heartbeat =
+        new Heartbeat("still probing", lines::add, () -> seconds.get() * 1_000_000_000L)) {
+      seconds.set(5);
+      heartbeat.postpone();
+      heartbeat.setStatus("still shrinking");
+      while (seconds.incrementAndGet() < 30) {
+        heartbeat.printIfQuiet();
+      }
+    }
+
+    assertThat(lines).containsExactly("after 15 s: still shrinking", "after 25 s: still shrinking");
+  }
+}
