@@ -53,6 +53,11 @@ interface Driver {
     return Result.NONE;
   }
 
+  /** Returns whether the nodes work so hard, without serving, that the trial must be given up. */
+  default boolean isTooBusy() {
+    return false;
+  }
+
   /** Returns whether it reacts to the events of simulated programs. */
   default boolean followsEvents() {
     return false;

@@ -210,6 +210,12 @@ final class TrialRunner {
     if (!over && deployment.isBroken()) {
       finish(null);
     }
+    if (!over && finalPhase.isEmpty() && driver.isTooBusy()) {
+      cutShort(
+          Doubt.Kind.GIVEN_UP,
+          "the nodes stayed busy and served no request; they may retry in a loop");
+      finish(null);
+    }
     if (!over && running.isEmpty()) {
       startup.checkNodesRun();
     }

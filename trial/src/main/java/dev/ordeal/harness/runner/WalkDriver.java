@@ -69,6 +69,11 @@ final class WalkDriver implements Driver {
   }
 
   @Override
+  public boolean isTooBusy() {
+    return walker.filter(Walker::isTooBusy).isPresent();
+  }
+
+  @Override
   public boolean followsEvents() {
     return true;
   }

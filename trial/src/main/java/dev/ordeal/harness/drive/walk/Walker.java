@@ -8,9 +8,12 @@ import dev.ordeal.harness.environment.Liveness;
 import dev.ordeal.harness.environment.SimulatedPrograms;
 import dev.ordeal.harness.environment.Trace;
 import dev.ordeal.harness.walk.EventKind;
+import dev.ordeal.harness.walk.RandomWalk;
 import dev.ordeal.harness.walk.Trigger;
 import dev.ordeal.harness.walk.Walk;
 import dev.ordeal.harness.walk.WalkStep;
+import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.history.EventType;
 import dev.ordeal.simulator.event.ProgramEvent;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -52,6 +55,7 @@ public final class Walker implements Walk.Position {
   private final Walk.Steps steps;
   private final RequestRetrier retrier;
   private final WalkRouting routing;
+  private final Optional<BusyWatch> busy;
   private final WalkActions actions;
   private final ScheduledFaults scheduled;
   private final List<String> nodes;
@@ -96,6 +100,10 @@ public final class Walker implements Walk.Position {
               trial.stalls().stoppedForGood(failure);
               done.run();
             });
+    this.busy =
+        walk instanceof RandomWalk random && random.text().kind() == WalkText.Kind.LONG
+            ? Optional.of(new BusyWatch(cost()))
+            : Optional.empty();
     this.steps = walk.begin(this);
   }
 
@@ -134,6 +142,12 @@ public final class Walker implements Walk.Position {
 
   public Liveness.Serving serving() {
     return routing.serving();
+  }
+
+  /** Returns whether a long walk must be given up. Ask once in each virtual second. */
+  public boolean isTooBusy() {
+    return busy.isPresent()
+        && busy.get().isTooBusy(turn + trial.recorder().count(EventType.OK), nowNanos(), cost());
   }
 
   /** Stops the walk where it is. */
