@@ -18,6 +18,7 @@ import dev.ordeal.harness.target.VersionStep;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.AdminClient;
+import dev.ordeal.target.raft.ApplySetting;
 import dev.ordeal.target.raft.RaftClient;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -115,7 +116,16 @@ public record JGroupsRaftTarget(Settings settings)
   public JGroupsRaftTarget() {
     this(
         Settings.of(
-            VERSION, READS, TIMEOUT, MACHINE, LOG_SIZE, FSYNC, RESEND, PRE_VOTE, UPGRADE_TO));
+            VERSION,
+            READS,
+            TIMEOUT,
+            MACHINE,
+            LOG_SIZE,
+            FSYNC,
+            RESEND,
+            PRE_VOTE,
+            ApplySetting.BLOCKING.setting(),
+            UPGRADE_TO));
   }
 
   @Override
@@ -131,7 +141,8 @@ public record JGroupsRaftTarget(Settings settings)
         new Variation<>(LOG_SIZE, List.of(50, 200, 1_000)),
         new Variation<>(RESEND, List.of(100)),
         new Variation<>(PRE_VOTE, List.of(true)),
-        new Variation<>(TIMEOUT, List.of(1_000)));
+        new Variation<>(TIMEOUT, List.of(1_000)),
+        ApplySetting.BLOCKING);
   }
 
   @Override

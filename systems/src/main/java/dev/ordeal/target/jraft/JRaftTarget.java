@@ -14,6 +14,7 @@ import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.raft.AdminClient;
+import dev.ordeal.target.raft.ApplySetting;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -112,6 +113,7 @@ public record JRaftTarget(Settings settings)
             BATCH,
             CHUNK,
             PIPELINE,
+            ApplySetting.BLOCKING.setting(),
             UPGRADE_TO));
   }
 
@@ -128,7 +130,8 @@ public record JRaftTarget(Settings settings)
         new Variation<>(BATCH, List.of(1, 3)),
         new Variation<>(CHUNK, List.of(32)),
         new Variation<>(PIPELINE, List.of(false)),
-        new Variation<>(TIMEOUT, List.of(500)));
+        new Variation<>(TIMEOUT, List.of(500)),
+        ApplySetting.BLOCKING);
   }
 
   @Override

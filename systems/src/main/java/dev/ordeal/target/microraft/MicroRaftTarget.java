@@ -16,6 +16,7 @@ import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.Findings;
 import dev.ordeal.target.raft.AdminClient;
+import dev.ordeal.target.raft.ApplySetting;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.RaftWatchClient;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -97,7 +98,17 @@ public record MicroRaftTarget(Settings settings)
 
   /** The newest version, with linearizable reads and the library's default time-outs. */
   public MicroRaftTarget() {
-    this(Settings.of(VERSION, READS, TIMEOUT, SNAPSHOT_AFTER, CHUNKS, BATCH, CATCH_UP, UPGRADE_TO));
+    this(
+        Settings.of(
+            VERSION,
+            READS,
+            TIMEOUT,
+            SNAPSHOT_AFTER,
+            CHUNKS,
+            BATCH,
+            CATCH_UP,
+            ApplySetting.BLOCKING.setting(),
+            UPGRADE_TO));
   }
 
   @Override
@@ -112,7 +123,8 @@ public record MicroRaftTarget(Settings settings)
         new Variation<>(CHUNKS, List.of(3)),
         new Variation<>(BATCH, List.of(1, 3)),
         new Variation<>(READS, List.of("log")),
-        new Variation<>(TIMEOUT, List.of(2, 5)));
+        new Variation<>(TIMEOUT, List.of(2, 5)),
+        ApplySetting.BLOCKING);
   }
 
   @Override

@@ -48,9 +48,12 @@ public interface RaftTarget extends Target {
 
   /** Returns the program of a node, which logs to its standard output. */
   default JavaProgram server(String mainClass, int heapMegabytes) {
-    return JavaProgram.of(classPath(), mainClass)
-        .heap(heapMegabytes)
-        .property("org.slf4j.simpleLogger.logFile", "System.out");
+    JavaProgram server =
+        JavaProgram.of(classPath(), mainClass)
+            .heap(heapMegabytes)
+            .property("org.slf4j.simpleLogger.logFile", "System.out");
+    Object apply = settings().changes().get(ApplySetting.NAME);
+    return apply == null ? server : server.property(ApplyDelay.PROPERTY, apply.toString());
   }
 
   private ClassPath classPath() {

@@ -14,6 +14,7 @@ import dev.ordeal.harness.target.UpgradableTarget;
 import dev.ordeal.harness.target.Variation;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.target.raft.AdminClient;
+import dev.ordeal.target.raft.ApplySetting;
 import dev.ordeal.target.raft.NamedNodes;
 import dev.ordeal.target.raft.RaftTarget;
 import dev.ordeal.target.raft.TextMapTarget;
@@ -96,7 +97,16 @@ public record RatisTarget(Settings settings)
   public RatisTarget() {
     this(
         Settings.of(
-            VERSION, READS, TIMEOUT, CALLS, SNAPSHOT_AFTER, SEGMENT, PURGE, PRE_VOTE, UPGRADE_TO));
+            VERSION,
+            READS,
+            TIMEOUT,
+            CALLS,
+            SNAPSHOT_AFTER,
+            SEGMENT,
+            PURGE,
+            PRE_VOTE,
+            ApplySetting.ASYNCHRONOUS.setting(),
+            UPGRADE_TO));
   }
 
   @Override
@@ -113,7 +123,8 @@ public record RatisTarget(Settings settings)
         new Variation<>(SEGMENT, List.of(256, 1_024)),
         new Variation<>(PURGE, List.of(true)),
         new Variation<>(PRE_VOTE, List.of(false)),
-        new Variation<>(TIMEOUT, List.of(1_000)));
+        new Variation<>(TIMEOUT, List.of(1_000)),
+        ApplySetting.ASYNCHRONOUS);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.ordeal.target.jgroups.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.target.raft.ApplyDelay;
 import dev.ordeal.target.raft.TextMap;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -11,6 +12,7 @@ import org.jgroups.raft.StateMachine;
 /** The replicated map as the library wants it, with its commands and answers as bytes. */
 final class KeyValueMachine implements StateMachine {
   private final TextMap map = new TextMap();
+  private final ApplyDelay delay = new ApplyDelay();
 
   String get(String key) {
     return map.get(key);
@@ -18,6 +20,7 @@ final class KeyValueMachine implements StateMachine {
 
   @Override
   public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse) {
+    delay.pause();
     return map.apply(new String(data, offset, length, UTF_8)).getBytes(UTF_8);
   }
 

@@ -2,6 +2,7 @@ package dev.ordeal.target.jgroups.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.ordeal.target.raft.ApplyDelay;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jgroups.JChannel;
@@ -11,6 +12,8 @@ import org.jgroups.raft.blocks.ReplicatedStateMachine;
 /** The library's own replicated map, with one more command: it has no compare-and-set. */
 final class LibraryMap extends ReplicatedStateMachine<String, String> {
   private static final String ABSENT = "null";
+
+  private final ApplyDelay delay = new ApplyDelay();
 
   LibraryMap(JChannel channel) {
     super(channel);
@@ -51,6 +54,7 @@ final class LibraryMap extends ReplicatedStateMachine<String, String> {
   @Override
   public byte[] apply(byte[] data, int offset, int length, boolean serializeResponse)
       throws Exception {
+    delay.pause();
     if (data[offset] != 'c') {
       return super.apply(data, offset, length, serializeResponse);
     }

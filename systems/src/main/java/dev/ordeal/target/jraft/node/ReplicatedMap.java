@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import dev.ordeal.target.raft.ApplyDelay;
 import dev.ordeal.target.raft.TextMap;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -22,6 +23,7 @@ final class ReplicatedMap extends StateMachineAdapter {
   private static final String FILE = "map";
 
   private final TextMap map = new TextMap();
+  private final ApplyDelay delay = new ApplyDelay();
 
   String get(String key) {
     return map.get(key);
@@ -30,6 +32,7 @@ final class ReplicatedMap extends StateMachineAdapter {
   @Override
   public void onApply(Iterator commands) {
     while (commands.hasNext()) {
+      delay.pause();
       // The library sends the same buffer to others, so its position must stay.
       String answer = map.apply(UTF_8.decode(commands.getData().duplicate()).toString());
       if (commands.done() instanceof Answer client) {

@@ -1,5 +1,6 @@
 package dev.ordeal.target.microraft.node;
 
+import dev.ordeal.target.raft.ApplyDelay;
 import dev.ordeal.target.raft.TextMap;
 import io.microraft.statemachine.StateMachine;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ final class ReplicatedMap implements StateMachine {
   private static final String NEW_TERM = "";
 
   private final TextMap map = new TextMap();
+  private final ApplyDelay delay = new ApplyDelay();
   private final int chunkCount;
 
   ReplicatedMap(int chunkCount) {
@@ -25,6 +27,9 @@ final class ReplicatedMap implements StateMachine {
   @Override
   public Object runOperation(long commitIndex, Object operation) {
     String command = (String) operation;
+    if (!command.startsWith("read ")) {
+      delay.pause();
+    }
     return switch (command.split(" ", 2)[0]) {
       case NEW_TERM -> null;
       case "change" -> ChangeLog.change(map, commitIndex, command);

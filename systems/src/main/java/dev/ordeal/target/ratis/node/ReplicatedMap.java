@@ -1,5 +1,6 @@
 package dev.ordeal.target.ratis.node;
 
+import dev.ordeal.target.raft.ApplyDelay;
 import dev.ordeal.target.raft.RecordFile;
 import dev.ordeal.target.raft.TextMap;
 import java.io.DataInputStream;
@@ -11,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -30,6 +34,12 @@ import org.apache.ratis.util.MD5FileUtil;
 final class ReplicatedMap extends BaseStateMachine {
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final TextMap map = new TextMap();
+  private final ApplyDelay delay = new ApplyDelay();
+
+  /** With {@code apply=late}, the thread that applies all entries in their order. */
+  private final Optional<Executor> applier =
+      delay.isLate() ? Optional.of(Executors.newSingleThreadExecutor()) : Optional.empty();
+
   private volatile Optional<RaftStorage> directory = Optional.empty();
 
   String get(String key) {
@@ -55,8 +65,12 @@ final class ReplicatedMap extends BaseStateMachine {
 
   /** Loads the newest snapshot, at the start and after another node has sent one. */
   @Override
-  public synchronized void reinitialize() throws IOException {
-    getLifeCycle().startAndTransition(this::load, IOException.class);
+  public void reinitialize() throws IOException {
+    // Entries from before the snapshot must not be applied after it.
+    applier.ifPresent(thread -> CompletableFuture.runAsync(() -> {}, thread).join());
+    synchronized (this) {
+      getLifeCycle().startAndTransition(this::load, IOException.class);
+    }
   }
 
   private void load() throws IOException {
@@ -120,10 +134,27 @@ final class ReplicatedMap extends BaseStateMachine {
   }
 
   @Override
-  public synchronized CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+  public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
+    Supplier<Message> work =
+        () -> {
+          delay.pause();
+          return apply(entry);
+        };
+    return applier.isPresent()
+        ? CompletableFuture.supplyAsync(work, applier.get())
+        : CompletableFuture.completedFuture(work.get());
+  }
+
+  /** The library's own entries count as applied only after the commands before them. */
+  @Override
+  public void notifyTermIndexUpdated(long term, long index) {
+    applier.orElse(Runnable::run).execute(() -> updateLastAppliedTermIndex(term, index));
+  }
+
+  private synchronized Message apply(LogEntryProto entry) {
     String answer = map.apply(entry.getStateMachineLogEntry().getLogData().toStringUtf8());
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-    return CompletableFuture.completedFuture(Message.valueOf(answer));
+    return Message.valueOf(answer);
   }
 }
