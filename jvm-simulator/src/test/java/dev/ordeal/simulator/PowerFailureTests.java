@@ -54,6 +54,40 @@ class PowerFailureTests {
         .containsExactlyInAnyOrder("file=1500a", "file=512b988a", "file=1024b476a", "file=1500b");
   }
 
+  @Test
+  void posix_undoes_a_rename_and_later_deletions_until_its_own_folder_or_file_is_forced()
+      throws Exception {
+    List<String> script = new ArrayList<>();
+    for (String each :
+        List.of(
+            "posix other tmp 21000",
+            "posix folder . 100",
+            "posix file file 100",
+            "posix late tmp 31000",
+            "ext4 usual log 100")) {
+      script.addAll(
+          """
+          %1$s %2$s
+          start %2$s Writes rename-and-force %3$s
+          wait %4$s
+          power-off %2$s
+          start %2$s Writes show
+          wait 10
+          """
+              .formatted((Object[]) each.split(" ", -1))
+              .lines()
+              .toList());
+    }
+
+    assertThat(Script.run(script.toArray(new String[0])))
+        .contains(
+            "other: file=1a log=2l new=2b old=1o",
+            "folder: file=2b log=2l",
+            "file: file=2b log=2l",
+            "late: file=2b log=2l",
+            "usual: file=2b log=2l");
+  }
+
   private static Set<String> outcomesOnExt4(String changes, int millis) throws Exception {
     List<String> script = new ArrayList<>();
     for (int i = 0; i < HOSTS; i++) {

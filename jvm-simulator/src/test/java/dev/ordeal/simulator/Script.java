@@ -101,6 +101,7 @@ final class Script {
       case "failed-calls" -> host.failedCalls().forEach(System.out::println);
       case "child" -> startChild(host, words.subList(2, words.size()));
       case "prepare" -> host.prepareFiles("data", Path.of(words.get(2)));
+      case "posix" -> host.disk().actAsPosix();
       case "ext4" -> host.disk().actAsExt4();
       case "window" -> host.network().setWindow(Integer.parseInt(words.get(2)));
       case "split" -> host.network().splitPackets();

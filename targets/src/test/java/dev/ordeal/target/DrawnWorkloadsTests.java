@@ -63,6 +63,28 @@ class DrawnWorkloadsTests {
         .allMatch(each -> each.workload().name().equals(usual));
   }
 
+  @ParameterizedTest
+  @CsvSource({"microraft", "ratis", "sofa-jraft", "jgroups-raft"})
+  void some_walks_of_a_raft_library_apply_slowly_and_some_write_large_values(String target) {
+    ExplorationSpace space = space(target);
+
+    assertThat(walks(space))
+        .flatMap(space::drawnSettings)
+        .contains("apply=slow", "value-bytes=100000");
+  }
+
+  @Test
+  void some_walks_with_power_failures_lose_renames_unless_the_disk_is_given() {
+    Predicate<TrialPlan> losesRenames =
+        plan -> "posix".equals(plan.environment().settings().get("disk"));
+
+    assertThat(walks(space("ratis")))
+        .filteredOn(losesRenames)
+        .isNotEmpty()
+        .allMatch(plan -> plan.nemesis().text().contains("power"));
+    assertThat(walks(space("ratis").set("disk", "forced"))).noneMatch(losesRenames);
+  }
+
   @Test
   void no_walk_limits_a_stream_below_the_values_that_the_user_asks_for() {
     Predicate<TrialPlan> isLimited =

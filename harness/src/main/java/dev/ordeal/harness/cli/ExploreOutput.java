@@ -3,6 +3,8 @@ package dev.ordeal.harness.cli;
 import dev.ordeal.check.explain.Phrases;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.Doubt;
+import dev.ordeal.harness.environment.jvm.DiskModel;
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.explore.Coverage;
 import dev.ordeal.harness.explore.CoveragePlan;
 import dev.ordeal.harness.explore.ExplorationProgress;
@@ -193,6 +195,10 @@ final class ExploreOutput implements SearchProgress, AutoCloseable {
     if (shrunk.isMinimal()
         && shrunk.scenario().plan().environment().settings().containsKey("shortcuts")) {
       say("with this seed it also needs shortcuts=true, which slows threads that poll");
+    }
+    if (ProgramWorld.DEFAULT.with(shrunk.scenario().plan().environment().settings()).disk()
+        == DiskModel.POSIX) {
+      say("disk=posix undoes a rename whose folder was not synced; ext4 may keep it");
     }
     say("shrunk: " + replay(kept));
     if (!shrunk

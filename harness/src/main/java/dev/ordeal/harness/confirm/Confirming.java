@@ -161,11 +161,11 @@ public final class Confirming {
 
   /**
    * Returns whether real nodes must commit renames and deletions at once. A simulated power failure
-   * undoes a rename only on a disk that models ext4.
+   * undoes no rename on the default disk.
    */
   private boolean commitsNames() {
     return canWatch()
-        && !"ext4".equals(scenario.plan().environment().settings().get("disk"))
+        && !scenario.plan().environment().settings().containsKey("disk")
         && begins().anyMatch(begin -> begin.fault().family().equals("power"));
   }
 

@@ -28,6 +28,9 @@ public final class HostDisk {
   /** How often ext4 commits its journal by itself. */
   private static final long COMMIT_NANOS = 5_000_000_000L;
 
+  /** The same for XFS and Btrfs. */
+  private static final long LATE_COMMIT_NANOS = 30_000_000_000L;
+
   private final Path directory;
   private final Path links;
   private final SplittableRandom random;
@@ -46,6 +49,7 @@ public final class HostDisk {
   /** Whether it keeps track of forced data. That is slow, and only some faults need it. */
   private boolean remembers = true;
 
+  private boolean losesRenames;
   private String nativeStorage;
   private int count;
 
@@ -93,9 +97,19 @@ public final class HostDisk {
     }
   }
 
+  /**
+   * Acts as ext4, except that a power failure undoes a recent rename although other files and
+   * folders were forced since, as POSIX allows. Call this in place of {@link #actAsExt4}.
+   */
+  public void actAsPosix() {
+    losesRenames = remembers;
+    actAsExt4();
+  }
+
   private void commitNowAndThen(ThreadLoop loop) {
     commit();
-    loop.at(loop.later(COMMIT_NANOS), () -> commitNowAndThen(loop));
+    loop.at(
+        loop.later(losesRenames ? LATE_COMMIT_NANOS : COMMIT_NANOS), () -> commitNowAndThen(loop));
   }
 
   /** Puts all changes of names on the disk. Call it before others than programs change files. */
@@ -191,7 +205,9 @@ public final class HostDisk {
   private boolean forceData(DiskFile file, ForceRequest request) throws IOException {
     DiskFile.Force force = file.beginForce(request.from(), request.to());
     awaitDevice();
-    if (journal != null && journal.isCommittedBy(force, request.metadata())) {
+    if (losesRenames) {
+      journal.commitUpTo(file);
+    } else if (journal != null && journal.isCommittedBy(force, request.metadata())) {
       journal.commit();
     }
     if (trouble.forceFails()) {
@@ -209,7 +225,12 @@ public final class HostDisk {
   private boolean forceNames(Path folder) throws IOException {
     Map<Path, DiskFile> named = remembers && journal == null ? files.in(folder) : Map.of();
     awaitDevice();
-    changes.commit();
+    // A folder of an image, or one that was renamed while it was open, has another path by now.
+    if (losesRenames && Files.isDirectory(folder) && folder.toRealPath().startsWith(directory)) {
+      journal.commitUpTo(folder.toRealPath());
+    } else {
+      changes.commit();
+    }
     if (trouble.forceFails()) {
       return false;
     }
@@ -294,7 +315,9 @@ public final class HostDisk {
   public void writeBack() {
     unchecked(
         () -> {
-          changes.commit();
+          if (!losesRenames) {
+            changes.commit();
+          }
           BitSet visited = new BitSet();
           for (Map.Entry<Path, DiskFile> named : all().entrySet()) {
             DiskFile file = named.getValue();
@@ -307,7 +330,10 @@ public final class HostDisk {
               forcedNames.add(named.getKey());
             }
           }
-          files.dropDeleted().forEach(this::settled);
+          // An undone change can bring a deleted file back.
+          if (journal == null || journal.isCommitted()) {
+            files.dropDeleted().forEach(this::settled);
+          }
         });
   }
 
@@ -355,7 +381,7 @@ public final class HostDisk {
           file.getValue().setWrittenThrough(false);
         }
       }
-      List<Path> lost = new ArrayList<>(journal == null ? List.of() : journal.losePower());
+      List<Path> lost = new ArrayList<>(undoNames());
       for (Map.Entry<Path, DiskFile> file : all().entrySet()) {
         if (takeBack(file.getKey(), file.getValue())) {
           lost.add(file.getKey());
@@ -369,6 +395,19 @@ public final class HostDisk {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot undo what was not forced", e);
     }
+  }
+
+  private List<Path> undoNames() throws IOException {
+    if (!losesRenames) {
+      return journal == null ? List.of() : journal.losePower();
+    }
+    List<Path> undone = journal.loseRename();
+    if (!undone.isEmpty()) {
+      CurrentLoop.get()
+          .note(
+              "a power failure undid a rename whose folder was not synced (disk=posix); POSIX allows that, but ext4 may have kept it");
+    }
+    return undone;
   }
 
   /** Returns whether the file has lost something. */

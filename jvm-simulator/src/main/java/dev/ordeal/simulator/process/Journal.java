@@ -14,19 +14,38 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The changes of names and lengths that ext4 has not committed yet. They reach the disk in their
  * order. What this class cannot undo counts as committed, with all before it.
+ *
+ * <p>On a disk that {@link HostDisk#actAsPosix loses renames}, a force commits them only up to the
+ * last change of its own file or folder.
  */
 final class Journal {
   /**
    * A change.
    *
    * @param name the name that it concerns
+   * @param from the earlier name, if it is a rename
+   * @param file the regular file that got the name or the length
    * @param data what is on the disk if the change is
    */
-  private record Entry(Path name, DiskAction undo, List<DiskFile.State> data) {}
+  private record Entry(
+      Path name,
+      Optional<Path> from,
+      Optional<DiskFile> file,
+      DiskAction undo,
+      List<DiskFile.State> data) {
+    /** Returns whether it changes a name in a folder, or the path to that folder. */
+    boolean concerns(Path folder) {
+      return Stream.concat(Stream.of(name), from.stream())
+          .anyMatch(each -> folder.equals(each.getParent()) || folder.startsWith(each));
+    }
+  }
 
   private final DiskFiles files;
   private final SplittableRandom random;
@@ -53,21 +72,23 @@ final class Journal {
 
   DiskAction creating(Path name) {
     return () -> {
-      files.at(name).ifPresent(this::touch);
-      add(name, () -> Files.delete(name), Optional.empty());
+      Optional<DiskFile> file = files.at(name);
+      file.ifPresent(this::touch);
+      add(name, file, () -> Files.delete(name), data());
     };
   }
 
   DiskAction deleting(Path name) throws IOException {
     Optional<DiskAction> back = restoring(name);
-    return back.isEmpty() ? this::commit : () -> add(name, back.get(), Optional.empty());
+    return back.isEmpty() ? this::commit : () -> add(name, Optional.empty(), back.get(), data());
   }
 
   DiskAction renaming(Path from, Path to) throws IOException {
     Optional<DiskFile> file = files.at(from);
     file.ifPresent(this::touch);
     if (!Files.exists(to, NOFOLLOW_LINKS)) {
-      return () -> add(to, () -> moveBack(from, to), Optional.empty());
+      return () ->
+          entries.add(new Entry(to, Optional.of(from), file, () -> moveBack(from, to), data()));
     }
     Optional<DiskAction> back = restoring(to);
     if (back.isEmpty() || file.isEmpty() || file.equals(files.at(to))) {
@@ -79,7 +100,7 @@ final class Journal {
           back.get().run();
         };
     // ext4 writes a file before it lets it replace another one (auto_da_alloc).
-    return () -> add(to, undo, file);
+    return () -> entries.add(new Entry(to, Optional.of(from), file, undo, data(file.get())));
   }
 
   private static void moveBack(Path from, Path to) throws IOException {
@@ -98,7 +119,7 @@ final class Journal {
   // ---- called after a change
 
   void resized(Path name, DiskFile file, long size) throws IOException {
-    add(name, () -> {}, Optional.of(file));
+    add(name, Optional.of(file), () -> {}, data(file));
     resized.set(file.index());
     if (size == 0 && !emptied.contains(file)) {
       emptied.add(file);
@@ -114,15 +135,19 @@ final class Journal {
     touched.set(file.index());
   }
 
-  private void add(Path name, DiskAction undo, Optional<DiskFile> written) throws IOException {
+  private void add(Path name, Optional<DiskFile> file, DiskAction undo, List<DiskFile.State> data) {
+    entries.add(new Entry(name, Optional.empty(), file, undo, data));
+  }
+
+  private List<DiskFile.State> data(DiskFile... written) throws IOException {
     List<DiskFile.State> data = new ArrayList<>();
     for (DiskFile file : emptied) {
       data.add(file.read());
     }
-    if (written.isPresent()) {
-      data.add(written.get().read());
+    for (DiskFile file : written) {
+      data.add(file.read());
     }
-    entries.add(new Entry(name, undo, data));
+    return data;
   }
 
   // ---- the disk
@@ -135,12 +160,37 @@ final class Journal {
         || (metadata && (touched.get(file.index()) || file.isMapped()));
   }
 
+  boolean isCommitted() {
+    return entries.isEmpty();
+  }
+
   /** Puts all changes on the disk. */
   void commit() throws IOException {
     keep(entries.size());
     for (DiskFile file : emptied) {
       file.read().keep();
     }
+  }
+
+  /** Commits the changes up to the last one of a file. */
+  void commitUpTo(DiskFile file) {
+    commitUpToLast(entry -> entry.file().equals(Optional.of(file)));
+  }
+
+  /** The same for the folder with this real path. */
+  void commitUpTo(Path folder) {
+    commitUpToLast(entry -> entry.concerns(folder));
+  }
+
+  private void commitUpToLast(Predicate<Entry> isForced) {
+    int count = indexesOf(isForced).map(index -> index + 1).max().orElse(0);
+    List<Entry> later = List.copyOf(entries.subList(count, entries.size()));
+    keep(count);
+    entries.addAll(later);
+  }
+
+  private IntStream indexesOf(Predicate<Entry> wanted) {
+    return IntStream.range(0, entries.size()).filter(index -> wanted.test(entries.get(index)));
   }
 
   /** Learns that a file is on the disk or deleted. */
@@ -162,7 +212,17 @@ final class Journal {
    * @return the names whose changes were undone
    */
   List<Path> losePower() throws IOException {
-    int kept = random.nextBoolean() ? entries.size() : random.nextInt(entries.size() + 1);
+    return undoFrom(random.nextBoolean() ? entries.size() : random.nextInt(entries.size() + 1));
+  }
+
+  /** The same, but the first change that it undoes is a rename, and it does so whenever it can. */
+  List<Path> loseRename() throws IOException {
+    int[] renames = indexesOf(entry -> entry.from().isPresent()).toArray();
+    return undoFrom(renames.length == 0 ? entries.size() : renames[random.nextInt(renames.length)]);
+  }
+
+  private List<Path> undoFrom(int first) throws IOException {
+    int kept = first;
     List<Path> undone = new ArrayList<>();
     for (int i = entries.size() - 1; i >= kept; i--) {
       try {

@@ -42,6 +42,16 @@ public final class Writes {
           force(folder.resolve("tmp"));
         }
       }
+      case "rename-and-force" -> {
+        force(Files.write(file, letters('a', 1)));
+        force(Files.write(folder.resolve("old"), letters('o', 1)));
+        force(Files.write(folder.resolve("log"), letters('l', 1)));
+        force(Files.write(folder.resolve("new"), letters('b', 2)));
+        Files.move(folder.resolve("new"), file, ATOMIC_MOVE);
+        Files.delete(folder.resolve("old"));
+        force(Files.write(folder.resolve("log"), letters('l', 1), APPEND));
+        force(folder.resolve(arguments[1]));
+      }
       case "append" -> {
         force(Files.write(file, letters('a', 10)));
         Files.write(file, letters('b', 10), APPEND);

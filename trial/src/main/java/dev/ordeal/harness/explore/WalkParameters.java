@@ -3,6 +3,7 @@ package dev.ordeal.harness.explore;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Environment;
+import dev.ordeal.harness.environment.jvm.DiskModel;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.plan.NemesisText;
@@ -107,7 +108,7 @@ record WalkParameters(
                 .toList(),
             isLong ? WalkText.Kind.LONG : WalkText.Kind.ROUNDS,
             needsBurst ? WalkText.SMALL_LOAD : load);
-    TrialPlan usual = plan(space, walk).with(actions.target());
+    TrialPlan usual = plan(space, walk).with(actions.target()).with(worldOf(walk, space));
     TrialPlan plan = drawn.map(other -> usual.change().workload(other).plan()).orElse(usual);
     return space.hasActions() && plan.workload() instanceof WatchWorkload
         ? plan.with(WalkActionDraw.varied(plan.target(), ActionVariation.Use.WATCH, seed))
@@ -128,6 +129,13 @@ record WalkParameters(
         .checkTimeout(Duration.ofSeconds(10))
         .seed(seed)
         .plan();
+  }
+
+  /** A quarter of the walks with power failures get the disk that loses renames. */
+  private Environment worldOf(WalkText walk, ExplorationSpace space) {
+    return space.isOfJavaPrograms() && walk.faults().contains("power") && seed % 4 == 0
+        ? world.with(Map.of(DiskModel.SETTING, DiskModel.POSIX.toString())).with(space.world())
+        : world;
   }
 
   /** A search has few long walks, so each gets every way to take a node out, and resets. */

@@ -63,10 +63,19 @@ class SimEnvironmentTests {
   }
 
   @Test
+  void a_failure_with_lost_renames_is_also_tried_on_both_other_disks() {
+    SimEnvironment posix = (SimEnvironment) new SimEnvironment().with(Map.of("disk", "posix"));
+
+    assertThat(posix.quieter(program))
+        .map(each -> each.settings())
+        .containsExactly(Map.of(), Map.of("disk", "ext4"));
+  }
+
+  @Test
   void wrong_settings_for_programs_are_refused() {
     Map.of(
             Map.<String, Object>of("disk", "xfs"),
-            "unknown disk 'xfs'; available: forced, ext4",
+            "unknown disk 'xfs'; available: forced, ext4, posix",
             Map.<String, Object>of("window", 1),
             "the setting 'window' must be a whole number from 4096 to 1073741824, not 1",
             Map.<String, Object>of("steps", "many"),

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
  * @param interleaving how threads take turns
  * @param window how many bytes a connection takes at first before the other side reads them
  * @param shortReads whether some writes travel in several packets
- * @param ext4 whether a power failure leaves what it may on ext4, instead of what was forced
+ * @param disk what a power failure leaves
  * @param asserts whether assertions are on in all nodes
  * @param steps the budget, after which a trial is given up
  * @param date the day on which the simulation starts, at midnight UTC
@@ -33,7 +33,7 @@ public record ProgramWorld(
     InterleavingKind interleaving,
     int window,
     boolean shortReads,
-    boolean ext4,
+    DiskModel disk,
     boolean asserts,
     long steps,
     LocalDate date,
@@ -81,7 +81,7 @@ public record ProgramWorld(
         interleaving,
         window,
         shortReads,
-        ext4,
+        ext4 ? DiskModel.EXT4 : DiskModel.FORCED,
         asserts,
         steps,
         date,
@@ -100,7 +100,7 @@ public record ProgramWorld(
             ? SMALL_WINDOWS.get(random.nextInt(SMALL_WINDOWS.size()))
             : DEFAULT.window,
         random.nextInt(4) == 0,
-        random.nextBoolean(),
+        random.nextBoolean() ? DiskModel.EXT4 : DiskModel.FORCED,
         random.nextInt(4) == 0,
         STEPS_OF_SEARCH,
         DEFAULT.date,
@@ -111,12 +111,17 @@ public record ProgramWorld(
         Races.NONE);
   }
 
+  /** Returns whether the disk follows ext4. */
+  public boolean ext4() {
+    return disk == DiskModel.EXT4;
+  }
+
   private Map<String, Object> all() {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("interleaving", interleaving.toString());
     all.put("window", (long) window);
     all.put("shortReads", shortReads);
-    all.put("disk", ext4 ? "ext4" : "forced");
+    all.put(DiskModel.SETTING, disk.toString());
     all.put("asserts", asserts);
     all.put("steps", steps);
     all.put("date", date.toString());
@@ -143,16 +148,11 @@ public record ProgramWorld(
   public ProgramWorld with(Map<String, Object> settings) {
     Map<String, Object> all = all();
     all.putAll(settings);
-    Object disk = all.get("disk");
-    if (!"ext4".equals(disk) && !"forced".equals(disk)) {
-      throw new IllegalArgumentException(
-          "unknown disk '%s'; available: forced, ext4".formatted(disk));
-    }
     return new ProgramWorld(
         InterleavingKind.named(all.get("interleaving")),
         (int) number(all, "window", SMALLEST_WINDOW, LARGEST_WINDOW),
         flag(all, "shortReads"),
-        disk.equals("ext4"),
+        DiskModel.named(all.get(DiskModel.SETTING)),
         flag(all, "asserts"),
         number(all, "steps", 1, Long.MAX_VALUE),
         date(all.get("date")),
@@ -169,7 +169,7 @@ public record ProgramWorld(
         other,
         window,
         shortReads,
-        ext4,
+        disk,
         asserts,
         steps,
         date,
@@ -223,6 +223,9 @@ public record ProgramWorld(
     List<ProgramWorld> quieter =
         new ArrayList<>(List.of(DEFAULT.with(Map.of(StartDate.SETTING, date))));
     settings().keySet().forEach(name -> quieter.add(with(Map.of(name, DEFAULT.all().get(name)))));
+    if (disk == DiskModel.POSIX) {
+      quieter.add(with(Map.of(DiskModel.SETTING, DiskModel.EXT4.toString())));
+    }
     return quieter.stream()
         .filter(world -> world.date.equals(date) && !world.equals(this))
         .distinct()
@@ -237,8 +240,10 @@ public record ProgramWorld(
     if (shortReads) {
       host.network().splitPackets();
     }
-    if (ext4) {
-      host.disk().actAsExt4();
+    switch (disk) {
+      case FORCED -> {}
+      case EXT4 -> host.disk().actAsExt4();
+      case POSIX -> host.disk().actAsPosix();
     }
   }
 
