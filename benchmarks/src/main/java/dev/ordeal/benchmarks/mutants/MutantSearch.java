@@ -36,15 +36,16 @@ final class MutantSearch {
 
   private final Installation ordeal;
   private final Path folder;
-  private final List<Sighting> sightings = new ArrayList<>();
+  private final List<Sighting> others = new ArrayList<>();
   private long trials;
+  private Optional<Sighting> found = Optional.empty();
 
   private MutantSearch(Installation ordeal, Path folder) {
     this.ordeal = ordeal;
     this.folder = folder;
   }
 
-  /** Searches for the whole limit, since the first failure may be a bug of the published jar. */
+  /** Searches until a failure counts; the first one may be a bug of the published jar. */
   static Result run(Installation ordeal, Library library, Mutant mutant, long seed, Duration limit)
       throws IOException, InterruptedException {
     MutantSearch search =
@@ -64,24 +65,25 @@ final class MutantSearch {
             "--time-limit=" + TIME_LIMIT)) {
       search.watch(explore, limit);
     }
-    return search.result();
+    return new Result(search.found, search.others, search.trials, search.folder);
   }
 
   private void watch(RunningCommand explore, Duration limit)
       throws IOException, InterruptedException {
     while (explore.isAlive()) {
       Duration used = explore.processorTime();
-      if (used.compareTo(limit) >= 0) {
+      if (found.isPresent() || used.compareTo(limit) >= 0) {
         return;
       }
-      readRecord(used);
+      readRecord(explore, used);
       Thread.sleep(POLL_MILLIS);
     }
     throw new IOException(
         "the search ended before it had used its processor time; see " + Installation.log(folder));
   }
 
-  private void readRecord(Duration used) throws IOException {
+  private void readRecord(RunningCommand explore, Duration used)
+      throws IOException, InterruptedException {
     Path latest = folder.resolve(Path.of(SearchRecord.FOLDER, "latest"));
     Optional<SearchRecord> saved = SearchRecord.read(latest);
     if (saved.isEmpty()) {
@@ -90,21 +92,25 @@ final class MutantSearch {
     trials = saved.get().tried().trials();
     for (FailureEntry failure : saved.get().failures()) {
       Path trial = latest.toRealPath().resolve(failure.run()).resolve("trial.json").normalize();
-      if (Files.exists(trial) && sightings.stream().map(Sighting::trial).noneMatch(trial::equals)) {
-        sightings.add(new Sighting(failure.name(), used, trial));
+      if (Files.exists(trial) && others.stream().map(Sighting::trial).noneMatch(trial::equals)) {
+        Sighting sighting = new Sighting(failure.name(), used, trial);
+        if (isValidUnmutated(explore, trial)) {
+          found = Optional.of(sighting);
+          return;
+        }
+        others.add(sighting);
       }
     }
   }
 
-  private Result result() throws IOException, InterruptedException {
-    List<Sighting> others = new ArrayList<>();
-    for (Sighting each : sightings) {
-      if (ordeal.isValidUnmutated(
-          each.trial(), folder.resolve("published-" + (others.size() + 1)))) {
-        return new Result(Optional.of(each), others, trials, folder);
-      }
-      others.add(each);
+  /** Pauses the search meanwhile, so that its time does not run out unobserved. */
+  private boolean isValidUnmutated(RunningCommand explore, Path trial)
+      throws IOException, InterruptedException {
+    explore.signal("STOP");
+    try {
+      return ordeal.isValidUnmutated(trial, folder.resolve("published-" + (others.size() + 1)));
+    } finally {
+      explore.signal("CONT");
     }
-    return new Result(Optional.empty(), others, trials, folder);
   }
 }

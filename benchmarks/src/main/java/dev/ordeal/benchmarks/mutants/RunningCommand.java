@@ -4,6 +4,7 @@ import dev.ordeal.harness.bench.CpuClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,13 @@ final class RunningCommand implements AutoCloseable {
 
   Duration processorTime() {
     return clock.read();
+  }
+
+  /** Signals the process and those of its descendants that still run. */
+  void signal(String name) throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>(List.of("kill", "-" + name, Long.toString(process.pid())));
+    process.descendants().forEach(each -> words.add(Long.toString(each.pid())));
+    new ProcessBuilder(words).start().waitFor();
   }
 
   int awaitExitCode() throws InterruptedException {
