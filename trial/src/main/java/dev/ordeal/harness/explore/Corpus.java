@@ -54,6 +54,19 @@ public final class Corpus {
     this.earlier = new ArrayDeque<>(earlier);
   }
 
+  /**
+   * Creates the corpus of a search. Nearby first seeds begin far apart, or their searches would
+   * share nearly all trials. A search of one trial runs the seed itself.
+   */
+  public static Corpus of(Explorer.Bounds bounds, long step, Collection<SeedPath> earlier) {
+    // The golden ratio spreads any run of numbers evenly. Whole steps keep shards apart.
+    long skipped =
+        bounds.seeds() == 1
+            ? 0
+            : Math.floorMod((bounds.firstSeed() - 1) * 618_033_989, 1_000_000_000);
+    return new Corpus(bounds.firstSeed() + skipped * step, step, earlier);
+  }
+
   /** Runs a new trial after each earlier one, so that a large corpus cannot use up a budget. */
   public synchronized void alternate() {
     earlierEvery = 2;

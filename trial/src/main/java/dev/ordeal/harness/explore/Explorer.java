@@ -30,7 +30,7 @@ public final class Explorer {
   /**
    * The limits of an exploration.
    *
-   * @param firstSeed the first fresh seed; the others follow it
+   * @param firstSeed decides the fresh seeds
    * @param seeds the maximum number of trials
    * @param time the maximum duration, in real time
    * @param stopAfter the number of kinds of failure after which to stop

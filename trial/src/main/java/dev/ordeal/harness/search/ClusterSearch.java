@@ -194,7 +194,7 @@ public final class ClusterSearch {
     List<SeedPath> first = new ArrayList<>(probe.map(SystemProbe::failed).orElse(List.of()));
     first.addAll(RecoveryStrategy.firstTrials(space, plan.bounds().firstSeed()));
     plan.corpus().ifPresent(file -> first.addAll(file.share().apply(earlier)));
-    Corpus corpus = new Corpus(plan.bounds().firstSeed(), plan.step(), first);
+    Corpus corpus = Corpus.of(plan.bounds(), plan.step(), first);
     if (hasBudget()) {
       corpus.alternate();
     }
