@@ -150,6 +150,27 @@ class ActionsTests {
     assertThat(actions(run(setting + "=false", steps))).doesNotContain("add: n1 unobserved");
   }
 
+  @ParameterizedTest
+  @Tag("slow")
+  @Tag("nightly")
+  @CsvSource({"microraft timeout=2", "ratis", "sofa-jraft"})
+  void two_removals_overlap_and_both_nodes_join_again(String target) throws Exception {
+    SimulatedTrial run = run(target, "send remove n3 n2");
+
+    assertValid(run);
+    assertThat(run.history().events())
+        .filteredOn(event -> event.operation().f().equals("start-action"))
+        .map(event -> event.type())
+        .startsWith(EventType.INVOKE, EventType.INVOKE);
+    assertThat(actions(run))
+        .containsSubsequence(
+            "remove: n2 installed",
+            "erase: n3 installed",
+            "add: n3 installed",
+            "erase: n2 installed",
+            "add: n2 installed");
+  }
+
   /** Without n2, the first members have a majority and the next ones have none. */
   @Test
   @Tag("slow")

@@ -156,6 +156,11 @@ public record JRaftTarget(Settings settings)
   }
 
   @Override
+  public boolean overlapsRemovals() {
+    return true;
+  }
+
+  @Override
   public List<FixedBug> fixedBugs() {
     return List.of(new FixedBug("sofa-jraft-1241", "1.4.0", "1.4.1", Symptom.WRONG_ANSWER));
   }

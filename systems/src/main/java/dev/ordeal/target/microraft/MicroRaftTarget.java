@@ -168,6 +168,11 @@ public record MicroRaftTarget(Settings settings)
   }
 
   @Override
+  public boolean overlapsRemovals() {
+    return true;
+  }
+
+  @Override
   public List<FixedBug> fixedBugs() {
     return List.of(new FixedBug("microraft-54", "0.7", "0.9", Symptom.STANDSTILL));
   }

@@ -146,6 +146,11 @@ public record RatisTarget(Settings settings)
   }
 
   @Override
+  public boolean overlapsRemovals() {
+    return true;
+  }
+
+  @Override
   public List<FixedBug> fixedBugs() {
     return List.of(
         new FixedBug("RATIS-2001", "3.0.1", "3.1.0", Symptom.STANDSTILL),

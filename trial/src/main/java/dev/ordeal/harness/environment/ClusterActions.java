@@ -10,10 +10,12 @@ import dev.ordeal.nemesis.Evidence.Status;
 import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.Scheduler;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,8 +54,11 @@ public final class ClusterActions {
   private final Nodes nodes;
   private final Map<String, Setup> setups = new HashMap<>();
 
-  /** The node that the cluster has agreed to do without. */
-  private Optional<String> removed = Optional.empty();
+  /** The nodes that the cluster was asked to do without. */
+  private final Set<String> unwanted = new HashSet<>();
+
+  /** Those for which it has agreed. */
+  private final Set<String> removed = new HashSet<>();
 
   /** The last change of members; asking for it again does not count as another. */
   private Optional<OperatorAction> change = Optional.empty();
@@ -74,7 +79,7 @@ public final class ClusterActions {
           install(node, new Setup(target.upgraded().orElseThrow(), setup.joinsAt), false);
       case ROLLBACK -> install(node, new Setup(target, setup.joinsAt), false);
       case ERASE ->
-          removed.equals(Optional.of(node))
+          removed.contains(node)
               ? install(node, new Setup(setup.target, OptionalLong.of(changes + 1)), true)
               : CompletableFuture.completedFuture(
                   Evidence.same(
@@ -111,39 +116,46 @@ public final class ClusterActions {
       change = Optional.of(action);
       changes++;
     }
-    removed = Optional.empty();
-    long number = changes;
+    removed.remove(action.node());
     boolean adds = action.verb() == OperatorAction.Verb.ADD;
     List<String> others =
         nodes.names().stream().filter(each -> !each.equals(action.node())).toList();
-    List<String> members = adds ? nodes.names() : others;
+    if (adds) {
+      unwanted.remove(action.node());
+    } else {
+      unwanted.add(action.node());
+    }
     // A node that is to leave may lead.
-    return new InTurn(
-            adds ? others : nodes.names(), (own, view) -> own.changeMembers(view, number, members))
+    return new InTurn(adds ? others : nodes.names())
         .from(0)
         .thenApply(
             seen -> {
               if (!adds && seen.status() == Status.INSTALLED) {
-                removed = Optional.of(action.node());
+                removed.add(action.node());
               }
               return new Evidence(Map.of(action.node(), seen));
             });
   }
 
+  private Request latestMembers() {
+    long number = changes;
+    List<String> members = nodes.names().stream().filter(each -> !unwanted.contains(each)).toList();
+    return (own, view) -> own.changeMembers(view, number, members);
+  }
+
   /** Asks one running node after the other, until one agrees or the time is up. */
   private final class InTurn {
-    private final long until = scheduler.now() + CHANGE_NANOS;
+    private final long began = scheduler.now();
+    private final Request first = latestMembers();
     private final Map<String, String> answers = new TreeMap<>();
     private final List<String> asked;
-    private final Request request;
 
-    InTurn(List<String> asked, Request request) {
+    InTurn(List<String> asked) {
       this.asked = asked;
-      this.request = request;
     }
 
     CompletionStage<Effect> from(int index) {
-      if (scheduler.now() >= until) {
+      if (scheduler.now() >= began + CHANGE_NANOS) {
         return CompletableFuture.completedFuture(
             new Effect(
                 Status.UNOBSERVED, "no node agreed: " + String.join("; ", answers.values())));
@@ -154,7 +166,8 @@ public final class ClusterActions {
         return again.thenCompose(this::from);
       }
       String node = asked.get(index);
-      return ask(node, request)
+      // A late try asks for the latest members, or it would undo a later removal.
+      return ask(node, scheduler.now() < began + SECOND ? first : latestMembers())
           .thenCompose(
               seen -> {
                 answers.put(node, seen.seen());

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,22 +35,27 @@ public final class CoveragePlan {
   /** The number of candidate walks. The plan also draws a quarter as many timed trials. */
   private static final int WAITING = 128;
 
-  /** Up to this trial, those that go deep are small walks with the usual operations. */
-  private static final int OPENING = 24;
-
-  private static final int TIMED_EVERY = 30;
-
   /**
-   * The number of trials between extra single-node walks, which begin after trial 12. These walks
-   * are cheap, and show recovery bugs that replicas would hide.
+   * The sorts of trial. They take turns in proportion to their weights, so rare ones begin late.
    */
-  private static final int SINGLE_NODE_AFTER = 3;
+  private enum Turn {
+    /** A small walk with the usual operations, which goes deep into a few faults. */
+    USUAL(9),
+    ELECTIONS(12),
+    /** The trial with the most untried items, as a sweep. */
+    UNTRIED(7),
+    /** A cheap sweep, which shows recovery bugs that replicas would hide. */
+    SINGLE_NODE(5),
+    ANY_WALK(2),
+    SWITCHES(2),
+    TIMED(1);
 
-  /** The first trial that switches threads loads all classes again, so none is in the opening. */
-  private static final int SWITCHES_EVERY = 8;
+    final int weight;
 
-  /** Up to this trial, only small walks switch threads, because switching is expensive. */
-  private static final int SMALL_SWITCHES = 100;
+    Turn(int weight) {
+      this.weight = weight;
+    }
+  }
 
   /**
    * How far a search is.
@@ -86,8 +92,13 @@ public final class CoveragePlan {
   private Predicate<PlanItem> isOwn = item -> true;
   private boolean hasSingleNode = true;
   private boolean hasRunSingleNode;
-  private int turns;
-  private int lastTurnAlone = OPENING / 2 - SINGLE_NODE_AFTER;
+
+  /**
+   * The turns so far. Usual walks and sweeps get a head start, since they find bugs of recovery
+   * soonest.
+   */
+  private final Map<Turn, Integer> turns =
+      new EnumMap<>(Map.of(Turn.USUAL, -3, Turn.UNTRIED, -1, Turn.ELECTIONS, 1));
 
   CoveragePlan(ExplorationSpace space, Function<SeedPath.Kind, SeedPath> seeds) {
     this.space = space;
@@ -143,79 +154,90 @@ public final class CoveragePlan {
   }
 
   synchronized SeedPath next(Explorer.Bounds bounds) {
-    if (hasRunSingleNode && space.size(3) > 1 && turns >= lastTurnAlone + SINGLE_NODE_AFTER) {
-      lastTurnAlone = turns;
-      Optional<Candidate> alone =
-          drawOne(
-              SeedPath.Kind.WALK,
-              each -> each.plan.nodes() == 1 && !failures.areLikelyWith(each.items));
-      if (alone.isPresent()) {
-        return events.aim(
-            alone.get().path, alone.get().plan, isTurnOfPlan(), isOwn, failures::need);
-      }
-    }
-    turns++;
     refill();
-    long affordable = lengths.affordable(bounds);
-    boolean isDear = lengths.areDear(bounds);
-    Candidate chosen;
-    if (bounds.seeds() == 1) {
-      chosen = waiting.get(0);
-    } else if (turns > OPENING
-        && turns % SWITCHES_EVERY == 0
-        && given.containsKey(PlanItem.SWITCHES)) {
-      chosen =
-          drawOne(SeedPath.Kind.RACES, each -> turns > SMALL_SWITCHES || isUsual(each))
-              .orElseGet(() -> draw(SeedPath.Kind.RACES));
-    } else {
-      chosen =
-          choose(
-              each ->
-                  (each.path.walks() || !isDear)
-                      && (!each.items.contains(PlanItem.LARGE_LOAD)
-                          || (turns >= 12 && affordable >= 60)));
+    Turn turn =
+        Collections.min(
+            List.of(Turn.values()),
+            Comparator.comparingDouble(each -> (turns.getOrDefault(each, 0) + 1.0) / each.weight));
+    turns.merge(turn, 1, Integer::sum);
+    Optional<Candidate> found =
+        bounds.seeds() == 1 ? Optional.of(waiting.get(0)) : choose(turn, bounds);
+    if (found.isEmpty()) {
+      return next(bounds);
     }
+    Candidate chosen = found.get();
     waiting.removeIf(each -> each.path.equals(chosen.path));
     chosen.items.forEach(item -> given.merge(item, 1, Integer::sum));
-    if (!chosen.path.walks() || bounds.seeds() == 1) {
+    if (!chosen.path.walks() || turn == Turn.ELECTIONS || bounds.seeds() == 1) {
       return chosen.path;
     }
     SeedPath path =
-        chosen.path.kind() == SeedPath.Kind.WALK
+        chosen.path.kind() == SeedPath.Kind.WALK && turn != Turn.SINGLE_NODE
             ? new SeedPath(chosen.path.seed(), List.of(), lengths.next(bounds, chosen.plan.nodes()))
             : chosen.path;
     return events.aim(
-        path, path.plan(space), isTurnOfPlan() || chosen.plan.nodes() == 1, isOwn, failures::need);
+        path,
+        path.plan(space),
+        turn == Turn.UNTRIED || chosen.plan.nodes() == 1,
+        isOwn,
+        failures::need);
   }
 
-  /** The first three trials, and then every other one, go deep into a few faults instead. */
-  private boolean isTurnOfPlan() {
-    return turns > 3 && turns % 2 == 0;
-  }
-
-  private Candidate choose(Predicate<Candidate> isAffordable) {
+  /** Returns nothing if the search has no such trial, or cannot afford one. */
+  private Optional<Candidate> choose(Turn turn, Explorer.Bounds bounds) {
     // A failure cannot be avoided if every walk has what it needs, such as a fixed cluster size.
     boolean canAvoid =
         waiting.stream().anyMatch(each -> each.path.walks() && !failures.areLikelyWith(each.items));
-    Predicate<Candidate> isAvoided = each -> canAvoid && failures.areLikelyWith(each.items);
-    Comparator<Candidate> order =
-        Comparator.comparing(isAffordable::test).thenComparing(isAvoided.negate()::test);
-    if (isTurnOfPlan()) {
-      order = order.thenComparingDouble(this::gain);
-    }
-    order =
-        order
-            .thenComparing(each -> each.path.walks() != (turns % TIMED_EVERY == 0))
-            .thenComparing(each -> turns <= OPENING && isUsual(each));
-    Candidate best = Collections.max(waiting, order);
+    Predicate<Candidate> fits =
+        each -> isAffordable(each, bounds) && !(canAvoid && failures.areLikelyWith(each.items));
+    Stream<Candidate> candidates =
+        switch (turn) {
+          case USUAL -> walks().filter(this::isUsual);
+          case ELECTIONS ->
+              hasElections() && lengths.next(bounds, space.size(3)) == SeedPath.Kind.WALK
+                  ? fresh(SeedPath.Kind.ELECTIONS).filter(each -> each.plan.nodes() > 1)
+                  : Stream.empty();
+          case UNTRIED ->
+              waiting.stream()
+                  .sorted(
+                      Comparator.comparingDouble(this::gain)
+                          .thenComparing(each -> each.path.walks())
+                          .reversed());
+          case SINGLE_NODE ->
+              hasRunSingleNode && space.size(3) > 1
+                  ? walks().filter(each -> each.plan.nodes() == 1)
+                  : Stream.empty();
+          case ANY_WALK -> walks();
+          case SWITCHES ->
+              given.containsKey(PlanItem.SWITCHES) ? fresh(SeedPath.Kind.RACES) : Stream.empty();
+          case TIMED -> waiting.stream().filter(each -> !each.path.walks());
+        };
+    Optional<Candidate> first = candidates.filter(fits).findFirst();
     // Seeds that are passed over for good must not fill the list.
-    if (turns > OPENING) {
-      waiting.stream()
-          .filter(each -> each.path.walks() && (!isAffordable.test(each) || isAvoided.test(each)))
-          .findFirst()
-          .ifPresent(waiting::remove);
-    }
-    return best;
+    waiting.stream()
+        .filter(each -> each.path.walks())
+        .filter(fits.negate())
+        .findFirst()
+        .ifPresent(waiting::remove);
+    // This turn always has a trial, so that the choice ends.
+    return turn == Turn.ANY_WALK ? first.or(() -> walks().findFirst()) : first;
+  }
+
+  private boolean isAffordable(Candidate trial, Explorer.Bounds bounds) {
+    return trial.path.walks()
+        ? !trial.items.contains(PlanItem.LARGE_LOAD) || lengths.affordable(bounds) >= 60
+        : !lengths.areDear(bounds);
+  }
+
+  /**
+   * Test commands do not show which node leads, and actions that the user asks for get every walk.
+   */
+  private boolean hasElections() {
+    return !space.hasTestCommands()
+        && space.namedActions().isEmpty()
+        && space.target().upgraded().isEmpty()
+        && space.target().groups(space.target().nodeNames(space.size(3))).stream()
+            .anyMatch(group -> group.size() > 2);
   }
 
   private boolean isUsual(Candidate trial) {
@@ -241,7 +263,10 @@ public final class CoveragePlan {
                         * (isOwn.test(item) ? 1 : 0.3)
                         / Math.pow(4, given.get(item)))
             .sum();
-    double length = trial.path.walks() ? 1 : trial.plan.timeLimit().toSeconds() / 30.0;
+    double length =
+        trial.path.walks()
+            ? (trial.items.contains(PlanItem.LARGE_LOAD) ? 10 : 1)
+            : trial.plan.timeLimit().toSeconds() / 30.0;
     return weight / (length * (trial.plan.nodes() + 3));
   }
 
@@ -254,8 +279,13 @@ public final class CoveragePlan {
     }
   }
 
-  private Optional<Candidate> drawOne(SeedPath.Kind kind, Predicate<Candidate> isWanted) {
-    return Stream.generate(() -> draw(kind)).limit(WAITING).filter(isWanted).findFirst();
+  private Stream<Candidate> walks() {
+    return Stream.concat(
+        waiting.stream().filter(each -> each.path.walks()), fresh(SeedPath.Kind.WALK));
+  }
+
+  private Stream<Candidate> fresh(SeedPath.Kind kind) {
+    return Stream.generate(() -> draw(kind)).limit(WAITING);
   }
 
   private Candidate draw(SeedPath.Kind kind) {

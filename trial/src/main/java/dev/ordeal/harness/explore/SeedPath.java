@@ -17,16 +17,16 @@ import java.util.stream.Stream;
  * Identifies a trial of an exploration by the seed that its parameters are drawn from and the
  * mutations applied to them since. Written {@code 4711} or {@code 4711.3.1}. The same sources
  * always derive the same trial from it. A walk is written {@code w4711}, one that also switches
- * threads {@code r4711}, a short one {@code s4711}, a long one {@code l4711}, and the probe of a
- * search {@code p4711}. Trial 3 of a recovery table is {@code c4711.3}. The mutation of a walk
- * keeps its cluster and faults, and changes its steps and aims.
+ * threads {@code r4711}, a short one {@code s4711}, a long one {@code l4711}, one of elections
+ * {@code e4711}, and the probe of a search {@code p4711}. Trial 3 of a recovery table is {@code
+ * c4711.3}. The mutation of a walk keeps its cluster and faults, and changes its steps and aims.
  *
  * @param seed the seed of the original parameters
  * @param changes the number of each mutation, in order
  */
 public record SeedPath(long seed, List<Integer> changes, Kind kind) {
   private static final Pattern FORM =
-      Pattern.compile("(?:w|r|s|l|c(?=-?\\d+\\.\\d+$)|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
+      Pattern.compile("(?:w|r|s|l|e|c(?=-?\\d+\\.\\d+$)|p(?!.*\\.))?(-?\\d{1,19})(\\.\\d{1,9})*");
 
   /** How the trial chooses its faults. */
   public enum Kind {
@@ -34,6 +34,7 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
     RACES("r"),
     SHORT("s"),
     LONG("l"),
+    ELECTIONS("e"),
     PROBE("p"),
     CELL("c"),
     TIMED("");
@@ -126,7 +127,7 @@ public record SeedPath(long seed, List<Integer> changes, Kind kind) {
     }
     return switch (kind) {
       case TIMED -> parameters(space).plan(space);
-      case WALK, SHORT, LONG -> {
+      case WALK, SHORT, LONG, ELECTIONS -> {
         TrialPlan walk = WalkParameters.draw(new SplittableRandom(seed), space).plan(space, kind);
         yield walk.change()
             .seed(walk.seed() + changes.stream().mapToLong(each -> each).sum())

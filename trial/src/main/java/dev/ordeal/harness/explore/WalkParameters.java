@@ -11,6 +11,7 @@ import dev.ordeal.harness.target.ActionVariation;
 import dev.ordeal.harness.target.RoleTarget;
 import dev.ordeal.harness.target.Target;
 import dev.ordeal.harness.walk.WalkText;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.workload.SetWorkload;
 import dev.ordeal.workload.TransactionWorkloads;
 import dev.ordeal.workload.WatchWorkload;
@@ -93,6 +94,9 @@ record WalkParameters(
   }
 
   TrialPlan plan(ExplorationSpace space, SeedPath.Kind kind) {
+    if (kind == SeedPath.Kind.ELECTIONS) {
+      return ofElections(space);
+    }
     boolean isLong = kind == SeedPath.Kind.LONG;
     WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
     Optional<WorkloadPlan> drawn =
@@ -115,7 +119,21 @@ record WalkParameters(
         : plan;
   }
 
+  /** Its rounds combine cuts, restarts and slow links, so it gets all that the space has. */
+  private TrialPlan ofElections(ExplorationSpace space) {
+    WalkActionDraw actions = WalkActionDraw.of(space, target, nodes, seed);
+    List<String> all =
+        Stream.concat(
+                actions.faults().stream().filter(ActionFault.word(ActionFault.MEMBERS)::equals),
+                space.walkFaults().stream()
+                    .filter(fault -> WalkText.WAYS.contains(fault) || fault.equals("delay")))
+            .toList();
+    return plan(space, new WalkText(WalkText.ROUNDS_OF_ELECTIONS, all, WalkText.Kind.ELECTIONS, 0))
+        .with(actions.target());
+  }
+
   TrialPlan plan(ExplorationSpace space, WalkText walk) {
+    int clients = walk.kind() == WalkText.Kind.ELECTIONS ? WalkText.CLIENTS_OF_ELECTIONS : 2;
     return Trial.named("explore")
         .target(target)
         .on(world)
@@ -123,7 +141,7 @@ record WalkParameters(
         .workload(space.workload(Map.of("keys", 1, "ops-per-key", perKey)))
         .nemesis(NemesisText.of(walk, space.known(), RoleTarget.aims(target)))
         .timeLimit(Duration.ofHours(1))
-        .clients(2 * RoleTarget.servingClients(target, target.nodeNames(nodes)).size())
+        .clients(clients * RoleTarget.servingClients(target, target.nodeNames(nodes)).size())
         .clientTimeout(
             Duration.ofSeconds(faults.stream().allMatch(WalkText.WAYS::contains) ? 2 : 6))
         .checkTimeout(Duration.ofSeconds(10))

@@ -137,7 +137,7 @@ public record TrialScript(
           switch (TestCommandsTarget.isIn(plan.target())
               ? WalkText.Kind.ROUNDS
               : text.get().kind()) {
-            case ROUNDS, LONG ->
+            case ROUNDS, LONG, ELECTIONS ->
                 text.get().cell().isEmpty()
                     ? random
                     : RecoveryTrials.of(plan.target(), text.get().faults())

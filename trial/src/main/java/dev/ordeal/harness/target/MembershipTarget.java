@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A target whose members a walk removes and adds, one at a time. A node is added with an empty
- * disk, and {@link NodeView#joinsAt} tells {@link #launch} so.
+ * A target whose members a walk removes and adds, by default one at a time. A node is added with an
+ * empty disk, and {@link NodeView#joinsAt} tells {@link #launch} so.
  *
  * <p>This type is API.
  */
@@ -26,6 +26,15 @@ public interface MembershipTarget extends Target {
    */
   default Optional<Target> allowingMemberChanges() {
     return Optional.of(this);
+  }
+
+  /**
+   * Returns whether a walk may ask for a second removal while the first is under way. The system
+   * may refuse or queue it. Two nodes are then missing, even of three, and they join again one at a
+   * time.
+   */
+  default boolean overlapsRemovals() {
+    return false;
   }
 
   /**

@@ -23,8 +23,11 @@ public record Aims(long seed, List<Way> ways) {
     return (hash(0) & 1) == 1;
   }
 
-  /** A walk of few rounds is meant to be cheap. */
+  /** A walk of few rounds is meant to be cheap, and a sweep would end each election early. */
   static int strikesOfSweep(WalkText walk) {
+    if (walk.kind() == WalkText.Kind.ELECTIONS) {
+      return 0;
+    }
     return walk.roundsMax() < 6 ? walk.roundsMax() : STRIKES_OF_SWEEP;
   }
 

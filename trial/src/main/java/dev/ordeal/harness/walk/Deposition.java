@@ -1,23 +1,14 @@
 package dev.ordeal.harness.walk;
 
 import dev.ordeal.harness.walk.WalkStep.Part;
+import dev.ordeal.harness.walk.WalkStep.Procedure;
 import dev.ordeal.harness.walk.WalkStep.Way;
 import dev.ordeal.simulator.event.ProgramEvent.Kind;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/**
- * A round that finds the leader and takes it out, so that the others elect a new one. Each phase
- * depends on the outcome of the previous one; all nodes are in at first.
- */
-final class Deposition {
-  private static final long MILLI = 1_000_000;
+/** A round that finds the leader and takes it out, so that the others elect a new one. */
+final class Deposition extends LeaderRound {
 
   /** Far longer than a node needs to handle a message, and far shorter than its time-outs. */
   private static final long HOP_NANOS = 20 * MILLI;
@@ -25,15 +16,8 @@ final class Deposition {
   private static final WalkStep HOP = new WalkStep.Wait(HOP_NANOS);
   private static final EventKind ANSWER = new EventKind(true, Kind.SEND, "*");
 
-  private final List<String> nodes;
-  private final Walk.Position position;
-  private final StepDraw draw;
-  private Supplier<List<WalkStep>> phase = List::of;
-
   private Deposition(List<String> nodes, Walk.Position position, StepDraw draw) {
-    this.nodes = nodes;
-    this.position = position;
-    this.draw = draw;
+    super(nodes, position, draw);
   }
 
   /**
@@ -56,24 +40,11 @@ final class Deposition {
     return round;
   }
 
-  /** Returns the steps of the next phase; none after the last. */
-  List<WalkStep> more() {
-    return phase.get();
-  }
-
-  /** Finds the leader without asking: it is the node that sends the most messages for a write. */
-  private List<WalkStep> watch(Function<List<String>, List<WalkStep>> depose) {
-    Map<String, Long> before = new HashMap<>();
-    nodes.forEach(node -> before.put(node, sends(node)));
-    Comparator<String> busy = Comparator.comparing(node -> sends(node) - before.get(node));
-    phase = () -> depose.apply(List.of(Collections.max(draw.shuffled(nodes), busy)));
-    List<String> order = draw.shuffled(nodes);
-    return List.of(
-        new WalkStep.Write(order.subList(0, 1)), new WalkStep.Write(order.subList(1, 2)), HOP);
-  }
-
-  private long sends(String node) {
-    return position.events(List.of(node), Kind.SEND);
+  /** Takes the leader out during two overlapping changes of members. */
+  static Deposition ofRemovals(List<String> nodes, Walk.Position position, StepDraw draw) {
+    Deposition round = new Deposition(nodes, position, draw);
+    round.phase = () -> round.watch(round::shrink);
+    return round;
   }
 
   /**
@@ -97,6 +68,33 @@ final class Deposition {
         new WalkStep.Write(others),
         new WalkStep.Back(minority),
         new WalkStep.Read(minority));
+  }
+
+  /**
+   * Asks for two removals at once, and cuts the leader off a few messages later, often after two
+   * round trips. A leader that has begun both counts too small a majority.
+   */
+  private List<WalkStep> shrink(List<String> leader) {
+    phase = List::of;
+    List<String> others = Rounds.without(draw.shuffled(nodes), leader);
+    List<String> leaving = others.subList(0, 2);
+    WalkStep unconfirmed = new WalkStep.Send(true, nodes);
+    return List.of(
+        new WalkStep.Slow(Part.LINKS, leader, HOP_NANOS),
+        // A busy leader puts the requests that follow into one batch.
+        new WalkStep.Send(true, leader),
+        new WalkStep.Wait(HOP_NANOS / 4),
+        new WalkStep.Operate(Procedure.SEND_REMOVE, leaving),
+        new WalkStep.Wait((draw.oneIn(2) ? 4 : draw.below(6)) * HOP_NANOS + HOP_NANOS * 3 / 4),
+        new WalkStep.Out(Way.CUT, leader),
+        new WalkStep.Fast(),
+        unconfirmed,
+        new WalkStep.AwaitElection(others),
+        unconfirmed,
+        HOP,
+        new WalkStep.Back(leader),
+        new WalkStep.Operate(Procedure.ADD, leaving),
+        new WalkStep.Read(nodes));
   }
 
   /** Injects the fault between two messages of a request. */

@@ -2,6 +2,7 @@ package dev.ordeal.harness.walk;
 
 import dev.ordeal.harness.walk.Walk.Position;
 import dev.ordeal.harness.walk.WalkStep.Way;
+import dev.ordeal.nemesis.ActionFault;
 import dev.ordeal.nemesis.DiskFault;
 import dev.ordeal.nemesis.Fault;
 import java.util.ArrayDeque;
@@ -53,7 +54,7 @@ final class Rounds implements Walk.Steps {
   private final int catchUps;
 
   /** The present round, while it has more steps to draw. */
-  private Optional<Deposition> deposition = Optional.empty();
+  private Optional<LeaderRound> deposition = Optional.empty();
 
   /** The present round, if it is a catch-up. */
   private Optional<CatchUp> catchUp = Optional.empty();
@@ -254,8 +255,10 @@ final class Rounds implements Walk.Steps {
       regroup(nodes, List.of());
     } else if (interrupted.isPresent()) {
       leaveSources(interrupted.get());
-    } else if (actions.isDue(rounds)) {
-      round.addAll(actions.round());
+    } else if (mayAct() && actions.isDue(rounds)) {
+      act();
+    } else if (isOfElections()) {
+      elect();
     } else if (lot < catchUps && canCatchUp()) {
       catchUp();
     } else if (!position.sprung() && lot >= 12 - minorities) {
@@ -266,10 +269,50 @@ final class Rounds implements Walk.Steps {
       shift();
     } else if (lot < depositions) {
       gather();
-      deposition = Optional.of(Deposition.ofLeader(nodes, position, draw));
+      deposition =
+          Optional.of(
+              halves.isPresent() && !outages.areTooCostly() && draw.oneIn(3)
+                  ? succession()
+                  : Deposition.ofLeader(nodes, position, draw));
     } else {
       staircase();
     }
+  }
+
+  private boolean isOfElections() {
+    return walk.text().kind() == WalkText.Kind.ELECTIONS && nodes.size() > 2;
+  }
+
+  /** Actions come after all elections, because an emptied disk can repair their damage. */
+  private boolean mayAct() {
+    return !isOfElections() || rounds == walk.text().roundsMax();
+  }
+
+  /** Removals overlap only in a last round, since they can leave too few members for another. */
+  private void act() {
+    boolean canOverlap =
+        walk.actions().contains(ActionFault.MEMBERS)
+            && position.overlapsRemovals()
+            && position.changing().isEmpty()
+            && draw.has(Way.CUT)
+            && draw.has(WalkStep.Part.LINKS);
+    if (canOverlap && isOfElections()) {
+      gather();
+      deposition = Optional.of(Deposition.ofRemovals(nodes, position, draw));
+    } else {
+      round.addAll(actions.round());
+    }
+  }
+
+  private void elect() {
+    gather();
+    boolean hasOneTerm = (draw.has(Way.CUT) || draw.has(Way.PAUSE)) && draw.oneIn(5);
+    deposition =
+        Optional.of(hasOneTerm ? Deposition.ofLeader(nodes, position, draw) : succession());
+  }
+
+  private LeaderRound succession() {
+    return new Succession(nodes, position, draw, this::firstQuorum);
   }
 
   /** Lets a minority miss many writes, so that it needs a snapshot in the next round. */
@@ -497,7 +540,7 @@ final class Rounds implements Walk.Steps {
     return position.hasQuorum(in, walk.groups());
   }
 
-  private static List<String> without(List<String> all, List<String> some) {
+  static List<String> without(List<String> all, List<String> some) {
     return all.stream().filter(node -> !some.contains(node)).toList();
   }
 }

@@ -87,6 +87,15 @@ final class StepDraw {
     return ways.contains(way);
   }
 
+  /** Unlike {@link #has(Way)}, this follows the {@link Halves} of a long walk. */
+  boolean allows(Way way) {
+    return allowed.contains(way);
+  }
+
+  boolean mayRestart() {
+    return allows(Way.KILL) || allows(Way.POWER);
+  }
+
   boolean has(Part part) {
     return faults.contains(part.fault);
   }

@@ -125,9 +125,12 @@ public record StepReader(Optional<List<String>> cluster, Faults faults) {
       case "read" -> new WalkStep.Read(nodes(first, words));
       case "send" -> {
         String what = words.isEmpty() ? "" : words.remove(0);
+        if (what.equals("remove")) {
+          yield new WalkStep.Operate(WalkStep.Procedure.SEND_REMOVE, nodes(what, words));
+        }
         if (!what.equals("write") && !what.equals("read")) {
           throw new IllegalArgumentException(
-              "expected 'send write n1' or 'send read n1', found '" + line + "'");
+              "expected 'send write n1', 'send read n1' or 'send remove n1', found '" + line + "'");
         }
         yield new WalkStep.Send(what.equals("write"), nodes(what, words));
       }

@@ -40,6 +40,13 @@ public interface Walk {
       return false;
     }
 
+    /** An election shows as an fsync, or as a log line if the nodes never call fsync. */
+    default ProgramEvent.Kind signOfElection(List<String> nodes) {
+      return events(nodes, ProgramEvent.Kind.FSYNC) > 0
+          ? ProgramEvent.Kind.FSYNC
+          : ProgramEvent.Kind.LOG;
+    }
+
     /** Returns whether a quorum has failed all writes for longer than a failover takes. */
     default boolean refusesWrites() {
       return false;
@@ -61,9 +68,14 @@ public interface Walk {
       return List.of();
     }
 
-    /** Returns the node that is being removed or added; it takes an {@code add} to end that. */
+    /** Returns a node that is being removed or added; it takes an {@code add} to end that. */
     default Optional<String> changing() {
       return Optional.empty();
+    }
+
+    /** Returns whether the target takes a second removal while the first is under way. */
+    default boolean overlapsRemovals() {
+      return false;
     }
 
     /** Returns whether a node is known to be a member. */

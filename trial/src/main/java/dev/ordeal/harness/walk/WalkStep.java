@@ -337,6 +337,8 @@ public sealed interface WalkStep {
     ROLLBACK(ActionFault.ROLLBACK),
     RESTART(ActionFault.RESTART),
     REMOVE(ActionFault.MEMBERS),
+    /** Asks for a removal, and does not wait. */
+    SEND_REMOVE(ActionFault.MEMBERS),
     ADD(ActionFault.MEMBERS),
     REPLACE(ActionFault.MEMBERS);
 
@@ -347,7 +349,7 @@ public sealed interface WalkStep {
     }
 
     String word() {
-      return name().toLowerCase(Locale.ROOT);
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 

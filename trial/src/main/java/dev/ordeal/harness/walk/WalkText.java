@@ -21,7 +21,8 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
     ROUNDS,
     PROBE,
     TIMED,
-    LONG
+    LONG,
+    ELECTIONS
   }
 
   /** The word on the command line. */
@@ -38,6 +39,17 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
 
   /** The {@link Walk.Position#cost} of a long walk whose cluster starts for free. */
   public static final long COST_OF_LONG = 1_200_000;
+
+  /**
+   * The word for a walk whose rounds all change the leader, most of them as a {@link Succession}.
+   */
+  private static final String ELECTIONS = "walk:elections";
+
+  /** The rounds of such a walk. */
+  public static final int ROUNDS_OF_ELECTIONS = 5;
+
+  /** Its clients at each node in a search. Each write that a leader cannot commit blocks one. */
+  public static final int CLIENTS_OF_ELECTIONS = 8;
 
   /** The faults that take a node out. */
   public static final List<String> WAYS = List.of("kill", "power", "partition", "pause");
@@ -96,6 +108,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
           case PROBE -> PROBE;
           case TIMED -> TIMED;
           case LONG -> LONG;
+          case ELECTIONS -> ELECTIONS;
         };
     String all = faults.isEmpty() ? word : word + "," + String.join(",", faults);
     if (cell.isPresent()) {
@@ -152,6 +165,7 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
           case PROBE -> Kind.PROBE;
           case TIMED -> Kind.TIMED;
           case LONG -> Kind.LONG;
+          case ELECTIONS -> Kind.ELECTIONS;
           default -> Kind.ROUNDS;
         };
     return Optional.of(new WalkText(rounds(walk.get()), faults, kind, load, cell));
@@ -168,6 +182,9 @@ public record WalkText(int roundsMax, List<String> faults, Kind kind, int load, 
   }
 
   private static int rounds(String word) {
+    if (word.equals(ELECTIONS)) {
+      return ROUNDS_OF_ELECTIONS;
+    }
     if (List.of(WALK, PROBE, TIMED, LONG).contains(word)) {
       return Integer.MAX_VALUE;
     }

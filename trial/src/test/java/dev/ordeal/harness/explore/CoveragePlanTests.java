@@ -57,8 +57,8 @@ class CoveragePlanTests {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 1_001, 2_001, 3_001, 4_001, 5_001, 6_001, 7_001})
-  void the_first_dozen_trials_are_broad(long seed) {
-    assertThat(items(plan(seed), 12))
+  void the_first_two_dozen_trials_are_broad(long seed) {
+    assertThat(items(plan(seed), 24))
         .contains(
             "a walk of 1 node",
             "a walk of 3 nodes",
@@ -87,6 +87,37 @@ class CoveragePlanTests {
     assertThat(file.read()).isEmpty();
   }
 
+  private List<SeedPath> trials(ExplorationSpace searched, long seed) {
+    Explorer.Bounds bounds = new Explorer.Bounds(seed, 30, BOUNDS.time(), 1, 1);
+    CoveragePlan plan = Corpus.of(bounds, 1, List.of()).plan(searched);
+    return Stream.generate(() -> plan.next(bounds)).limit(bounds.seeds()).toList();
+  }
+
+  @Test
+  void nearby_first_seeds_share_no_trial() {
+    assertThat(
+            Stream.of(1, 2, 3)
+                .flatMap(seed -> trials(space, seed).stream().map(SeedPath::seed).distinct()))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void walks_of_elections_need_three_nodes_and_keep_to_the_named_faults() {
+    assertThat(trials(DrawnSettingsTests.space("kill,delay"), 1))
+        .filteredOn(path -> path.kind() == SeedPath.Kind.ELECTIONS)
+        .hasSizeGreaterThan(6)
+        .map(
+            path ->
+                SeedPath.parse(path.toString())
+                    .plan(DrawnSettingsTests.space("kill,delay"))
+                    .nemesis()
+                    .text())
+        .containsOnly("walk:elections,kill,delay");
+    assertThat(trials(space.withNodes(2), 1))
+        .map(SeedPath::kind)
+        .doesNotContain(SeedPath.Kind.ELECTIONS);
+  }
+
   @Test
   void a_system_that_needs_a_cluster_gets_no_single_node() {
     CoveragePlan plan = plan(1);
@@ -98,13 +129,13 @@ class CoveragePlanTests {
   }
 
   @Test
-  void once_a_single_node_has_run_every_fourth_trial_has_one() {
+  void once_a_single_node_has_run_it_gets_turns_of_its_own() {
     CoveragePlan plan = plan(1);
     for (int trial = 0; trial < 12; trial++) {
       plan.learn(plan.next(BOUNDS), ComparisonChoiceTests.run(1, 1));
     }
 
-    assertThat(items(plan, 16))
+    assertThat(items(plan, 38))
         .filteredOn("a walk of 1 node"::equals)
         .hasSizeGreaterThanOrEqualTo(4);
   }

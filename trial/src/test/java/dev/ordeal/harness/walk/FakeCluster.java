@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Follows the steps of a walk without a system. n2 leads, and a trap springs at the next read. */
+/**
+ * Follows the steps of a walk without a system. n2 leads, and a trap springs at the next read. In
+ * an election, the first node stands and the others vote during the next wait.
+ */
 final class FakeCluster implements Walk.Position {
   private final List<String> in;
   private final List<EventKind> kinds;
@@ -16,6 +19,8 @@ final class FakeCluster implements Walk.Position {
   private long writes;
   private long cost;
   private boolean unanswered;
+  private final List<String> syncs = new ArrayList<>();
+  private List<String> voters = List.of();
 
   FakeCluster(List<String> nodes, List<EventKind> kinds) {
     this.in = new ArrayList<>(nodes);
@@ -41,6 +46,12 @@ final class FakeCluster implements Walk.Position {
       in.addAll(step.nodes());
     } else if (step instanceof WalkStep.Write) {
       writes++;
+    } else if (step instanceof WalkStep.AwaitElection) {
+      syncs.add(step.nodes().get(0));
+      voters = step.nodes().subList(1, step.nodes().size());
+    } else if (step instanceof WalkStep.Wait) {
+      syncs.addAll(voters);
+      voters = List.of();
     }
   }
 
@@ -86,6 +97,9 @@ final class FakeCluster implements Walk.Position {
 
   @Override
   public long events(List<String> nodes, Kind kind) {
+    if (kind == Kind.FSYNC) {
+      return 1 + syncs.stream().filter(nodes::contains).count();
+    }
     return nodes.contains("n2") ? 4 * writes : writes;
   }
 

@@ -29,10 +29,15 @@ record MicroRaftAdmin(RaftNode raft, boolean awaitsLearner) implements Admin {
   /** A new member begins as a learner. */
   @Override
   public void changeMembers(long number, List<String> nodes) throws Exception {
-    for (RaftEndpoint member : raft.getCommittedMembers().getMembers()) {
-      if (!nodes.contains(Endpoint.nodeOf(member))) {
-        change(member, MembershipChangeMode.REMOVE_MEMBER);
-      }
+    List<RaftEndpoint> leaving =
+        raft.getCommittedMembers().getMembers().stream()
+            .filter(member -> !nodes.contains(Endpoint.nodeOf(member)))
+            .toList();
+    for (RaftEndpoint member : leaving) {
+      change(member, MembershipChangeMode.REMOVE_MEMBER);
+    }
+    if (!leaving.isEmpty()) {
+      return; // A node that is missing now was removed by a later request.
     }
     for (String node : nodes) {
       RaftEndpoint member = member(node).orElse(new Endpoint(node + "~" + number));

@@ -41,26 +41,26 @@ final class WalkActions {
   /** Work that is under way, and the callbacks that wait for its end. */
   static final class Pending {
     private final List<Runnable> waiting = new ArrayList<>();
-    private boolean isBusy;
+    private int open;
 
     /** Begins the work, and returns the callback that ends it. */
     Runnable begin(Runnable then) {
-      isBusy = true;
+      open++;
       waiting.add(then);
       return () -> {
-        isBusy = false;
-        while (!isBusy && !waiting.isEmpty()) {
+        open--;
+        while (!isBusy() && !waiting.isEmpty()) {
           waiting.remove(0).run();
         }
       };
     }
 
     boolean isBusy() {
-      return isBusy;
+      return open > 0;
     }
 
     void await(Runnable then) {
-      if (isBusy) {
+      if (isBusy()) {
         waiting.add(then);
       } else {
         then.run();
@@ -76,7 +76,7 @@ final class WalkActions {
   /** No step begins while a node is set up. */
   private final Pending setup = new Pending();
 
-  /** No action begins while another action's request is pending. */
+  /** Only {@code send remove} begins while another action's request is pending. */
   private final Pending request = new Pending();
 
   private final Set<String> upgraded = new TreeSet<>();
@@ -103,7 +103,13 @@ final class WalkActions {
   }
 
   void take(WalkStep.OfOperator step, String node, Turn turn, Runnable then) {
-    request.await(turn.ifItLasts(() -> begin(step, node, turn, turn.ifItLasts(then))));
+    Runnable begin = turn.ifItLasts(() -> begin(step, node, turn, turn.ifItLasts(then)));
+    if (step instanceof WalkStep.Operate operate
+        && operate.procedure() == WalkStep.Procedure.SEND_REMOVE) {
+      begin.run();
+    } else {
+      request.await(begin);
+    }
   }
 
   private void begin(WalkStep.OfOperator step, String node, Turn turn, Runnable then) {
@@ -122,6 +128,7 @@ final class WalkActions {
       }
       case RESTART -> faults.whileStopped(node, Runnable::run, setup.begin(then));
       case REMOVE -> members.remove(node, then);
+      case SEND_REMOVE -> members.sendRemoval(node, then);
       case ADD -> members.add(node, turn, then);
       case REPLACE -> members.remove(node, turn.ifItLasts(() -> members.add(node, turn, then)));
     }

@@ -12,15 +12,19 @@ import dev.ordeal.nemesis.OperatorAction;
 import dev.ordeal.nemesis.OperatorAction.Verb;
 import dev.ordeal.report.secret.Secrets;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
- * Removes one node at a time and adds it again, and knows which majorities are possible meanwhile.
- * Any order of steps is a legal use of the system: a disk is emptied only after the cluster has
- * confirmed the removal.
+ * Removes nodes and adds them again, and knows which majorities are possible meanwhile. Any order
+ * of steps is a legal use of the system: a disk is emptied only after the cluster has confirmed the
+ * removal.
  */
 final class WalkMembers {
   /** How long connected nodes get to hear of a committed change. */
@@ -39,8 +43,6 @@ final class WalkMembers {
     STARTED
   }
 
-  private record Change(String node, Phase phase) {}
-
   private final RunningTrial trial;
   private final FaultInjector faults;
   private final List<String> nodes;
@@ -48,7 +50,10 @@ final class WalkMembers {
   private final Pending request;
   private final BiConsumer<String, Runnable> beforeStart;
   private final List<Doubt> doubts = new ArrayList<>();
-  private Optional<Change> change = Optional.empty();
+
+  /** Has two entries only after overlapping removals. */
+  private final Map<String, Phase> changes = new LinkedHashMap<>();
+
   private String lastAnswer = "";
 
   WalkMembers(
@@ -65,43 +70,73 @@ final class WalkMembers {
     this.request = request;
   }
 
+  /** Returns a node whose change is open, if possible one that is no member. */
   Optional<String> changing() {
-    return change.map(Change::node);
+    return changes.keySet().stream().min(Comparator.comparing(faults::isMember));
   }
 
-  /** Returns these nodes without the changing one. */
+  boolean overlapsRemovals() {
+    return target().overlapsRemovals();
+  }
+
+  private MembershipTarget target() {
+    return TargetAbilities.of(trial.target()).find(MembershipTarget.class).orElseThrow();
+  }
+
+  /** Returns these nodes without the changing ones. */
   List<String> settled(List<String> some) {
-    return some.stream().filter(node -> !changing().equals(Optional.of(node))).toList();
+    return some.stream().filter(node -> !changes.containsKey(node)).toList();
   }
 
   /**
    * Returns each set of members that may be in force, in a cluster that began with these groups.
    */
   List<List<String>> groups(List<List<String>> first) {
-    return change
-        .map(
-            open ->
-                open.phase == Phase.REMOVED
-                    ? List.of(settled(nodes))
-                    : List.of(settled(nodes), nodes))
-        .orElse(first);
+    List<List<String>> possible = new ArrayList<>(List.of(settled(nodes)));
+    changes.forEach(
+        (node, phase) -> {
+          if (phase != Phase.REMOVED) {
+            for (List<String> others : List.copyOf(possible)) {
+              possible.add(Stream.concat(others.stream(), Stream.of(node)).toList());
+            }
+          }
+        });
+    return changes.isEmpty() ? first : possible;
   }
 
   private boolean is(String node, Phase phase) {
-    return change.equals(Optional.of(new Change(node, phase)));
+    return changes.get(node) == phase;
   }
 
   private void enter(String node, Phase phase) {
-    change = Optional.of(new Change(node, phase));
+    changes.put(node, phase);
+  }
+
+  /** The node keeps running whatever the answer is, until a later step ends its removal. */
+  void sendRemoval(String node, Runnable then) {
+    if (changes.isEmpty()
+        || (overlapsRemovals() && List.copyOf(changes.values()).equals(List.of(Phase.LEAVING)))) {
+      enter(node, Phase.LEAVING);
+      faults.setMember(node, false);
+      Runnable end = request.begin(() -> {});
+      faults.act(new OperatorAction(Verb.REMOVE, ActionFault.MEMBERS, node), seen -> end.run());
+    } else {
+      refuseRemoval(node);
+    }
+    then.run();
+  }
+
+  private void refuseRemoval(String node) {
+    doubts.add(
+        Doubt.of(
+            "%s was not removed: 'add %s' must end first, with all nodes in."
+                .formatted(node, changing().orElseThrow())));
   }
 
   void remove(String node, Runnable then) {
-    if (change.isPresent() && !is(node, Phase.LEAVING)) {
+    if (!changes.isEmpty() && !is(node, Phase.LEAVING)) {
       if (!is(node, Phase.REMOVED)) {
-        doubts.add(
-            Doubt.of(
-                "%s was not removed: 'add %s' must end first, with all nodes in."
-                    .formatted(node, change.get().node)));
+        refuseRemoval(node);
       }
       then.run();
       return;
@@ -124,19 +159,34 @@ final class WalkMembers {
 
   /** Takes a node through its remaining phases, until one does not end. */
   void add(String node, Turn turn, Runnable then) {
-    if (!changing().equals(Optional.of(node))) {
+    if (!changes.containsKey(node)) {
       doubts.add(Doubt.of(node + " was not added: no step has removed it."));
       then.run();
       return;
     }
-    Phase phase = change.orElseThrow().phase;
+    advance(node, turn, then);
+  }
+
+  /** A node begins to join only when the outcome of the other node's change is known. */
+  private String nextToChange(String wanted) {
+    return changes.keySet().stream()
+        .filter(
+            node ->
+                is(wanted, Phase.REMOVED) && !is(node, Phase.REMOVED) && !is(node, Phase.STARTED))
+        .findFirst()
+        .orElse(wanted);
+  }
+
+  private void advance(String wanted, Turn turn, Runnable then) {
+    String node = nextToChange(wanted);
+    Phase phase = changes.get(node);
     Runnable next =
         turn.ifItLasts(
             () -> {
               if (is(node, phase)) {
                 then.run();
               } else {
-                add(node, turn, then);
+                advance(wanted, turn, then);
               }
             });
     switch (phase) {
@@ -147,10 +197,7 @@ final class WalkMembers {
       }
       case JOINING -> {
         Runnable ask = turn.ifItLasts(() -> act(Verb.ADD, node, Phase.ADDED, request.begin(next)));
-        if (TargetAbilities.of(trial.target())
-            .find(MembershipTarget.class)
-            .orElseThrow()
-            .startsBeforeJoining()) {
+        if (target().startsBeforeJoining()) {
           start(node, ask);
         } else {
           ask.run();
@@ -201,7 +248,7 @@ final class WalkMembers {
             trial.scheduler().now() + SPREAD_NANOS,
             turn.ifItLasts(
                 () -> {
-                  change = Optional.empty();
+                  changes.clear();
                   then.run();
                 }));
   }
@@ -218,7 +265,7 @@ final class WalkMembers {
         });
   }
 
-  /** Adds the changing node after the last fault. */
+  /** Adds the changing nodes after the last fault. */
   void finish(Turn turn, Runnable then) {
     finish(FINAL_TRIES, turn, then);
   }
@@ -232,7 +279,8 @@ final class WalkMembers {
     turn.write(
         settled(nodes),
         served -> {
-          if (served && tries > 0) {
+          // Without two of three nodes, the walk counts no majority and awaits no write.
+          if ((served || changes.size() > 1) && tries > 0) {
             add(node, turn, () -> finish(tries - 1, turn, then));
           } else {
             doubts.add(

@@ -282,10 +282,8 @@ public final class Walker implements Walk.Position {
     }
   }
 
-  /** An election shows as an fsync, or as a log line if the nodes never call fsync. */
   private void awaitElection(List<String> some, Runnable then) {
-    ProgramEvent.Kind sign =
-        events(some, ProgramEvent.Kind.FSYNC) > 0 ? ProgramEvent.Kind.FSYNC : ProgramEvent.Kind.LOG;
+    ProgramEvent.Kind sign = signOfElection(some);
     long until = later(ELECTION_NANOS);
     after(
         SETTLE_NANOS,
@@ -530,6 +528,11 @@ public final class Walker implements Walk.Position {
   @Override
   public boolean isMember(String node) {
     return faults.isMember(node);
+  }
+
+  @Override
+  public boolean overlapsRemovals() {
+    return actions.members().overlapsRemovals();
   }
 
   public boolean hasAllMembers() {

@@ -1,0 +1,73 @@
+package dev.ordeal.harness.walk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.walk.WalkStep.Way;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SuccessionTests {
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    votes in flight        | await-election (n.) n.;hop;cut \\1;
+    a voter restarts       | await-election (n.) (n.);hop;hop;cut \\1;(send write \\1;)+delay[^;]*;kill \\2;
+    a simultaneous start   | kill (n. n.);back \\1;hop;await-election
+    a read in a takeover   | await-election (n.) n.;hop;hop;send read \\1;
+    a read during a pause  | pause (n.);((?!back[^;]*\\1).)*;write n.;read \\1;
+    uncommitted writes     | cut (n.);(send write \\1;){7}
+    """)
+  void rounds_often_reach(String state, String steps) {
+    assertThat(rounds("walk,kill,partition,pause,delay", Way.KILL, Way.CUT, Way.PAUSE))
+        .as(state)
+        .filteredOn(Pattern.compile(steps).asPredicate())
+        .hasSizeGreaterThan(10);
+  }
+
+  @Test
+  void the_half_of_a_long_walk_without_restarts_gets_none() {
+    assertThat(String.join(";", rounds("walk:long,kill,power,partition", Way.CUT)))
+        .contains("cut")
+        .doesNotContain("kill", "power");
+  }
+
+  @Test
+  void uses_only_the_faults_of_its_walk() {
+    assertThat(String.join(";", rounds("walk,kill", Way.KILL)))
+        .contains("kill")
+        .doesNotContain("cut", "pause", "power", "delay");
+  }
+
+  /** Also checks that no spare node can repair anything between the terms. */
+  private static List<String> rounds(String nemesis, Way... allowed) {
+    List<String> rounds = new ArrayList<>();
+    for (long seed = 1; seed <= 200; seed++) {
+      FakeCluster cluster = new FakeCluster(NODES, List.of());
+      StepDraw draw =
+          new StepDraw(
+              new RandomWalk(NODES, List.of(NODES), WalkText.parse(nemesis).orElseThrow(), 0, seed),
+              cluster);
+      draw.allowOnly(List.of(allowed));
+      Succession round = new Succession(NODES, cluster, draw, order -> order.subList(0, 2));
+      round.more().forEach(cluster::take);
+      StringBuilder lines = new StringBuilder();
+      for (List<WalkStep> steps = round.more(); !steps.isEmpty(); steps = round.more()) {
+        for (WalkStep step : steps) {
+          cluster.take(step);
+          assertThat(cluster.in()).hasSizeLessThan(3);
+          lines.append(StepText.of(step).replace("wait 0.05s", "hop")).append(';');
+        }
+      }
+      rounds.add(lines.toString());
+    }
+    return rounds;
+  }
+}
