@@ -132,6 +132,16 @@ static void search_modules(void) {
   for (int i = 0; i < 60000; i++) i % 100 ? getppid() : (sprintf(path, "%d", i), open(path, O_RDONLY));
 }
 
+static void load_dump(int is_pipe) {
+  static char rows[2000];
+  int ends[2];
+  assert((is_pipe ? pipe(ends) : socketpair(AF_UNIX, SOCK_STREAM, 0, ends)) == 0);
+  for (int i = 0; i < 30; i++) assert(write(ends[1], rows, sizeof rows) > 0);
+  close(ends[1]);
+  while (read(ends[0], rows, sizeof rows) > 0)
+    for (int i = 0; i < 2000; i++) getppid();
+}
+
 static void features(void) {
   unsigned a, b, c, d;
   __asm__("cpuid" : "=a"(a), "=b"(b), "=c"(c), "=d"(d) : "a"(1));
@@ -165,6 +175,7 @@ int main(int count, char **words) {
   if (!strcmp(what, "short-rounds")) scan_and_poll();
   if (!strcmp(what, "features")) features();
   if (!strcmp(what, "modules")) search_modules();
+  if (!strcmp(what, "dump")) load_dump(0), load_dump(1);
   if (!strcmp(what, "dns")) ask_dns(words[2]);
   if (!strcmp(what, "family")) CHILD(setsid(); CHILD(pause())), pause();
 }

@@ -239,6 +239,13 @@ class LinuxProgramTests {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("nightly")
+  void loading_a_dump_is_not_slowed_down_like_a_busy_loop() throws Exception {
+    assertThat(Script.run(exec("n1", "dump"), "wait 200")).contains("n1 ended with 0");
+  }
+
+  @Test
   void a_polling_loop_rests_and_a_computation_does_not() throws Exception {
     assertThat(
             Script.run(exec("n1", "long-rounds"), exec("n2", "short-rounds"), "wait 1000", "notes"))

@@ -145,6 +145,7 @@ final class Pipe {
       }
       boolean wasFull = room() < PIPE_BUF;
       byte[] data = queue.read(into.length(), false);
+      Progress.noteInput(kernel, data.length);
       if (wasFull) {
         writers.forEach(End::changed);
       }

@@ -10,8 +10,21 @@ import java.util.Set;
  * for another.
  */
 final class Progress {
+  /** More than the messages with which threads wake or poll each other. */
+  private static final int BULK_BYTES = 1024;
+
   private final Set<Integer> openedHashes = new HashSet<>();
   private int tries;
+
+  /**
+   * Spares a thread that works through bulk input from a pipe or a Unix domain socket, as a
+   * database does with a dump. An endless source is still slowed down itself.
+   */
+  static void noteInput(Kernel kernel, int bytes) {
+    if (bytes >= BULK_BYTES) {
+      kernel.progressed();
+    }
+  }
 
   /** Counts one of the {@link LoaderProbes}. */
   void addTry() {

@@ -232,7 +232,9 @@ final class UnixSocket extends LinuxSocket {
         break;
       }
     }
-    receivedBytes -= keep ? 0 : data.position();
+    int taken = keep ? 0 : data.position();
+    receivedBytes -= taken;
+    Progress.noteInput(host, taken);
     return new Message(
         Arrays.copyOf(Struct.bytes(data), data.position()),
         first.address(),
