@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,12 +66,13 @@ final class TestStrategy implements Strategy {
 
   private final Map<SeedPath, Integer> numbers = new HashMap<>();
   private final List<TestRecipe> abandoned = new ArrayList<>();
+  private final LongSummaryStatistics laterRunMillis = new LongSummaryStatistics();
   private final boolean mayRedate;
   private volatile Optional<LocalDate> laterDate = Optional.empty();
   private Optional<TestRecipe> saved;
   private long begunMillis;
   private long firstRunMillis;
-  private long lastRunMillis;
+
   private long lastSeed;
   private int runs;
   private int raceRuns;
@@ -281,7 +283,9 @@ final class TestStrategy implements Strategy {
 
   @Override
   public synchronized void took(SeedPath path, Duration time) {
-    lastRunMillis = time.toMillis();
+    if (runs > 1) {
+      laterRunMillis.accept(time.toMillis());
+    }
   }
 
   @Override
@@ -327,7 +331,7 @@ final class TestStrategy implements Strategy {
   private boolean fitsAnotherRun() {
     long budget = request.budget().toMillis();
     long left = budget - (System.currentTimeMillis() - begunMillis);
-    return left > 0 && lastRunMillis < left + budget / 10;
+    return left > 0 && laterRunMillis.getAverage() < left + budget / 10.0;
   }
 
   /** Sums up a search without a failure. A pass needs a fault, if the test has allowed any. */
