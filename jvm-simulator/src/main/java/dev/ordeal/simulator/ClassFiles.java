@@ -1,5 +1,7 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.linux.Unsimulated;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +61,16 @@ final class ClassFiles {
     }
   }
 
-  private record Place(Path path, URL url, JarFile jar, Manifest manifest) {}
+  /** The program finds a place at {@code seen}, which differs from its path only in a container. */
+  private record Place(Path path, Path seen, URL url, JarFile jar, Manifest manifest) {}
 
   /** Larger jars take too long to search for a use of Testcontainers. */
   private static final long SUPPORT_JAR_BYTES_MAX = 256 * 1024;
 
   /** By class path, for the life of the JVM. Only classes that were asked for take memory. */
   private static final Map<List<Path>, ClassFiles> KNOWN = new ConcurrentHashMap<>();
+
+  private static final Map<List<HostedProgram.Entry>, ClassFiles> OF_CONTAINERS = new HashMap<>();
 
   private final List<Place> places = new ArrayList<>();
   private final Map<String, Optional<ClassFile>> files = new ConcurrentHashMap<>();
@@ -99,18 +105,18 @@ final class ClassFiles {
     }
     URL url = path.toUri().toURL();
     if (Files.isDirectory(path)) {
-      places.add(new Place(path, url, null, null));
+      places.add(new Place(path, path, url, null, null));
     } else if (Files.isRegularFile(path)) {
-      JarFile jar = new JarFile(path.toFile(), false, ZipFile.OPEN_READ, JarFile.runtimeVersion());
+      JarFile jar = open(path);
       Manifest manifest = jar.getManifest();
-      places.add(new Place(path, url, jar, manifest));
+      places.add(new Place(path, path, url, jar, manifest));
       for (Path other : othersIn(manifest, path)) {
         add(other, known);
       }
     }
   }
 
-  private static List<Path> othersIn(Manifest manifest, Path jar) {
+  static List<Path> othersIn(Manifest manifest, Path jar) {
     List<Path> others = new ArrayList<>();
     if (manifest != null) {
       String text = manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
@@ -129,6 +135,38 @@ final class ClassFiles {
     return KNOWN.computeIfAbsent(List.copyOf(classPath), ClassFiles::new);
   }
 
+  /** Takes exactly these entries: a manifest's paths are those of the container. */
+  static ClassFiles ofContainer(List<HostedProgram.Entry> classPath) throws IOException {
+    if (!OF_CONTAINERS.containsKey(classPath)) {
+      ClassFiles files = new ClassFiles(List.of());
+      for (HostedProgram.Entry entry : classPath) {
+        JarFile jar = Files.isDirectory(entry.real()) ? null : open(entry.real());
+        files.places.add(
+            new Place(
+                entry.real(),
+                entry.seen(),
+                urlOf(entry.seen() + (jar == null ? "/" : "")),
+                jar,
+                jar == null ? null : jar.getManifest()));
+      }
+      OF_CONTAINERS.put(classPath, files);
+    }
+    return OF_CONTAINERS.get(classPath);
+  }
+
+  /** {@link Path#toUri} would look for the path on the real machine. */
+  private static URL urlOf(String path) throws IOException {
+    try {
+      return new URL("file:/" + encoded(path.replaceFirst("^/+", "")));
+    } catch (URISyntaxException e) {
+      throw new IOException(e);
+    }
+  }
+
+  private static JarFile open(Path jar) throws IOException {
+    return new JarFile(jar.toFile(), false, ZipFile.OPEN_READ, JarFile.runtimeVersion());
+  }
+
   ClassFiles with(Path more) {
     return of(Stream.concat(places.stream().map(Place::path), Stream.of(more)).toList());
   }
@@ -139,7 +177,7 @@ final class ClassFiles {
 
   /** Returns the first file of a class; null if there is none. */
   ClassFile find(String className) {
-    return files.computeIfAbsent(className, this::read).orElse(null);
+    return files.computeIfAbsent(className, name -> Unsimulated.get(() -> read(name))).orElse(null);
   }
 
   /** Returns all files with this name that are no classes, in the order of the class path. */
@@ -147,8 +185,12 @@ final class ClassFiles {
     List<URL> found = new ArrayList<>();
     try {
       for (Place place : places) {
+        if (!place.seen().equals(place.path()) && !CurrentLoop.isInSandbox()) {
+          continue; // A class initialiser of the JDK would open the container's path on the real
+          // machine.
+        }
         if (place.jar() == null) {
-          if (isWithin(place.path(), name)) {
+          if (isWithin(place.seen(), name)) {
             found.add(new URL(place.url() + encoded(name)));
           }
         } else if (place.jar().getEntry(name) != null) {

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * A simulated machine: it runs one program at a time, which can be killed, paused and restarted.
@@ -44,6 +45,7 @@ public final class Host {
   private final HostDisk disk;
   private final SplittableRandom kernelSeeds;
   private final HostFiles files;
+  private final HostedJvm hosted;
 
   /** Those of its earlier processes, and the stuck threads of one that was killed. */
   private final List<ProgramDefect> defects = new ArrayList<>();
@@ -72,6 +74,7 @@ public final class Host {
     this.network = network;
     this.disk = disk;
     this.files = new HostFiles(disk);
+    this.hosted = new HostedJvm(loop, this);
   }
 
   /** Returns the host's name, by which other hosts find it. */
@@ -101,7 +104,7 @@ public final class Host {
   public void jumpClock(long nanos) {
     clock.jump(nanos);
     if (isRunning()) {
-      loop.hasten(process, clock.delayOf(nanos));
+      processes().forEach(each -> loop.hasten(each, clock.delayOf(nanos)));
     }
   }
 
@@ -159,7 +162,8 @@ public final class Host {
       firstProperties = properties;
     }
     int number = ++starts;
-    Launcher launcher = new Launcher(process, classes, program, loop::note);
+    Launcher launcher =
+        new Launcher(process, classes, program.mainClass(), program.arguments(), loop::note);
     loop.start(
         process,
         "start",
@@ -188,6 +192,7 @@ public final class Host {
           whenEnded.accept(code);
         });
     kernel = new HostKernel(loop, process, files, command, kernelSeeds.nextLong(), process::end);
+    hosted.listener().ifPresent(kernel::watchJava);
     copies.ifPresentOrElse(kernel::start, kernel::start);
   }
 
@@ -248,6 +253,19 @@ public final class Host {
     return copies;
   }
 
+  HostedJvm hosted() {
+    return hosted;
+  }
+
+  /** Returns its process, and the Java program that its container may have in the JVM simulator. */
+  private List<SimulatedProcess> processes() {
+    return Stream.concat(Stream.ofNullable(process), hosted.running().stream()).toList();
+  }
+
+  private List<ProgramDefect> stuckThreads() {
+    return processes().stream().flatMap(each -> StuckThreads.of(loop, each).stream()).toList();
+  }
+
   HostFiles files() {
     return files;
   }
@@ -261,6 +279,7 @@ public final class Host {
   List<String> idleOptions() {
     List<String> idle = new ArrayList<>(options.idle());
     firstProperties.unread().forEach(name -> idle.add("-D" + name));
+    idle.addAll(hosted.idleOptions());
     return idle;
   }
 
@@ -403,13 +422,13 @@ public final class Host {
    * Returns how often a thread of the present program ran, which shows whether it does anything.
    */
   public long steps() {
-    return process == null ? 0 : process.steps();
+    return processes().stream().mapToLong(SimulatedProcess::steps).sum();
   }
 
   /** Returns what each thread of the program does, as {@code jstack} shows it. */
   public String threadDump() {
     if (kernel != null) {
-      return kernel.threadDump();
+      return kernel.threadDump() + hosted.running().map(loop::dump).orElse("");
     }
     return isRunning() ? loop.dump(process) : "";
   }
@@ -453,20 +472,20 @@ public final class Host {
       process.failedAssert().ifPresent(all::add);
     }
     if (isRunning()) {
-      all.addAll(StuckThreads.of(loop, process));
+      all.addAll(stuckThreads());
     }
     return all;
   }
 
   /** Returns how many threads of a paused program wait to continue. */
   public int threadsWaiting() {
-    return process == null ? 0 : loop.held(process);
+    return processes().stream().mapToInt(loop::held).sum();
   }
 
   /** Ends the program at once, as {@code kill -9}: what it wrote to files stays. */
   public void kill() {
     if (isRunning()) {
-      defects.addAll(StuckThreads.of(loop, process));
+      defects.addAll(stuckThreads());
       process.end(SimulatedProcess.KILLED);
     }
   }
@@ -507,7 +526,7 @@ public final class Host {
   /** Ends the program without a word to other hosts. Unlike in a power failure, its files stay. */
   public void vanish() {
     if (isRunning()) {
-      defects.addAll(StuckThreads.of(loop, process));
+      defects.addAll(stuckThreads());
       process.loseHost();
     } else {
       network.powerOff();
@@ -528,14 +547,14 @@ public final class Host {
   /** Stops all threads of the program where they are. */
   public void pause() {
     if (isRunning()) {
-      loop.pause(process);
+      processes().forEach(loop::pause);
     }
   }
 
   /** Lets a paused program continue. */
   public void resume() {
     if (isRunning()) {
-      loop.resume(process);
+      processes().forEach(loop::resume);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator;
 
+import dev.ordeal.simulator.linux.JavaProcess;
 import dev.ordeal.simulator.process.JdkInternals;
 import dev.ordeal.simulator.process.JvmOptions;
 import dev.ordeal.simulator.process.SimulatedProcess;
@@ -25,14 +26,20 @@ final class Launcher {
 
   private final SimulatedProcess process;
   private final ProgramClasses classes;
-  private final Program program;
+  private final String mainClass;
+  private final List<String> arguments;
   private final Consumer<String> notes;
 
   Launcher(
-      SimulatedProcess process, ProgramClasses classes, Program program, Consumer<String> notes) {
+      SimulatedProcess process,
+      ProgramClasses classes,
+      String mainClass,
+      List<String> arguments,
+      Consumer<String> notes) {
     this.process = process;
     this.classes = classes;
-    this.program = program;
+    this.mainClass = mainClass;
+    this.arguments = arguments;
     this.notes = notes;
   }
 
@@ -61,17 +68,18 @@ final class Launcher {
       for (JvmOptions.Agent agent : process.options().agents()) {
         premain(agent);
       }
-      Method main = classes.loadClass(program.mainClass()).getMethod("main", String[].class);
+      Method main = classes.loadClass(mainClass).getMethod("main", String[].class);
       // Its class need not be public.
       main.setAccessible(true);
-      main.invoke(null, (Object) program.arguments().toArray(new String[0]));
+      main.invoke(null, (Object) arguments.toArray(new String[0]));
     } catch (InvocationTargetException e) {
       failed(e.getCause());
     } catch (LinkageError e) {
       failed(e);
     } catch (ReflectiveOperationException | IOException e) {
+      JavaProcess.ofCaller().ifPresent(own -> own.giveUp("on JDK 25 it fails with " + e));
       process.lastException().uncaught(e);
-      process.err().println("Error: cannot run the main class " + program.mainClass() + ": " + e);
+      process.err().println("Error: cannot run the main class " + mainClass + ": " + e);
       process.halt(1);
     }
   }

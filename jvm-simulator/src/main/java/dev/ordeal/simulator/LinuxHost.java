@@ -4,6 +4,7 @@ import dev.ordeal.simulator.linux.Container;
 import dev.ordeal.simulator.linux.ContainerFiles;
 import dev.ordeal.simulator.linux.Exec;
 import dev.ordeal.simulator.linux.Execution;
+import dev.ordeal.simulator.linux.JavaProcess;
 import dev.ordeal.simulator.linux.OutputCopies;
 import dev.ordeal.simulator.linux.Owner;
 import dev.ordeal.simulator.linux.ThreadStall;
@@ -12,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
@@ -54,7 +56,29 @@ public record LinuxHost(Host host) {
 
   /** Holds the thread that makes the nth I/O call from now; empty if no Linux program runs. */
   public Optional<ThreadStall> stallThread(int call) {
-    return host.kernel().map(kernel -> kernel.stallThread(call));
+    return host.kernel().filter(any -> !hostsJava()).map(kernel -> kernel.stallThread(call));
+  }
+
+  /** Sets who hears of each start of {@code java} in its later containers. */
+  public void watchJava(JavaProcess.Listener listener) {
+    host.hosted().setListener(listener);
+  }
+
+  /**
+   * Returns whether a program of its container runs in the JVM simulator. Only one can at a time.
+   */
+  public boolean hostsJava() {
+    return host.hosted().running().isPresent();
+  }
+
+  /**
+   * Runs the program of a process in the JVM simulator. Never returns.
+   *
+   * @param refused told why the program needs its own JVM after all; the simulation then stops
+   */
+  public void hostJava(JavaProcess process, HostedProgram program, Consumer<String> refused)
+      throws IOException {
+    host.hosted().run(process, program, refused);
   }
 
   /** Returns the real paths of its volumes that other hosts mount too. */

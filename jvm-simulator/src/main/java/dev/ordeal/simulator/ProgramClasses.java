@@ -34,18 +34,17 @@ public final class ProgramClasses extends URLClassLoader {
   private record Rewritten(Source source, WatchedClasses watched) {}
 
   /** Where classes come from; {@code outside} is null if none are shared. */
-  private record Source(List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
-    ProgramClasses loader(String name) {
-      Supplier<ClassLoader> fresh = () -> new ProgramClasses(name, classPath, outside, shared);
-      ClassFiles files = ClassFiles.of(classPath);
+  private record Source(ClassFiles files, ClassLoader outside, Predicate<String> shared) {
+    ProgramClasses loader(String name, String program) {
+      Supplier<ClassLoader> fresh = () -> new ProgramClasses(name, files, outside, shared);
       WatchedClasses watched = watched(name, files);
       // Trials that watch no library keep classes of their own, which are faster.
-      String slot = watched.libraries() ? name + " with places" : name;
+      String slot = watched.libraries() ? program + " with places" : program;
       return (ProgramClasses)
-          Keeping.loader(slot, new Rewritten(this, watched), fresh, type -> ownFile(files, type));
+          Keeping.loader(slot, new Rewritten(this, watched), fresh, type -> ownFile(type));
     }
 
-    private Optional<byte[]> ownFile(ClassFiles files, String nameInFiles) {
+    private Optional<byte[]> ownFile(String nameInFiles) {
       String name = nameInFiles.replace('/', '.');
       boolean isAsm = name.startsWith(ASM);
       return Optional.ofNullable(!isAsm && shared.test(name) ? null : files.find(name))
@@ -71,8 +70,13 @@ public final class ProgramClasses extends URLClassLoader {
    */
   public ProgramClasses(
       String name, List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
+    this(name, ClassFiles.of(classPath), outside, shared);
+  }
+
+  private ProgramClasses(
+      String name, ClassFiles files, ClassLoader outside, Predicate<String> shared) {
     super(name, new URL[0], ClassLoader.getPlatformClassLoader());
-    this.files = ClassFiles.of(classPath);
+    this.files = files;
     this.watched = watched(name, files);
     this.outside = outside;
     this.shared = shared;
@@ -81,8 +85,13 @@ public final class ProgramClasses extends URLClassLoader {
 
   /** Returns the loader for a program, which sees the JDK and itself; see {@link #begin}. */
   static ProgramClasses of(String host, List<Path> classPath) {
+    return of(host, host, ClassFiles.of(classPath));
+  }
+
+  /** The same for one among several programs of a host, each of which keeps its classes. */
+  static ProgramClasses of(String host, String program, ClassFiles files) {
     // A lambda that captures nothing is the same object each time.
-    return new Source(classPath, null, className -> false).loader(host);
+    return new Source(files, null, className -> false).loader(host, program);
   }
 
   /**
@@ -91,7 +100,8 @@ public final class ProgramClasses extends URLClassLoader {
    */
   public static ProgramClasses of(
       String name, List<Path> classPath, ClassLoader outside, Predicate<String> shared) {
-    ProgramClasses classes = new Source(classPath, outside, shared).loader(name);
+    ProgramClasses classes =
+        new Source(ClassFiles.of(classPath), outside, shared).loader(name, name);
     classes.begin(0);
     return classes;
   }

@@ -34,6 +34,9 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
     RETURN_UNLESS_NULL,
     /** Leaves the whole method to the hook if the thread that it concerns is simulated. */
     REPLACE_IF_SIMULATED,
+    /** Leaves the whole method to the hook, and to no other, if the caller is in a container. */
+    REPLACE_IN_CONTAINER,
+
     /** Replaces the first argument by what the hook returns for it. */
     REPLACE_ARGUMENT,
     /** At the end: passes what the method returns through the hook, and then its own arguments. */

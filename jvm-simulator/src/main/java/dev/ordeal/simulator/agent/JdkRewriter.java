@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -57,15 +58,24 @@ final class JdkRewriter {
   private static final Set<String> PARKING =
       Set.of("java/util/concurrent/locks/LockSupport", "java/lang/VirtualThread");
 
+  /** Those of containers come first, since they must bypass the others. */
+  private static final List<JdkEdit> EDITS =
+      Stream.of(ContainerEdits.REQUIRED, ContainerEdits.OPTIONAL, JdkEdit.ALL)
+          .flatMap(List::stream)
+          .toList();
+
+  private static final HookMethod IS_IN_CONTAINER =
+      new HookMethod("dev/ordeal/simulator/thread/CurrentLoop", "isInSandbox", "()Z");
+
   private final Replacements replacements = Replacements.in(Replaces.Where.JDK);
   private final Map<JdkEdit, HookMethod> hooks = new HashMap<>();
   private final OwnStatics statics = new OwnStatics();
   private final Set<String> types = new HashSet<>();
   private final List<String> prefixes = new ArrayList<>(PACKAGES);
-  private final Set<JdkEdit> done = new HashSet<>();
+  private final Set<JdkEdit> done = new HashSet<>(ContainerEdits.OPTIONAL);
 
   JdkRewriter() {
-    for (JdkEdit edit : JdkEdit.ALL) {
+    for (JdkEdit edit : EDITS) {
       if (edit.hook() != null) {
         hooks.put(edit, HookMethod.named(edit.hook()));
       }
@@ -89,12 +99,12 @@ final class JdkRewriter {
 
   /** Returns the changes that found no place yet. */
   List<JdkEdit> missing() {
-    return JdkEdit.ALL.stream().filter(edit -> !done.contains(edit)).toList();
+    return EDITS.stream().filter(edit -> !done.contains(edit)).toList();
   }
 
   /** Returns the rewritten class; null if nothing had to change. */
   byte[] rewrite(String className, byte[] original) {
-    List<JdkEdit> edits = JdkEdit.ALL.stream().filter(edit -> edit.concerns(className)).toList();
+    List<JdkEdit> edits = EDITS.stream().filter(edit -> edit.concerns(className)).toList();
     ClassReader reader = new ClassReader(original);
     ClassWriter writer = new ClassWriter(reader, 0);
     boolean[] changed = {false};
@@ -200,6 +210,13 @@ final class JdkRewriter {
           mv.visitInsn(Opcodes.POP);
           return;
         }
+        case REPLACE_IN_CONTAINER -> {
+          IS_IN_CONTAINER.call(mv);
+          mv.visitJumpInsn(Opcodes.IFEQ, rest);
+          pass(hook);
+          callForResult(hook);
+          mv.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
+        }
         case REPLACE_IF_SIMULATED -> {
           mv.visitVarInsn(Opcodes.ALOAD, 0);
           HookMethod.named("ThreadHooks.isSimulated").call(mv);
@@ -273,6 +290,11 @@ final class JdkRewriter {
       Type result = Type.getReturnType(descriptor);
       Type[] all = hook.arguments();
       pass(Arrays.copyOfRange(all, result.getSort() == Type.VOID ? 0 : 1, all.length), 0);
+      callForResult(hook);
+    }
+
+    private void callForResult(HookMethod hook) {
+      Type result = Type.getReturnType(descriptor);
       hook.call(mv);
       // A hook cannot name a private type of the JDK.
       if (!result.equals(Type.getReturnType(hook.descriptor()))) {
@@ -351,8 +373,8 @@ final class JdkRewriter {
   /** Returns the classes whose changes the check at the start needs. */
   static List<String> needed() {
     List<String> names = new ArrayList<>();
-    for (JdkEdit edit : JdkEdit.ALL) {
-      if (!edit.type().endsWith("*")) {
+    for (JdkEdit edit : EDITS) {
+      if (!edit.type().endsWith("*") && !ContainerEdits.OPTIONAL.contains(edit)) {
         names.add(edit.type().replace('/', '.'));
       }
     }

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -24,7 +25,7 @@ public final class FileTimeHooks {
   /** Replaces the real time stamps in what the JDK has read about a file; null if there is none. */
   public static PosixFileAttributes read(PosixFileAttributes attributes) {
     SimulatedProcess process = Running.process();
-    if (process != null && attributes != null) {
+    if (process != null && attributes != null && !CurrentLoop.isInSandbox()) {
       Object file = FileRecord.identity(attributes);
       FileRecord.setTimes(attributes, process.disk().times().lastChange(file));
     }
@@ -47,7 +48,7 @@ public final class FileTimeHooks {
 
   /** Learns that a file is written or cut off. */
   public static void changing(Object writer, FileDescriptor file) throws IOException {
-    if (Running.process() != null && file.valid()) {
+    if (Running.process() != null && file.valid() && !CurrentLoop.isInSandbox()) {
       SimulatedProcess process = Running.process();
       process.disk().times().change(WrittenFile.of(file).identity(), process.wallNanos());
     }

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.hook;
 import dev.ordeal.simulator.kept.Keeping;
 import dev.ordeal.simulator.kept.KeptClasses;
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,6 +58,9 @@ public final class LibraryHooks {
   public static String fileFor(String library) throws IOException {
     SimulatedProcess process = Running.process();
     Path file = Path.of(library);
+    if (CurrentLoop.isInSandbox()) {
+      throw Refusals.refused("it loads the native library " + nameOf(file));
+    }
     if (process == null || file.startsWith(System.getProperty("java.home"))) {
       return library;
     }
@@ -69,13 +73,13 @@ public final class LibraryHooks {
             .map(Part::name)
             .toList();
     if (!reached.isEmpty()) {
-      // Libraries are unpacked under names with a random number or UUID.
-      String name =
-          file.getFileName()
-              .toString()
-              .replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4,12}){4}|\\d{8,}", "*");
+
       Running.loop()
-          .note("the native library " + name + " can reach the real " + String.join(", ", reached));
+          .note(
+              "the native library "
+                  + nameOf(file)
+                  + " can reach the real "
+                  + String.join(", ", reached));
     }
     String copy = process.ownLibrary(library);
     if (loading.isPresent() && STATEFUL.stream().anyMatch(f -> content.contains(f + '\0'))) {
@@ -83,6 +87,13 @@ public final class LibraryHooks {
       return copy;
     }
     return loading.map(kept -> kept.library(content, copy)).orElse(copy);
+  }
+
+  /** Libraries are unpacked under names with a random number or UUID. */
+  private static String nameOf(Path file) {
+    return file.getFileName()
+        .toString()
+        .replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4,12}){4}|\\d{8,}", "*");
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.ordeal.simulator.hook;
 
+import dev.ordeal.simulator.linux.JavaProcess;
 import dev.ordeal.simulator.process.JdkInternals;
 import dev.ordeal.simulator.process.SimulatedProcess;
 import dev.ordeal.simulator.thread.SimulatedThread;
@@ -52,15 +53,21 @@ public final class ManagementHooks {
     return process == null ? null : process.options().all();
   }
 
-  /** Returns the process id, which is 1 as in a container. */
+  /** Returns the process id, which is 1 unless a container has given it another. */
   public static long pid(long real) {
-    return Running.process() == null ? real : 1;
+    return Running.process() == null ? real : JavaProcess.ofCaller().map(JavaProcess::id).orElse(1);
   }
 
   /** Returns the runtime's name, in the form {@code pid@host}. */
   public static String name() {
     SimulatedProcess process = Running.process();
-    return process == null ? null : "1@" + process;
+    return process == null
+        ? null
+        : pid(0)
+            + "@"
+            + JavaProcess.ofCaller()
+                .map(own -> own.resolver().hostName())
+                .orElse(process.toString());
   }
 
   /** Returns when the process started, in milliseconds since 1970. */

@@ -2,6 +2,7 @@ package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.ForceRequest;
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +26,15 @@ public final class MappingHooks {
   public static long mapped(
       long address, Object mapper, FileDescriptor file, int protection, long position, long length)
       throws IOException {
-    if (Running.process() != null) {
+    if (CurrentLoop.isInSandbox()) {
+      ContainerHooks.files()
+          .mapped(
+              address,
+              OpenFile.of(file).number(),
+              protection == WriteHooks.MAP_READ_WRITE,
+              position,
+              length);
+    } else if (Running.process() != null) {
       Path name = OpenFile.of(file).name();
       BY_ADDRESS.subMap(address, address + length).clear();
       BY_ADDRESS.put(

@@ -1,6 +1,7 @@
 package dev.ordeal.simulator.hook;
 
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.ThreadLoop;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,9 @@ public final class Refusals {
   private Refusals() {}
 
   static UnsupportedOperationException refused(String what) {
+    if (CurrentLoop.isInSandbox()) {
+      return ContainerHooks.process().refuse(what);
+    }
     ThreadLoop loop = Running.loop();
     UnsupportedOperationException refusal =
         new UnsupportedOperationException("not possible in the simulation: " + what);
@@ -47,9 +51,14 @@ public final class Refusals {
     if (isNetwork && Running.loop() != null) {
       throw new UnsatisfiedLinkError(name + " would leave the simulated network");
     }
+    if (CurrentLoop.isInSandbox() && caller != null && caller.getModule().isNamed()) {
+      throw refused("it loads the JDK's native library " + name);
+    }
     LibraryHooks.loadsFor(caller);
     SimulatedProcess process = Running.process();
-    if (process != null && STORAGE.stream().anyMatch(lower::contains)) {
+    if (process != null
+        && !CurrentLoop.isInSandbox()
+        && STORAGE.stream().anyMatch(lower::contains)) {
       process.disk().setNativeStorage(name);
     }
   }

@@ -109,10 +109,10 @@ public final class SystemHooks {
 
   // ---- what the JVM tells of itself
 
-  /** {@link ProcessHandle#pid}, which is 1 as in a container. */
+  /** {@link ProcessHandle#pid}. */
   @Replaces(type = "java/lang/ProcessHandle")
   public static long pid(ProcessHandle handle) {
-    return Running.process() == null ? handle.pid() : 1;
+    return ManagementHooks.pid(handle.pid());
   }
 
   /** {@link Runtime#availableProcessors}. */

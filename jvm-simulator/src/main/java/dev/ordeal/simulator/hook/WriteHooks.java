@@ -4,6 +4,7 @@ import dev.ordeal.simulator.process.DiskChanges;
 import dev.ordeal.simulator.process.ForceRequest;
 import dev.ordeal.simulator.process.OutputFile;
 import dev.ordeal.simulator.process.SimulatedProcess;
+import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import java.util.Objects;
  */
 public final class WriteHooks {
   /** The flag of the JDK for memory through which a file is written. */
-  private static final int MAP_READ_WRITE = 1;
+  static final int MAP_READ_WRITE = 1;
 
   /** Tells the JDK that Linux cannot transfer between these files. */
   private static final long UNSUPPORTED_CASE = -6;
@@ -162,7 +163,7 @@ public final class WriteHooks {
   /** A file is mapped to memory. */
   public static void mapping(Object mapper, FileDescriptor file, int protection)
       throws IOException {
-    if (protection == MAP_READ_WRITE && isFollowed(file)) {
+    if (protection == MAP_READ_WRITE && !CurrentLoop.isInSandbox() && isFollowed(file)) {
       changes().maps(WrittenFile.of(file).key());
     }
   }
@@ -193,7 +194,7 @@ public final class WriteHooks {
    * gathering one in a list that all simulated threads share.
    */
   private static boolean needsPlainWrites(FileDescriptor file) throws IOException {
-    return isWrittenThrough(file) || SpaceHooks.isFull(file);
+    return CurrentLoop.isInSandbox() || isWrittenThrough(file) || SpaceHooks.isFull(file);
   }
 
   private static boolean isWrittenThrough(FileDescriptor file) throws IOException {

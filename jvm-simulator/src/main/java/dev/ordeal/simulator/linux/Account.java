@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 
 /** The user as whom a program starts. */
 record Account(Owner owner, List<Integer> groups, String home) {
-  private static final int NUMBER = 2;
+  static final int NUMBER = 2;
   private static final int GROUP_OF_USER = 3;
-  private static final int HOME = 5;
+  static final int HOME = 5;
   private static final int MEMBERS = 3;
   private static final String DIGITS = "\\d{1,10}";
 
@@ -59,13 +59,13 @@ record Account(Owner owner, List<Integer> groups, String home) {
         "/etc/group");
   }
 
-  private static Stream<List<String>> rows(String text, int lastField) {
+  static Stream<List<String>> rows(String text, int lastField) {
     return text.lines()
         .map(line -> List.of(line.split(":", -1)))
         .filter(row -> row.size() > lastField && row.get(NUMBER).matches(DIGITS));
   }
 
-  private static boolean isOf(List<String> row, String name) {
+  static boolean isOf(List<String> row, String name) {
     return row.get(name.matches(DIGITS) ? NUMBER : 0).equals(name);
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** The files of one program, as the rest of its kernel uses them. */
@@ -31,6 +32,14 @@ final class FileSystem {
   /** Returns the file at a path, or fails as stat(2) does. */
   Inode find(Call call, String path) throws IOException {
     return paths.target(call, PathArgument.of(path)).existing();
+  }
+
+  PathResolver paths() {
+    return paths;
+  }
+
+  List<String> names(Call call, Inode folder) throws IOException {
+    return new OpenFolder(call.kernel(), folder, 0).names(call, files, paths);
   }
 
   Executable executable(Call call, String path, long arguments) throws IOException {

@@ -74,6 +74,8 @@ public final class HostKernel extends Kernel {
   private final FileSystem files;
   private final List<PassedDescriptor> passedDescriptors = new ArrayList<>();
 
+  private final Set<Integer> javaProcesses = new HashSet<>();
+  private Optional<JavaProcess.Listener> onJava = Optional.empty();
   private boolean closed;
   private String failure;
 
@@ -315,6 +317,21 @@ public final class HostKernel extends Kernel {
     vector.setUser(users.real(), users.effective(), groups.real(), groups.effective());
     call.process().files().executed(program.file());
     return vector;
+  }
+
+  /** Sets who hears of each process of the container that starts {@code java}. */
+  public void watchJava(JavaProcess.Listener listener) {
+    onJava = container.map(any -> listener);
+  }
+
+  @Override
+  void executed(Task task, String path) throws IOException {
+    // The launcher of Java may execute itself again.
+    if (onJava.isPresent()
+        && task.process().files().program().orElseThrow().name.fileName().equals("java")
+        && javaProcesses.add(task.process().id())) {
+      onJava.get().starts(new JavaProcess(this, task, path));
+    }
   }
 
   @Override

@@ -78,7 +78,12 @@ final class IoVector {
 
   /** Returns a buffer of the simulator's own. */
   static IoVector of(byte[] data) {
-    return new IoVector(new Own(ByteBuffer.wrap(data)), List.of(new Part(0, data.length)));
+    return of(data, 0);
+  }
+
+  static IoVector of(byte[] data, int from) {
+    return new IoVector(
+        new Own(ByteBuffer.wrap(data)), List.of(new Part(from, data.length - from)));
   }
 
   /** Returns whether the real kernel finds the buffers, by the arguments of the call. */

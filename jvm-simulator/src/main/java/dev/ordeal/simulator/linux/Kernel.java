@@ -140,6 +140,9 @@ abstract sealed class Kernel permits HostKernel, StdioKernel {
     return vector;
   }
 
+  /** Called before the first instruction of a new program. */
+  void executed(Task task, String path) throws IOException {}
+
   /** Returns the real file of the program that a process runs. */
   Path programOf(LinuxProcess process) {
     return Path.of("/proc/" + process.realId() + "/exe");

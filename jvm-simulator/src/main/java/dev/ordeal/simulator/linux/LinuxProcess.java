@@ -41,6 +41,7 @@ final class LinuxProcess {
   private int session = FIRST_GROUP;
   private boolean hasExecuted;
   private boolean isGo;
+  private boolean isHosted;
   private boolean isSubreaper;
   private Optional<Task> monitor = Optional.empty();
   private ExitStatus status;
@@ -232,6 +233,15 @@ final class LinuxProcess {
     session = id;
   }
 
+  /** Returns whether the JVM simulator runs its program; see {@link JavaProcess}. */
+  boolean isHosted() {
+    return isHosted;
+  }
+
+  void markHosted() {
+    isHosted = true;
+  }
+
   boolean isGo() {
     return isGo;
   }
@@ -280,6 +290,7 @@ final class LinuxProcess {
     descriptors.closeForExec();
     signals.forgetHandlers();
     kernel.wakeReady();
+    kernel.executed(call.task(), path);
   }
 
   /** Ends it, and tells its parent. */

@@ -72,6 +72,10 @@ final class OpenFolder extends OpenFile {
     return listed.size() == 0 && position < entries.size() ? Errno.EINVAL.result() : listed.size();
   }
 
+  List<String> names(Call call, HostFiles files, PathResolver paths) throws IOException {
+    return entries(call, files, paths).stream().map(Entry::name).toList();
+  }
+
   private List<Entry> entries(Call call, HostFiles files, PathResolver paths) throws IOException {
     Optional<GeneratedFile> generated =
         inode.name.area() == RealPath.Area.GENERATED

@@ -160,7 +160,7 @@ final class RegularFile extends OpenFile {
     }
     if (has(O_DSYNC) || (moreFlags & O_DSYNC) != 0) {
       changes.force(inode, start, start + count, has(O_SYNC) || moreFlags == O_SYNC);
-    } else if (kernel.random().nextInt(SLOW_ONE_IN) == 0) {
+    } else if (!call.process().isHosted() && kernel.random().nextInt(SLOW_ONE_IN) == 0) {
       call.task()
           .awaitUninterruptibly(
               () -> false, kernel.clocks().after(kernel.random().nextLong(SLOW_NANOS)));

@@ -24,6 +24,8 @@ final class Task {
   private long robustList;
   private boolean ended;
   private boolean isBeforeFirstCall;
+  private boolean hasWaited;
+  private boolean wasInterrupted;
   private Optional<BusyLoop> busyLoop = Optional.empty();
 
   /** The simulated thread and what it waits for; null unless it waits. */
@@ -192,10 +194,21 @@ final class Task {
       waiting = Thread.currentThread();
       awaited = ready;
       kernel().clocks().park(deadline);
+      hasWaited = true;
+      wasInterrupted |= process.isHosted() && Thread.interrupted();
       waiting = null;
       checkAlive();
     }
     return true;
+  }
+
+  /** Gives a Java thread back the interrupt or unpark that its system call may have used up. */
+  void restoreWakeUps() {
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    } else if (hasWaited) {
+      kernel().unpark(Thread.currentThread());
+    }
   }
 
   void wakeIfReady() {

@@ -136,9 +136,14 @@ final class TaskRunner {
     } else {
       yields = 0;
     }
+    return answer(call, kernel.table()::answer);
+  }
+
+  /** Returns the result or the negated error number of a call, and records it. */
+  static long answer(Call call, CallTable.Handler handler) {
     long result;
     try {
-      result = kernel.table().answer(call);
+      result = handler.answer(call);
     } catch (ErrnoException e) {
       result = e.result();
       e.refusal().ifPresent(what -> call.setGap("refuses " + what));
@@ -146,10 +151,10 @@ final class TaskRunner {
       throw new UncheckedIOException(call.sys() + " failed: " + e, e);
     }
     if (result == Errno.EMFILE.result()) {
-      task.process().limits().ranOutOfDescriptors(call);
+      call.process().limits().ranOutOfDescriptors(call);
     }
     CallLog.add(call, result);
-    task.process().failedCalls().add(call, result);
+    call.process().failedCalls().add(call, result);
     return result;
   }
 

@@ -5,15 +5,15 @@ import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.IOException;
 
 /** Lets a simulated thread use the JDK's real files and threads, without events or faults. */
-final class Unsimulated {
+public final class Unsimulated {
   /** Work that does not wait for the simulation. */
-  interface Work<T, E extends Exception> {
+  public interface Work<T, E extends Exception> {
     T run() throws E;
   }
 
   private Unsimulated() {}
 
-  static <T, E extends Exception> T get(Work<T, E> work) throws E {
+  public static <T, E extends Exception> T get(Work<T, E> work) throws E {
     CurrentLoop.beginForJvm();
     try {
       return work.run();

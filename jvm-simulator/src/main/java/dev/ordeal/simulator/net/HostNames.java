@@ -54,7 +54,7 @@ public final class HostNames {
   }
 
   /** Counts a query if it is to be dropped, and returns whether it is. */
-  boolean dropQuery() {
+  public boolean dropQuery() {
     droppedQueries += dropsQueries ? 1 : 0;
     return dropsQueries;
   }
@@ -68,7 +68,7 @@ public final class HostNames {
   }
 
   /** Returns the addresses of a name: several for a service with replicas. */
-  List<InetAddress> addressesOf(String name) {
+  public List<InetAddress> addressesOf(String name) {
     Optional<InetAddress> extra = attachment.map(own -> own.extraHosts().get(name));
     if (extra.isPresent()) {
       return List.of(extra.get());
@@ -86,7 +86,7 @@ public final class HostNames {
     return found.stream().map(HostNetwork::address).toList();
   }
 
-  Optional<String> nameOf(InetAddress address) {
+  public Optional<String> nameOf(InetAddress address) {
     return host.all().stream()
         .filter(other -> other.address().equals(address))
         .flatMap(other -> areContainers(other) ? containerNames(other) : Stream.of(other.name()))

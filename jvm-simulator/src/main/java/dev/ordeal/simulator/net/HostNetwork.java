@@ -2,6 +2,7 @@ package dev.ordeal.simulator.net;
 
 import dev.ordeal.simulator.thread.CurrentLoop;
 import dev.ordeal.simulator.thread.ThreadLoop;
+import dev.ordeal.simulator.thread.ThreadOwner;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.Inet6Address;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The network of one host, as its kernel has it: ports, connections and links to other hosts. */
@@ -364,14 +366,27 @@ public final class HostNetwork {
 
   /** Closes all sockets, as the kernel does when a process ends. */
   public void processEnded() {
+    close(any -> true);
+  }
+
+  /** Closes the sockets of one among several processes. */
+  public void processEnded(ThreadOwner process) {
+    close(socket -> socket.isOf(process));
+  }
+
+  private void close(Predicate<SocketOptionValues> ends) {
     for (Listener listener : List.copyOf(listeners)) {
-      listener.close();
+      if (ends.test(listener.options())) {
+        listener.close();
+      }
     }
     for (Endpoint endpoint : List.copyOf(endpoints)) {
-      endpoint.close(false);
+      if (ends.test(endpoint.options())) {
+        endpoint.close(false);
+      }
     }
-    bindings.clear();
-    datagramPorts.clear();
+    bindings.removeIf(binding -> ends.test(binding.options()));
+    datagramPorts.removeIf(port -> ends.test(port.options()));
   }
 
   /** Forgets all sockets without a word to anybody, as a machine without power. */

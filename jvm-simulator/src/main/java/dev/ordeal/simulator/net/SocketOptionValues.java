@@ -1,5 +1,9 @@
 package dev.ordeal.simulator.net;
 
+import dev.ordeal.simulator.thread.CurrentLoop;
+import dev.ordeal.simulator.thread.SimulatedThread;
+import dev.ordeal.simulator.thread.ThreadLoop;
+import dev.ordeal.simulator.thread.ThreadOwner;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -7,6 +11,7 @@ import java.net.SocketOption;
 import java.net.StandardSocketOptions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import jdk.net.ExtendedSocketOptions;
 
@@ -51,10 +56,21 @@ final class SocketOptionValues {
   private Runnable changed = () -> {};
   private boolean hasIpv6 = true;
 
+  /**
+   * The process that has opened the socket. Like the options, it passes from a listener to its
+   * connections.
+   */
+  private Optional<ThreadOwner> owner =
+      Optional.ofNullable(CurrentLoop.get()).map(ThreadLoop::current).map(SimulatedThread::owner);
+
   static SocketOptionValues ofJavaServer() {
     SocketOptionValues options = new SocketOptionValues();
     options.set(StandardSocketOptions.SO_REUSEADDR, true);
     return options;
+  }
+
+  boolean isOf(ThreadOwner process) {
+    return owner.equals(Optional.of(process));
   }
 
   void leaveOutIpv6() {
@@ -96,6 +112,7 @@ final class SocketOptionValues {
     SocketOptionValues copy = new SocketOptionValues();
     copy.values.putAll(values);
     copy.hasIpv6 = hasIpv6;
+    copy.owner = owner;
     return copy;
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.simulator.process;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 
 /** Finds private parts of the JDK. */
@@ -19,6 +20,24 @@ public final class JdkInternals {
       return (Lookup) field.get(null);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this JDK has no trusted lookup", e);
+    }
+  }
+
+  /** Returns a class of {@code java.base}. */
+  public static Class<?> type(String name) {
+    try {
+      return Class.forName(name, false, null);
+    } catch (ClassNotFoundException e) {
+      throw new IllegalStateException("this JDK has no " + name, e);
+    }
+  }
+
+  /** Returns a field that is not static. */
+  public static VarHandle field(Class<?> type, String name) {
+    try {
+      return TRUSTED.unreflectVarHandle(type.getDeclaredField(name));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this JDK has no " + type.getName() + "." + name, e);
     }
   }
 

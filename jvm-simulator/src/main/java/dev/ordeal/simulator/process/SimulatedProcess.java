@@ -448,7 +448,8 @@ public final class SimulatedProcess extends ThreadOwner implements HostNetwork.U
   public void end(int code) {
     if (!isEnded()) {
       loop.end(this);
-      network.processEnded();
+      // A container's other processes go on.
+      sandbox().ifPresentOrElse(any -> network.processEnded(this), network::processEnded);
       release();
       whenEnded.accept(code);
     }

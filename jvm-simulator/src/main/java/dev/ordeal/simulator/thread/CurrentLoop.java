@@ -20,6 +20,12 @@ public final class CurrentLoop {
     return running.current() != null && running.current().isForJvm() ? null : running;
   }
 
+  /** Returns whether the calling thread sees the files of a {@link Sandbox}. */
+  public static boolean isInSandbox() {
+    ThreadLoop running = inside();
+    return running != null && running.current() != null && running.current().sandbox().isPresent();
+  }
+
   /** Lets the calling thread work for the whole JVM, as if it were not simulated. */
   public static void beginForJvm() {
     nestForJvm(1);

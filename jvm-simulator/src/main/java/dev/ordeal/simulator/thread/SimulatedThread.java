@@ -2,6 +2,7 @@ package dev.ordeal.simulator.thread;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A thread of a simulated program: a virtual thread and the platform thread it stands for. */
@@ -23,6 +24,7 @@ public final class SimulatedThread implements Runnable {
   private Runnable atReturn;
   private int forJvm;
   private long steps;
+  private Optional<Sandbox> sandbox;
 
   SimulatedThread(int number, Thread virtual, Thread platform, ThreadOwner owner, boolean daemon) {
     this.number = number;
@@ -30,6 +32,7 @@ public final class SimulatedThread implements Runnable {
     this.platform = platform;
     this.owner = owner;
     this.daemon = daemon;
+    this.sandbox = owner.sandbox();
   }
 
   /** Resumes the thread on the calling thread, until it blocks, yields or ends. */
@@ -80,6 +83,15 @@ public final class SimulatedThread implements Runnable {
   /** Begins work for the whole JVM with 1, and ends it with -1. */
   public void nestForJvm(int levels) {
     forJvm += levels;
+  }
+
+  /** Returns its sandbox; empty while it sees the machine's files. */
+  public Optional<Sandbox> sandbox() {
+    return sandbox;
+  }
+
+  public void setSandbox(Optional<Sandbox> next) {
+    sandbox = next;
   }
 
   /** Returns the number of steps that it has run. */

@@ -1,11 +1,14 @@
 package dev.ordeal.simulator.thread;
 
+import java.util.Optional;
+
 /** Owns simulated threads, as a process does: they run, pause and end together. */
 public abstract class ThreadOwner {
   private boolean paused;
   private boolean ended;
   private int essentialThreads;
   private long steps;
+  private Optional<Sandbox> sandbox = Optional.empty();
 
   /** Creates an owner without threads. */
   protected ThreadOwner() {}
@@ -31,6 +34,15 @@ public abstract class ThreadOwner {
   /** Returns how often one of its threads ran. */
   public final long steps() {
     return steps;
+  }
+
+  /** Confines the threads that start from now on. */
+  public final void confine(Sandbox to) {
+    sandbox = Optional.of(to);
+  }
+
+  protected final Optional<Sandbox> sandbox() {
+    return sandbox;
   }
 
   final boolean mayRun() {
