@@ -147,7 +147,7 @@ class KeptDiskTests {
     SimulatedTrial run = run(true);
 
     assertThat(run.verdict().reason()).contains(": x.");
-    assertThat(run.course().refusedDisks()).hasSize(notes);
+    assertThat(run.course().refusedShortcuts()).hasSize(notes);
   }
 
   /** Returns the summary, from the table on. */

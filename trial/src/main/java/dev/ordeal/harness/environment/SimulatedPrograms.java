@@ -42,7 +42,7 @@ public interface SimulatedPrograms {
   }
 
   /** Says of each container that cannot start from a kept disk why not. */
-  default List<String> refusedDisks() {
+  default List<String> refusedShortcuts() {
     return List.of();
   }
 

@@ -106,7 +106,7 @@ public final class CoveragePlan {
     this.events =
         new EventPlan(new WalkText(1, space.walkFaults()).ways(space.size(3)), this::isTried);
     if (!space.world().containsKey(Races.LOOKING)
-        && !LaunchCheck.isOfLinuxPrograms(space.target())) {
+        && (JdkCheck.hosts(space) || !LaunchCheck.isOfLinuxPrograms(space.target()))) {
       given.put(PlanItem.SWITCHES, 0);
     }
   }

@@ -126,11 +126,18 @@ public final class FailureStore {
     }
     if (!Sample.hasWorldShortcuts(plan) && Sample.hasWorldShortcuts(path.plan(space))) {
       options.append(" --set shortcuts=false");
-      Optional.ofNullable(plan.environment().settings().get(WorldSettings.STEPS))
-          .ifPresent(steps -> options.append(" --set steps=").append(steps));
+
     } else if (!FreshBoots.hasKeptDisks(plan) && FreshBoots.hasKeptDisks(path.plan(space))) {
       options.append(" --set keptDisks=false");
     }
+    if (!JdkCheck.hosts(plan) && JdkCheck.hosts(space)) {
+      options.append(" --set imageJava=tuned");
+    }
+    Optional.ofNullable(plan.environment().settings().get(WorldSettings.STEPS))
+        .filter(
+            steps ->
+                !steps.equals(path.plan(space).environment().settings().get(WorldSettings.STEPS)))
+        .ifPresent(steps -> options.append(" --set steps=").append(steps));
     return command(path, options.toString());
   }
 

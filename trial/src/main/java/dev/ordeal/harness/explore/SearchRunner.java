@@ -7,6 +7,7 @@ import dev.ordeal.harness.drive.Doubt;
 import dev.ordeal.harness.environment.Liveness.OnStall;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
+import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.scenario.RunOutcome;
 import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.walk.WalkStep;
@@ -81,7 +82,7 @@ final class SearchRunner {
     Sample sample = among(abortable, () -> sample(trial, listener));
     RunOutcome seen = sample.outcome();
     if (isDoubtful.test(seen)
-        || shortcuts.doubtsDisks(sample)
+        || shortcuts.doubtsStart(sample)
         || seen.run().filter(check.isAbandoned()).isPresent()) {
       seen.failure().ifPresent(failure -> listener.suspected(trial.path(), failure));
       Work<RunOutcome> repeat = () -> check.outcome(sample, RunOutcome::unconfirmed, listener);
@@ -127,7 +128,19 @@ final class SearchRunner {
         }
       }
     }
-    Sample fresh = check.sample(trial, plan, RunOutcome::unconfirmed, /* keepsClasses= */ false);
+    Sample fresh;
+    try {
+      fresh = check.sample(trial, plan, RunOutcome::unconfirmed, /* keepsClasses= */ false);
+    } catch (TrialException e) {
+      if (e.kind() == TrialException.Kind.INTERRUPTED
+          || !JdkCheck.hosts(plan)
+          || SelfDriven.of(plan).isPresent()) {
+        throw e;
+      }
+      Sample own = check.sample(trial, JdkCheck.onOwnJvms(plan), RunOutcome::unconfirmed);
+      shortcuts.stopHostingJava(trial.path(), listener);
+      return own;
+    }
     if (keeps) {
       shortcuts.stopKeepingClasses(trial.path(), listener);
     }
@@ -193,9 +206,12 @@ final class SearchRunner {
     if (late.isEmpty() && waited.shows(seen.failure().orElseThrow())) {
       listener.note(
           trial.path(), waited.run().orElseThrow().violations().get(0).violation().observed());
-      return seen.onStall(OnStall.FAIL);
+      return check.onOwnJvms(sample, seen.onStall(OnStall.FAIL), RunOutcome::of, listener);
     }
-    return waited.failure().isPresent() ? check.outcome(sample, RunOutcome::of, listener) : waited;
+    return waited.failure().isPresent()
+        ? check.onOwnJvms(
+            sample, check.onSameJvms(sample, RunOutcome::of, listener), RunOutcome::of, listener)
+        : waited;
   }
 
   private static RunOutcome doubted(RunOutcome stalled, Doubt.Kind kind, String why) {

@@ -4,6 +4,7 @@ import dev.ordeal.check.Verdict;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SelfDriven;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs a trial again without the shortcuts that it has used, and turns off each that has changed
@@ -55,6 +57,13 @@ record ShortcutCheck(
     }
   }
 
+  /** Whether a failure needs a shortcut. */
+  enum Dependence {
+    NONE,
+    NEEDED,
+    TOO_RARE
+  }
+
   /** A way to run a plan, such as with or without waiting for a late recovery. */
   interface Running {
     RunOutcome run(TrialPlan plan, RunOutcome.Runner runner) throws TrialException;
@@ -83,20 +92,47 @@ record ShortcutCheck(
     if (FreshBoots.hasKeptDisks(plan)) {
       allowed.add(Shortcut.KEPT_DISKS);
     }
+    if (JdkCheck.hosts(plan) && SelfDriven.of(plan).isEmpty()) {
+      allowed.add(Shortcut.HOSTED_JAVA);
+    }
     AtomicReference<Set<Shortcut>> used = new AtomicReference<>(allowed);
     TrialSimulator chosen = keepsClasses ? simulator.keepingClasses() : simulator;
     RunOutcome outcome = running.run(plan, trial.runner().apply(chosen.reporting(used::set)));
-    // Only its run shows whether a test has containers. Its command names kept disks if it had any.
-    if (SelfDriven.of(plan).isPresent() && !used.get().contains(Shortcut.KEPT_DISKS)) {
-      outcome =
-          new RunOutcome(
-              FreshBoots.withKeptDisks(outcome.plan(), false), outcome.run(), outcome.failure());
+    // Only its run shows what containers a test has. Its command names the shortcuts that they
+    // used.
+    if (SelfDriven.of(plan).isPresent()) {
+      TrialPlan needed = outcome.plan();
+      if (!used.get().contains(Shortcut.KEPT_DISKS)) {
+        needed = FreshBoots.withKeptDisks(needed, false);
+      }
+      if (!used.get().contains(Shortcut.TUNED_JAVA)) {
+        needed = needed.with(needed.environment().with(ImageJava.OWN.setting()));
+      }
+      outcome = new RunOutcome(needed, outcome.run(), outcome.failure());
     }
     return new Sample(trial, outcome, used.get());
   }
 
   /** Returns the outcome that counts in place of a sample's, which was run in this way. */
   RunOutcome outcome(Sample sample, Running running, SearchListener listener)
+      throws TrialException {
+    RunOutcome checked = onSameJvms(sample, running, listener);
+    // A stall may still turn out to be a late recovery.
+    return sample.outcome().isStall() && checked.isStall()
+        ? checked
+        : onOwnJvms(sample, checked, running, listener);
+  }
+
+  /** Returns the outcome that counts once the images' own JVMs have been asked. */
+  RunOutcome onOwnJvms(Sample sample, RunOutcome seen, Running running, SearchListener listener)
+      throws TrialException {
+    return sample.hasUsed(Shortcut.HOSTED_JAVA)
+            && !(seen.failure().isPresent() && isFixed.test(ImageJava.SETTING))
+        ? new JdkCheck(this, sample.trial(), listener).outcome(seen, running)
+        : seen;
+  }
+
+  RunOutcome onSameJvms(Sample sample, Running running, SearchListener listener)
       throws TrialException {
     Strategy.Choice trial = sample.trial();
     RunOutcome seen = sample.outcome();
@@ -109,7 +145,7 @@ record ShortcutCheck(
       Sample fresh = sample(trial, seen.plan(), running, /* keepsClasses= */ false);
       if (!isSame(seen, fresh.outcome())) {
         shortcuts.stopKeepingClasses(trial.path(), listener);
-        return outcome(fresh, running, listener);
+        return onSameJvms(fresh, running, listener);
       }
     }
     // A run without the world's shortcuts also boots afresh, so it usually checks both.
@@ -191,7 +227,8 @@ record ShortcutCheck(
       throws TrialException {
     TrialPlan exact = setting.without(seen.plan());
     if (RunOutcome.unconfirmed(exact, trial.runner().apply(quick())).shows(seen.failure().get())
-        || !needs(setting, seen.scenario(), seen.failure().get())) {
+        || dependence(setting::without, seen.scenario(), seen.failure().get())
+            != Dependence.NEEDED) {
       return Optional.empty();
     }
     return Optional.of(running.run(exact, trial.runner().apply(simulator)));
@@ -201,38 +238,41 @@ record ShortcutCheck(
    * Any change of timing can make a real failure go away. So the shortcuts are its cause only if it
    * comes back in the runs around it with them, and in none of these without them.
    */
-  private boolean needs(Setting setting, Scenario scenario, Failure failure) throws TrialException {
+  Dependence dependence(UnaryOperator<TrialPlan> without, Scenario scenario, Failure failure)
+      throws TrialException {
     int runs = 0;
     for (int failed = 0; failed < FAILURES; ) {
       Scenario variant = ScenarioVariants.withSameTiming(scenario, ++runs, 1);
       failed += shows(variant, failure) ? 1 : 0;
       if (runs - failed == FAILURES) {
-        return false;
+        return Dependence.TOO_RARE;
       }
     }
     for (int number = 0; number <= runs; number++) {
       Scenario variant = ScenarioVariants.withSameTiming(scenario, number, 1);
-      if (shows(variant.with(setting.without(variant.plan())), failure)) {
-        return false;
+      if (shows(variant.with(without.apply(variant.plan())), failure)) {
+        return Dependence.NONE;
       }
     }
-    return true;
+    return Dependence.NEEDED;
   }
 
-  private boolean shows(Scenario scenario, Failure failure) throws TrialException {
+  boolean shows(Scenario scenario, Failure failure) throws TrialException {
     return RunOutcome.unconfirmed(scenario.plan(), RunOutcome.Runner.of(scenario, quick()))
         .shows(failure);
   }
 
   private static TrialPlan exact(TrialPlan plan) {
-    TrialPlan without = Shortcuts.without(plan);
+    return withMoreSteps(Shortcuts.without(plan));
+  }
+
+  static TrialPlan withMoreSteps(TrialPlan plan) {
     long most = ProgramWorld.DEFAULT.steps();
     return plan.environment().settings().get(WorldSettings.STEPS) instanceof Long steps
             && steps < most
-        ? without.with(
-            without
-                .environment()
+        ? plan.with(
+            plan.environment()
                 .with(Map.of(WorldSettings.STEPS, Math.min(most, MORE_STEPS * steps))))
-        : without;
+        : plan;
   }
 }

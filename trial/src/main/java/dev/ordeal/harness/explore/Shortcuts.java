@@ -2,6 +2,7 @@ package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.environment.Shortcut;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.runner.SimulatedTrial;
 import dev.ordeal.harness.scenario.RunOutcome;
@@ -43,7 +44,12 @@ public final class Shortcuts {
   private Optional<SeedPath> newClassesSince = Optional.empty();
   private boolean hasWorldShortcuts = true;
   private boolean keepsDisks = true;
-  private boolean hasTriedDisks;
+  private boolean hostsJava = true;
+  private boolean hasPassedOnOwnJvms;
+
+  /** The shortcuts that change how containers start, until a run has used them. */
+  private final Set<Shortcut> untried = EnumSet.of(Shortcut.KEPT_DISKS, Shortcut.HOSTED_JAVA);
+
   private Optional<Sample> next = Optional.empty();
   private Optional<Sample> required = Optional.empty();
   private Optional<Sample> probe = Optional.empty();
@@ -88,11 +94,13 @@ public final class Shortcuts {
   public synchronized ExplorationSpace applyTo(ExplorationSpace space) {
     ExplorationSpace rest =
         keepsDisks ? space : space.withWorld(Map.of(ProgramWorld.KEPT_DISKS, false));
+    rest = hostsJava ? rest : rest.withWorld(ImageJava.TUNED.setting());
     return hasWorldShortcuts ? rest : rest.withWorld(Map.of(WorldSettings.SHORTCUTS, false));
   }
 
   synchronized TrialPlan applyTo(TrialPlan plan) {
     TrialPlan rest = keepsDisks ? plan : FreshBoots.withKeptDisks(plan, false);
+    rest = hostsJava ? rest : JdkCheck.onOwnJvms(rest);
     return hasWorldShortcuts ? rest : without(rest);
   }
 
@@ -100,6 +108,7 @@ public final class Shortcuts {
   public static Scenario asIn(RunOutcome run, Scenario scenario) {
     return (Sample.hasWorldShortcuts(scenario.plan()) && !Sample.hasWorldShortcuts(run.plan()))
             || (FreshBoots.hasKeptDisks(scenario.plan()) && !FreshBoots.hasKeptDisks(run.plan()))
+            || (JdkCheck.hosts(scenario.plan()) && !JdkCheck.hosts(run.plan()))
         ? scenario.with(run.plan())
         : scenario;
   }
@@ -142,10 +151,34 @@ public final class Shortcuts {
     }
   }
 
-  /** Returns whether this is the first run on kept disks and has no verdict. */
-  synchronized boolean doubtsDisks(Sample sample) {
-    boolean isFirst = sample.hasUsed(Shortcut.KEPT_DISKS) && !hasTriedDisks;
-    hasTriedDisks |= isFirst;
+  synchronized void stopHostingJava(SeedPath path, SearchListener listener) {
+    if (hostsJava) {
+      hostsJava = false;
+      isOutdated = true;
+      note(
+          path,
+          "had another verdict on JDK 25, so the search runs Java on the images' own JVMs",
+          listener);
+    }
+  }
+
+  synchronized boolean hasPassedOnOwnJvms() {
+    return hasPassedOnOwnJvms;
+  }
+
+  synchronized void passedOnOwnJvms(SeedPath path, SearchListener listener) {
+    hasPassedOnOwnJvms = true;
+    note(
+        path,
+        "also passed a short run on the image's own JVM; other trials ran Java on JDK 25",
+        listener);
+  }
+
+  /**
+   * Returns whether this is the first run on kept disks or with hosted Java, and has no verdict.
+   */
+  synchronized boolean doubtsStart(Sample sample) {
+    boolean isFirst = untried.removeAll(sample.used());
     return isFirst && !sample.isValid() && sample.outcome().failure().isEmpty();
   }
 
@@ -160,6 +193,7 @@ public final class Shortcuts {
     isOutdated |=
         (sample.hasKeptClasses() && newClassesSince.isPresent())
             || (sample.hasUsed(Shortcut.KEPT_DISKS) && !keepsDisks)
+            || (sample.hasUsed(Shortcut.HOSTED_JAVA) && !hostsJava)
             || (sample.hasUsed(Shortcut.WORLD) && !hasWorldShortcuts);
     hasSamples |= !sample.used().isEmpty();
     SeedPath.Kind kind = sample.trial().path().kind();

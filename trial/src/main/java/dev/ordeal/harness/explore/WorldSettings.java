@@ -1,6 +1,7 @@
 package dev.ordeal.harness.explore;
 
 import dev.ordeal.harness.environment.Liveness;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.jvm.StartDate;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
@@ -28,7 +29,8 @@ final class WorldSettings {
   /** Returns whether trials of Java programs vary a setting to provoke failures. */
   static boolean isDrawn(String name) {
     return ProgramWorld.SETTINGS.contains(name)
-        && !List.of(STEPS, SHORTCUTS, ProgramWorld.KEPT_DISKS, StartDate.SETTING).contains(name);
+        && !List.of(STEPS, SHORTCUTS, ProgramWorld.KEPT_DISKS, ImageJava.SETTING, StartDate.SETTING)
+            .contains(name);
   }
 
   /**

@@ -29,7 +29,7 @@ import java.util.List;
  * @param events what the nodes of a walk did in each role, and the faults there
  * @param stoppedNodes the details of each liveness failure
  * @param suspectedGaps gaps of the simulation that may have made a program fail, in words
- * @param refusedDisks why containers could not start from kept disks, in words
+ * @param refusedShortcuts why containers got no kept disks, or kept their own JVM, in words
  */
 public record Course(
     List<ObservedViolation> violations,
@@ -45,7 +45,7 @@ public record Course(
     List<StoppedNodes> stoppedNodes,
     List<String> suspectedGaps,
     List<Connection> connections,
-    List<String> refusedDisks) {
+    List<String> refusedShortcuts) {
   /** Creates the course of a trial without a late recovery. */
   public Course(
       List<ObservedViolation> violations,
@@ -103,7 +103,7 @@ public record Course(
         stoppedNodes,
         suspectedGaps,
         connections,
-        refusedDisks);
+        refusedShortcuts);
   }
 
   /** Turns a stall into a doubt if the trial did not wait for a late recovery. */
@@ -150,6 +150,6 @@ public record Course(
         stoppedNodes,
         suspectedGaps,
         connections,
-        refusedDisks);
+        refusedShortcuts);
   }
 }

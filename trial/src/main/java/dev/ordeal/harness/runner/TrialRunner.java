@@ -277,11 +277,11 @@ final class TrialRunner {
     RaceReport races = RaceReport.NONE;
     List<String> gaps = List.of();
     List<Connection> connections = List.of();
-    List<String> refusedDisks = List.of();
+    List<String> refusedShortcuts = List.of();
     if (deployment instanceof SimulatedPrograms programs) {
       programs.missedSwitches().stream().map(Doubt::of).forEach(all::add);
       gaps = programs.suspectedGaps();
-      refusedDisks = programs.refusedDisks();
+      refusedShortcuts = programs.refusedShortcuts();
       programs.unreadAssertions().map(Doubt::of).ifPresent(all::add);
       races = programs.races();
       connections = programs.connections();
@@ -307,7 +307,7 @@ final class TrialRunner {
         stalls.stoppedNodes(),
         gaps,
         connections,
-        refusedDisks);
+        refusedShortcuts);
   }
 
   /** Returns observations that weaken the verdict, in words. */

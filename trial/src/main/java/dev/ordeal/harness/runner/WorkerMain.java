@@ -4,8 +4,10 @@ import dev.ordeal.harness.Progress;
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialListener;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.WorkDirectory;
 import dev.ordeal.harness.environment.compose.ComposeSnapshot;
 import dev.ordeal.harness.environment.jvm.JvmDeployment;
+import dev.ordeal.harness.environment.jvm.JvmFallbacks;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.log.Log;
 import dev.ordeal.harness.registry.Registry;
@@ -26,6 +28,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,10 +90,7 @@ final class WorkerMain implements TrialListener {
                 ProgramWorld.DEFAULT.with(plan.environment().settings())));
       }
       if (request instanceof WorkerChannel.Run run) {
-        TrialSimulator.Scripted trial = read(run.trial()).with(run.trial().inspection());
-        last =
-            TrialLifecycle.scripted(trial.plan(), trial.script(), this)
-                .runUnjudged(RunDirectory.open(Path.of(run.directory())));
+        last = store(run);
         return new WorkerChannel.Ran(
             last.course(), last.trace().orElseThrow(), last.remarks(), Secrets.known());
       }
@@ -173,6 +173,21 @@ final class WorkerMain implements TrialListener {
     }
   }
 
+  private TrialLifecycle.Seen store(WorkerChannel.Run request) throws Exception {
+    RunDirectory run = RunDirectory.open(Path.of(request.directory()));
+    return JvmFallbacks.run(
+        () -> {
+          TrialSimulator.Scripted trial = read(request.trial()).with(request.trial().inspection());
+          return TrialLifecycle.scripted(trial.plan(), trial.script(), this).runUnjudged(run);
+        },
+        () -> {
+          said("beginning again, since a Java program needs its image's JVM");
+          Files.deleteIfExists(run.history());
+          Files.deleteIfExists(run.events());
+          WorkDirectory.eraseData(run.nodes());
+        });
+  }
+
   private Recording record(WorkerChannel.Search search) throws Exception {
     return simulate(
         search.keepsClasses(),
@@ -207,7 +222,9 @@ final class WorkerMain implements TrialListener {
 
   private static <T> T simulate(boolean keepsClasses, Keeping.Simulating<T, Exception> simulation)
       throws Exception {
-    return keepsClasses ? Keeping.run(simulation, WorkerMain::sayWhyNotKept) : simulation.run();
+    return JvmFallbacks.run(
+        () -> keepsClasses ? Keeping.run(simulation, WorkerMain::sayWhyNotKept) : simulation.run(),
+        () -> {});
   }
 
   private static void sayWhyNotKept(String reason) {

@@ -2,6 +2,7 @@ package dev.ordeal.harness.scenario;
 
 import dev.ordeal.harness.TrialException;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.runner.SelfDriven;
@@ -108,6 +109,17 @@ public final class Shrinker {
     return Optional.empty();
   }
 
+  /** Returns the simplest among a few candidates, without a further run of it. */
+  public static Scenario roughly(RunOutcome failed, int runs, TrialSimulator quick) {
+    return run(
+            Failing.of(failed.scenario(), failed),
+            new Limits(runs, () -> false, 1),
+            quick,
+            any -> {})
+        .best
+        .scenario();
+  }
+
   static Shrinker run(
       Failing first, Limits limits, TrialSimulator simulator, Consumer<Shrunk> listener) {
     try (CandidateRunner runner =
@@ -182,7 +194,10 @@ public final class Shrinker {
     Map<String, Object> savings = new HashMap<>(plan().environment().settings());
     savings
         .keySet()
-        .retainAll(isLastPass ? List.of() : List.of("shortcuts", "steps", ProgramWorld.KEPT_DISKS));
+        .retainAll(
+            isLastPass
+                ? List.of(ImageJava.SETTING)
+                : List.of(ImageJava.SETTING, "shortcuts", "steps", ProgramWorld.KEPT_DISKS));
     return savings;
   }
 

@@ -349,7 +349,7 @@ public final class ClusterSearch {
   }
 
   private synchronized void warnOnce(SeedPath path, Course course) {
-    course.refusedDisks().stream().filter(words -> !notes.contains(words)).forEach(this::note);
+    course.refusedShortcuts().stream().filter(words -> !notes.contains(words)).forEach(this::note);
     List<String> warnings = course.warnings();
     if (!hasWarned && !warnings.isEmpty()) {
       hasWarned = true;

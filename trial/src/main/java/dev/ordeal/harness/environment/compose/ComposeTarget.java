@@ -8,6 +8,7 @@ import dev.ordeal.harness.environment.container.MountSource;
 import dev.ordeal.harness.environment.container.Volumes;
 import dev.ordeal.harness.environment.docker.ComposeFile;
 import dev.ordeal.harness.environment.docker.DockerEnvironment;
+import dev.ordeal.harness.environment.image.CachedImage;
 import dev.ordeal.harness.environment.image.ImageConfig;
 import dev.ordeal.harness.shell.Shell;
 import dev.ordeal.harness.target.ChosenImage;
@@ -559,5 +560,10 @@ public final class ComposeTarget implements ServicesTarget, ContainerTarget, Upg
   @Override
   public Optional<String> refusal(Fault fault) {
     return clients.refusal(fault);
+  }
+
+  /** Returns the images of its services. */
+  public List<CachedImage> images() {
+    return images.digests().keySet().stream().map(images::of).toList();
   }
 }

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
@@ -64,8 +65,13 @@ record JavaCommand(
    * @throws IllegalArgumentException with one line, if it has an option that cannot be simulated
    */
   static JavaCommand parse(Launch launch, Path home) {
+    return parse(launch, home, text -> entries(text, home));
+  }
+
+  /** The same with another reader for the text of a class path. */
+  static JavaCommand parse(Launch launch, Path home, Function<String, List<Path>> entries) {
     Deque<String> rest = words(launch);
-    List<Path> classPath = entries(launch.environment().getOrDefault("CLASSPATH", "."), home);
+    List<Path> classPath = entries.apply(launch.environment().getOrDefault("CLASSPATH", "."));
     List<String> options = new ArrayList<>();
     while (!rest.isEmpty()) {
       String option = rest.remove();
@@ -78,7 +84,7 @@ record JavaCommand(
         }
         rest = new ArrayDeque<>(Stream.concat(more.stream(), rest.stream()).toList());
       } else if (CLASS_PATH_OPTIONS.contains(name)) {
-        classPath = entries(value(option, rest), home);
+        classPath = entries.apply(value(option, rest));
       } else if (WITH_VALUE.contains(name)) {
         options.add(name + "=" + value(option, rest));
       } else if (option.startsWith(AGENT)) {
@@ -106,7 +112,7 @@ record JavaCommand(
   }
 
   /** Returns what follows {@code java}, behind the options from the environment. */
-  private static Deque<String> words(Launch launch) {
+  static Deque<String> words(Launch launch) {
 
     Deque<String> words = new ArrayDeque<>();
     for (String variable : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
@@ -156,7 +162,7 @@ record JavaCommand(
     }
   }
 
-  private static List<Path> entries(String classPath, Path home) {
+  static List<Path> entries(String classPath, Path home) {
     List<Path> entries = new ArrayList<>();
     for (String entry : classPath.split(File.pathSeparator, -1)) {
       if (entry.endsWith("*")) {

@@ -118,7 +118,8 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
               world,
               new Volumes(),
               new SdkLines(target),
-              new KeptDisks(simulation, world));
+              new KeptDisks(simulation, world),
+              new ImageJvms(world.imageJava(), directory.path()));
       this.switcher = world.races().begin(target, plan.nodes(), plan.seed());
       boolean isTest = StartsItsNodes.of(target).isPresent();
       if (isTest) {
@@ -439,8 +440,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return switch (shortcut) {
       case CLIENT_CLASSES -> Keeping.keepingHosts().contains(FreshTarget.CLIENTS);
       case KEPT_CLASSES -> !Set.of(FreshTarget.CLIENTS).containsAll(Keeping.keepingHosts());
-      case REUSED_CLASSES -> !Set.of(FreshTarget.CLIENTS).containsAll(Keeping.reusingHosts());
+      case REUSED_CLASSES -> !Keeping.reusingHosts().isEmpty();
       case KEPT_DISKS -> commands.disks().isUsed();
+      case HOSTED_JAVA, TUNED_JAVA -> commands.jvms().hasUsed(shortcut);
       case WORLD -> simulation.hasUsedShortcut();
     };
   }
@@ -517,8 +519,9 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
   }
 
   @Override
-  public List<String> refusedDisks() {
-    return commands.disks().refusals();
+  public List<String> refusedShortcuts() {
+    return Stream.concat(commands.disks().refusals().stream(), commands.jvms().refusals().stream())
+        .toList();
   }
 
   @Override
@@ -654,7 +657,7 @@ public final class JvmDeployment implements Deployment, SimulatedPrograms, NodeF
     return Stream.of(
             compose.stream().flatMap(services -> services.notes().stream()),
             imageNote.stream(),
-            refusedDisks().stream(),
+            refusedShortcuts().stream(),
             laterCertificateOfTest()
                 .flatMap(later -> later.note(world.date(), "-Dordeal.date"))
                 .stream(),

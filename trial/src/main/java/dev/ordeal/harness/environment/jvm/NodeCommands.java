@@ -17,8 +17,14 @@ import java.util.Optional;
 
 /** Asks targets how their nodes start in one simulation. */
 record NodeCommands(
-    Simulation simulation, ProgramWorld world, Volumes volumes, SdkLines sdk, KeptDisks disks) {
+    Simulation simulation,
+    ProgramWorld world,
+    Volumes volumes,
+    SdkLines sdk,
+    KeptDisks disks,
+    ImageJvms jvms) {
   NodeCommand of(Target target, SimulatedView view, Host host) throws EnvironmentException {
+    jvms.watch(host);
     Target own =
         TargetAbilities.of(target).roles().stream()
             .filter(role -> role.nodeNames().contains(view.node()))

@@ -41,6 +41,7 @@ public record ProgramWorld(
     boolean shortcuts,
     boolean settled,
     boolean keptDisks,
+    ImageJava imageJava,
     Races races) {
 
   public static final String KEPT_DISKS = "keptDisks";
@@ -89,6 +90,7 @@ public record ProgramWorld(
         false,
         true,
         false,
+        ImageJava.OWN,
         Races.NONE);
   }
 
@@ -108,6 +110,7 @@ public record ProgramWorld(
         true,
         true,
         false,
+        ImageJava.OWN,
         Races.NONE);
   }
 
@@ -129,6 +132,7 @@ public record ProgramWorld(
     all.put("shortcuts", shortcuts);
     all.put("settled", settled);
     all.put(KEPT_DISKS, keptDisks);
+    all.putAll(imageJava.setting());
     all.putAll(races.settings());
     return all;
   }
@@ -160,6 +164,7 @@ public record ProgramWorld(
         flag(all, "shortcuts"),
         flag(all, "settled"),
         flag(all, KEPT_DISKS),
+        ImageJava.named(all.get(ImageJava.SETTING)),
         Races.of(all));
   }
 
@@ -177,6 +182,7 @@ public record ProgramWorld(
         shortcuts,
         settled,
         keptDisks,
+        imageJava,
         races);
   }
 

@@ -165,7 +165,8 @@ final class RaceRuns {
         saved.varied(),
         saved.faults(),
         saved.switches().stream().filter(line -> line.nanos() <= longestNanos).toList(),
-        saved.keptDisks());
+        saved.keptDisks(),
+        saved.imageJava());
   }
 
   /** Hears of a run that passed. */

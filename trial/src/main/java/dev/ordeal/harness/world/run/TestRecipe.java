@@ -1,6 +1,8 @@
 package dev.ordeal.harness.world.run;
 
+import dev.ordeal.harness.TrialPlan;
 import dev.ordeal.harness.drive.walk.ScheduledFaults;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.explore.FreshBoots;
 import dev.ordeal.harness.runner.Course;
 import dev.ordeal.harness.runner.SimulatedTrial;
@@ -25,7 +27,13 @@ import java.util.stream.Stream;
  * @param varied as in {@link TestTarget}
  */
 record TestRecipe(
-    long seed, List<String> varied, List<String> faults, List<Switch> switches, boolean keptDisks) {
+    long seed,
+    List<String> varied,
+    List<String> faults,
+    List<Switch> switches,
+    boolean keptDisks,
+    ImageJava imageJava) {
+  private static final String IMAGE_JAVA = ImageJava.SETTING + "=";
   private static final String KEPT_DISKS = "kept disks";
   private static final String NONE = "none";
   private static final String SET = "set ";
@@ -37,7 +45,8 @@ record TestRecipe(
         TestOutcome.texts(run.history(), TestOutcome.SET),
         run.course().steps().stream().map(Course.Taken::line).toList(),
         run.course().races().lines(),
-        false);
+        false,
+        ImageJava.OWN);
   }
 
   static TestRecipe of(Scenario scenario) {
@@ -49,7 +58,8 @@ record TestRecipe(
             .map(StepText::of)
             .toList(),
         scenario.switches(),
-        FreshBoots.hasKeptDisks(scenario.plan()));
+        FreshBoots.hasKeptDisks(scenario.plan()),
+        ImageJava.of(scenario.plan().environment()));
   }
 
   /**
@@ -62,6 +72,7 @@ record TestRecipe(
     List<String> faults = new ArrayList<>();
     List<Switch> switches = new ArrayList<>();
     boolean keptDisks = false;
+    ImageJava imageJava = ImageJava.OWN;
     for (String part : text.split(";", -1)) {
       String line = part.strip();
       if (line.matches(SET + RoleSettings.FORM)) {
@@ -70,11 +81,13 @@ record TestRecipe(
         switches.add(Switch.parse(line));
       } else if (line.equals(KEPT_DISKS)) {
         keptDisks = true;
+      } else if (line.startsWith(IMAGE_JAVA)) {
+        imageJava = ImageJava.named(line.substring(IMAGE_JAVA.length()));
       } else if (!line.equals(NONE)) {
         faults.add(StepText.of(TestFault.read(line)));
       }
     }
-    return new TestRecipe(seed, varied, faults, switches, keptDisks);
+    return new TestRecipe(seed, varied, faults, switches, keptDisks, imageJava);
   }
 
   TestRecipe plus(List<Switch> more) {
@@ -83,13 +96,15 @@ record TestRecipe(
         varied,
         faults,
         Stream.concat(switches.stream(), more.stream()).distinct().toList(),
-        keptDisks);
+        keptDisks,
+        imageJava);
   }
 
   String command(TestSearch.Request request) {
     String lines =
         Stream.of(
                 Stream.of(KEPT_DISKS).filter(any -> keptDisks),
+                Stream.of(IMAGE_JAVA + imageJava).filter(any -> imageJava != ImageJava.OWN),
                 varied.stream().map(SET::concat),
                 faults.stream(),
                 switches.stream().map(Switch::toString))
@@ -118,8 +133,9 @@ record TestRecipe(
     }
     TestTarget target =
         new TestTarget(test.test(), test.classPath(), List.copyOf(nodes), varied, TestDraw.NONE);
+    TrialPlan plan = FreshBoots.withKeptDisks(target.plan(request, seed), keptDisks);
     return new Scenario(
-            FreshBoots.withKeptDisks(target.plan(request, seed), keptDisks),
+            plan.with(plan.environment().with(imageJava.setting())),
             List.of(),
             List.of(),
             Optional.empty())

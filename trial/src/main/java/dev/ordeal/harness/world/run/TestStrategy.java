@@ -4,6 +4,7 @@ import dev.ordeal.check.Findings;
 import dev.ordeal.check.Verdict;
 import dev.ordeal.check.anomaly.Anomaly;
 import dev.ordeal.harness.TrialPlan;
+import dev.ordeal.harness.environment.jvm.ImageJava;
 import dev.ordeal.harness.environment.jvm.Races;
 import dev.ordeal.harness.explore.Corpus;
 import dev.ordeal.harness.explore.FreshBoots;
@@ -68,6 +69,9 @@ final class TestStrategy implements Strategy {
   private final List<TestRecipe> abandoned = new ArrayList<>();
   private final LongSummaryStatistics laterRunMillis = new LongSummaryStatistics();
   private final boolean mayRedate;
+  private final ImageJava imageJava =
+      ImageJava.named(
+          System.getProperty("ordeal." + ImageJava.SETTING, ImageJava.HOSTED.toString()));
   private volatile Optional<LocalDate> laterDate = Optional.empty();
   private Optional<TestRecipe> saved;
   private long begunMillis;
@@ -180,7 +184,12 @@ final class TestStrategy implements Strategy {
     Races wanted =
         Objects.requireNonNullElse(
             switching.remove(path), new Races(races.usualLooking(), List.of()));
-    TrialPlan whole = plain.with(plain.environment().with(wanted.settings()));
+    TrialPlan whole =
+        plain.with(
+            plain
+                .environment()
+                .with(wanted.settings())
+                .with(saved.map(TestRecipe::imageJava).orElse(imageJava).setting()));
     boolean keepsLogs = runs == 1;
     boolean choosesDate = mayRedate && runs <= 1;
     long least = leastMillis();
