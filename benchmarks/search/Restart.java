@@ -1,3 +1,4 @@
+import dev.ordeal.harness.environment.jvm.ProgramWorld;
 import dev.ordeal.harness.environment.sim.SimEnvironment;
 import dev.ordeal.harness.registry.Registry;
 import dev.ordeal.harness.runner.TrialSimulator;
@@ -17,9 +18,10 @@ public final class Restart {
 
   /** Takes a target and a seed. */
   public static void main(String[] args) throws Exception {
+    String java = ProgramWorld.SETTINGS.contains("imageJava") ? "imageJava=\"tuned\"" : "";
     String head =
-        "target %s\nseed %s\nworld shortcuts=true failover=\"60s\"\nnodes 3\nclients 6\n"
-            .formatted(args[0], args[1]);
+        "target %s\nseed %s\nworld %s shortcuts=true failover=\"60s\"\nnodes 3\nclients 6\n"
+            .formatted(args[0], args[1], java);
     double waiting = seconds(head + WAIT.repeat(RESTARTS));
     double restarting = seconds(head + ("kill n2\nback n2\n" + WAIT).repeat(RESTARTS));
     System.out.println("seconds for a trial without faults=" + waiting);

@@ -1,7 +1,6 @@
 package dev.ordeal.simulator;
 
 import dev.ordeal.simulator.linux.Unsimulated;
-import dev.ordeal.simulator.thread.CurrentLoop;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -185,10 +184,7 @@ final class ClassFiles {
     List<URL> found = new ArrayList<>();
     try {
       for (Place place : places) {
-        if (!place.seen().equals(place.path()) && !CurrentLoop.isInSandbox()) {
-          continue; // A class initialiser of the JDK would open the container's path on the real
-          // machine.
-        }
+
         if (place.jar() == null) {
           if (isWithin(place.seen(), name)) {
             found.add(new URL(place.url() + encoded(name)));

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.cli;
 
-import java.nio.file.DirectoryStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
@@ -18,11 +17,13 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,6 +32,8 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /** Prints what each file API of the JDK answers about a folder of its container. */
 public final class FileProbe {
@@ -95,6 +98,13 @@ public final class FileProbe {
     show("variables", () -> new TreeSet<>(System.getenv().keySet()));
     show("host", InetAddress::getLocalHost);
     show("service", () -> List.of(InetAddress.getAllByName("app")));
+    show(
+        "trusted",
+        () -> {
+          TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+          factory.init((KeyStore) null);
+          return ((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers().length;
+        });
     show("input", () -> text(System.in));
     new FileOutputStream(FileDescriptor.err).write("> descriptor\n".getBytes(UTF_8));
     System.exit(7);
@@ -184,7 +194,8 @@ public final class FileProbe {
                 file,
                 top.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("root")));
     take("extended", () -> Files.setAttribute(file, "user:note", UTF_8.encode("x")));
-    try (DirectoryStream<Path> stream = Files.newDirectoryStream(top)) { SecureDirectoryStream<Path> folder = (SecureDirectoryStream<Path>) stream;
+    try (DirectoryStream<Path> stream = Files.newDirectoryStream(top)) {
+      SecureDirectoryStream<Path> folder = (SecureDirectoryStream<Path>) stream;
       folder
           .newByteChannel(Path.of("../".repeat(40) + top, "secure"), Set.of(CREATE, WRITE))
           .close();

@@ -52,6 +52,7 @@ class ImageJavaTests {
   }
 
   private Path stack(String script, String tests) throws Exception {
+    Path jdk = SimulatorJvm.find().java().getParent().getParent();
     Path app = folder.resolve("app");
     Path classes =
         Files.createDirectories(app.resolve(getClass().getPackageName().replace('.', '/')));
@@ -78,9 +79,9 @@ class ImageJavaTests {
             command: sh /app/entry
             restart: always
             environment: [CLASSPATH=/app]
-            volumes: ['./app:/app:ro', '%s:/jdk:ro']
+            volumes: ['./app:/app:ro', '%s:/jdk:ro', '%s:%<s:ro']
         """
-            .formatted(SimulatorJvm.find().java().getParent().getParent()));
+            .formatted(jdk, jdk.resolve("lib/security/cacerts").toRealPath()));
   }
 
   private Path script(String lines) throws Exception {
@@ -140,6 +141,7 @@ class ImageJavaTests {
     assertThat(hosted.result().remarks())
         .anyMatch(note -> note.contains("FileProbe ran on JDK 25"));
     assertThat(hosted.lines())
+        .doesNotContain("trusted: 0")
         .endsWith("exit 7, 10 744 daemon abxyzimaps")
         .containsExactlyElementsOf(run(compose, ImageJava.OWN).lines());
     try (Stream<Path> left = Files.list(both)) {
@@ -172,6 +174,8 @@ class ImageJavaTests {
     "preferences, '', getUserRoot",
     "heap, '', dumpHeap",
     "socket, '', Unix domain socket",
+    "image, '', ImageIO.setUseCache",
+    "close, '', closes a standard stream",
     "removed, '', NoSuchMethodError: gone",
     "options, --enable-preview, option --enable-preview",
     "options, '-agentlib:jdwp=transport=dt_socket,server=y,suspend=n', agent -agentlib:jdwp"

@@ -1,6 +1,8 @@
 package dev.ordeal.harness.cli;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.ServerSocket;
@@ -13,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.prefs.Preferences;
+import javax.imageio.ImageIO;
 
 /** The programs that {@link ImageJavaTests} runs in a container. */
 public final class ImageProgram {
@@ -39,6 +42,8 @@ public final class ImageProgram {
       case "socket" ->
           ServerSocketChannel.open(StandardProtocolFamily.UNIX)
               .bind(UnixDomainSocketAddress.of(args[1]));
+      case "image" -> ImageIO.setUseCache(true);
+      case "close" -> new FileOutputStream(FileDescriptor.err).close();
       case "removed" -> throw new NoSuchMethodError("gone");
       case "options" ->
           System.out.println("> " + ManagementFactory.getRuntimeMXBean().getInputArguments());

@@ -1,5 +1,10 @@
 package dev.ordeal.simulator.agent;
 
+import static dev.ordeal.simulator.agent.JdkEdit.Kind.PASS_RESULT;
+import static dev.ordeal.simulator.agent.JdkEdit.Kind.PASS_RETURN;
+import static dev.ordeal.simulator.agent.JdkEdit.at;
+import static dev.ordeal.simulator.agent.JdkEdit.first;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -15,6 +20,7 @@ final class ContainerEdits {
   private static final String CHANNELS = "sun/nio/ch/UnixFileDispatcherImpl";
   private static final String OUTPUT = "java/io/FileOutputStream";
   private static final String RANDOM = "java/io/RandomAccessFile";
+  private static final String TRUST = "sun/security/ssl/TrustStoreManager$TrustStoreDescriptor";
   private static final String PROCESS = "ContainerHooks.";
   private static final String PATHS = "ContainerPathHooks.";
   private static final String FILES = "ContainerFileHooks.";
@@ -26,6 +32,10 @@ final class ContainerEdits {
           refuse("java/util/prefs/FileSystemPreferences", "getUserRoot getSystemRoot"),
           refuse("com/sun/management/internal/HotSpotDiagnostic", "dumpHeap setVMOption"),
           refuse("com/sun/management/internal/DiagnosticCommandImpl", "invoke"),
+          // Fonts are read by native code, and a real thread cleans up after images.
+          refuse("sun/font/FontManagerFactory", "getInstance"),
+          refuse("javax/imageio/ImageIO", "*"),
+          refuse("sun/java2d/Disposer", "addRecord addObjectRecord"),
           refuse("jdk/jfr/FlightRecorder", "getFlightRecorder"),
           refuse("com/sun/tools/attach/VirtualMachine", "attach list"),
           refuse("sun/security/pkcs11/SunPKCS11", "configure"));
@@ -65,11 +75,11 @@ final class ContainerEdits {
           before("java/io/FileDescriptor", "close", STREAMS + "close"),
           replace("java/io/FileCleanable", STREAMS, "register"),
           List.of(
-              new JdkEdit(
+              at(
                   "sun/nio/ch/FileChannelImpl",
                   "<init>",
-                  JdkEdit.Kind.REPLACE,
                   "register",
+                  JdkEdit.Kind.REPLACE,
                   STREAMS + "whenUnused")),
           replace(CHANNELS, STREAMS, "write pwrite force truncate lock release"),
           replaceBy("java/nio/MappedMemoryUtils", "force", STREAMS + "forceMapped"),
@@ -78,14 +88,26 @@ final class ContainerEdits {
           refuse(FS + "NativeBuffers", "asNativeBuffer"),
           refuse("java/io/UnixFileSystem", "getFileForSysCalls getPathForSysCalls"),
           refuse(CHANNELS, "writev"),
+          // The JVM has one table of locks, one of MIME types, and one standard input.
+          refuse("java/nio/channels/OverlappingFileLockException", "<init>"),
+          refuse(FS + "MimeTypesFileTypeDetector", "implProbeContentType"),
+          List.of(
+              first(
+                  "java/io/FileInputStream",
+                  "<init>(Ljava/io/FileDescriptor;)V",
+                  PASS_RETURN,
+                  STREAMS + "reads"),
+              first(
+                  "java/lang/Thread",
+                  "getContextClassLoader",
+                  PASS_RETURN,
+                  PROCESS + "contextLoader"),
+              at(TRUST, "createInstance", "defaultStore", PASS_RESULT, PROCESS + "inOwnJdk"),
+              at(TRUST, "createInstance", "jsseDefaultStore", PASS_RESULT, PROCESS + "inOwnJdk")),
           // The worker's own classes are on the real machine.
           List.of(
-              new JdkEdit(
-                  "jdk/internal/loader/BuiltinClassLoader",
-                  "findClassOnClassPathOrNull",
-                  JdkEdit.Kind.FOR_JVM,
-                  null,
-                  null)),
+              JdkEdit.forJvm(
+                  "jdk/internal/loader/BuiltinClassLoader", "findClassOnClassPathOrNull")),
           replace(
               "java/net/InetAddress", PROCESS, "getAllByName0 getLocalHost getHostFromNameService"),
           replace("jdk/internal/misc/Signal", PROCESS, "handle"),

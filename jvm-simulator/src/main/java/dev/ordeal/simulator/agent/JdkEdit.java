@@ -753,15 +753,15 @@ record JdkEdit(String type, String method, Kind kind, String at, String hook) {
               RETURN_UNLESS_NULL,
               "HelperHooks.start"));
 
-  private static JdkEdit first(String type, String method, Kind kind, String hook) {
+  static JdkEdit first(String type, String method, Kind kind, String hook) {
     return new JdkEdit(type, method, kind, null, hook);
   }
 
-  private static JdkEdit at(String type, String method, String at, Kind kind, String hook) {
+  static JdkEdit at(String type, String method, String at, Kind kind, String hook) {
     return new JdkEdit(type, method, kind, at, hook);
   }
 
-  private static JdkEdit forJvm(String type, String method) {
+  static JdkEdit forJvm(String type, String method) {
     return new JdkEdit(type, method, Kind.FOR_JVM, null, null);
   }
 

@@ -5,6 +5,8 @@ import dev.ordeal.simulator.linux.JavaFiles;
 import dev.ordeal.simulator.linux.JavaProcess;
 import dev.ordeal.simulator.linux.ptrace.Sys;
 import dev.ordeal.simulator.thread.CurrentLoop;
+import dev.ordeal.simulator.thread.ThreadLoop;
+import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InaccessibleObjectException;
 import java.net.InetAddress;
@@ -72,6 +74,24 @@ public final class ContainerHooks {
     if (mayBeOfJdk && CurrentLoop.isInSandbox()) {
       process().giveUp("on JDK 25 it reports " + thrown.toString().lines().findFirst().orElse(""));
     }
+  }
+
+  /**
+   * A class initialiser of the JDK sees the real machine, so it must not search the program's
+   * loaders.
+   */
+  public static ClassLoader contextLoader(ClassLoader own) {
+    ThreadLoop loop = Running.loopEvenForJvm();
+    return loop != null && loop.current().isForJvm() && loop.current().sandbox().isPresent()
+        ? ClassLoader.getPlatformClassLoader()
+        : own;
+  }
+
+  /** Returns the image's trust store in place of the worker's. */
+  public static String inOwnJdk(String store) {
+    return CurrentLoop.isInSandbox()
+        ? System.getProperty("java.home") + "/lib/security/" + new File(store).getName()
+        : store;
   }
 
   public static Object handle(Object signal, Object handler) {

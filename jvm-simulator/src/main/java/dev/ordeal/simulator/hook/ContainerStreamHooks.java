@@ -203,8 +203,17 @@ public final class ContainerStreamHooks {
 
   // ---- called for any thread
 
+  public static void reads(FileInputStream stream, FileDescriptor file) {
+    if (CurrentLoop.isInSandbox() && file == FileDescriptor.in) {
+      throw ContainerHooks.process().refuse("it reads FileDescriptor.in");
+    }
+  }
+
   public static void close(FileDescriptor file) {
     if (CurrentLoop.isInSandbox()) {
+      if (file == FileDescriptor.out || file == FileDescriptor.err) {
+        throw ContainerHooks.process().refuse("it closes a standard stream");
+      }
       files().closing(number(file));
     }
   }

@@ -125,6 +125,9 @@ public final class JavaFiles {
       throw process.refuse(
           (isReal ? "it uses direct I/O on " : "it reads the pipe or device ") + path);
     }
+    if (access != Description.O_RDONLY && hasOutdatedReader(file.attributes())) {
+      throw process.refuse("it changes the image's file " + path + " while it reads it");
+    }
     Path real = isReal ? process.inProc("fd/" + opened) : Path.of("/dev/null");
     try {
       int number =
@@ -136,6 +139,14 @@ public final class JavaFiles {
     } catch (IllegalStateException e) {
       throw process.refuse("the simulator cannot open " + path + ": " + e.getCause().getMessage());
     }
+  }
+
+  private boolean hasOutdatedReader(Inode file) {
+    return inKernel.values().stream()
+        .map(process.task().process().descriptors()::get)
+        .anyMatch(
+            open ->
+                open instanceof RegularFile reader && reader.inode == file && reader.isOutdated());
   }
 
   /** Hears that the JDK has made a copy of a descriptor. */

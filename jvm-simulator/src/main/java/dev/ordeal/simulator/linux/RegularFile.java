@@ -42,6 +42,11 @@ final class RegularFile extends OpenFile {
     }
   }
 
+  /** Returns whether it was opened on a lower file that has been copied up since. */
+  boolean isOutdated() {
+    return isLower && inode.original.isEmpty() && inode.links > 0;
+  }
+
   long position(Call call, int descriptor) {
     return seek(call, descriptor, 0, SEEK_CUR);
   }
@@ -57,7 +62,7 @@ final class RegularFile extends OpenFile {
 
   /** Lets a reader of a lower file see what others have written since it was opened. */
   private void followCopy(Call call, int descriptor) {
-    if (isLower && inode.original.isEmpty() && inode.links > 0) {
+    if (isOutdated()) {
       position = isShared ? position : call.run(Sys.LSEEK, descriptor, 0, SEEK_CUR);
       isShared = true;
       long copy = Errno.check(call.run(Sys.OPEN, call.scratch(inode.name.text()), O_NOFOLLOW));

@@ -89,6 +89,10 @@ record JdkCheck(ShortcutCheck check, Strategy.Choice trial, SearchListener liste
     if (isValid && isValid(own)) {
       check.shortcuts().passedOnOwnJvms(trial.path(), listener);
     }
+    own.failure()
+        .ifPresent(
+            failure ->
+                note("failed in a short run on the image's own JVM (" + failure.name() + ")"));
     return isValid(own) == isValid && own.failure().isEmpty();
   }
 

@@ -37,4 +37,9 @@ public interface SearchListener {
 
   /** Hears how each trial ended, after any repetition. Calls never overlap. */
   default void ended(SeedPath path, RunOutcome outcome) {}
+
+  /** Returns whether the search only counts this failure, which an earlier search has examined. */
+  default boolean isExpected(Failure failure) {
+    return false;
+  }
 }

@@ -92,8 +92,9 @@ record ShortcutCheck(
     if (FreshBoots.hasKeptDisks(plan)) {
       allowed.add(Shortcut.KEPT_DISKS);
     }
-    if (JdkCheck.hosts(plan) && SelfDriven.of(plan).isEmpty()) {
-      allowed.add(Shortcut.HOSTED_JAVA);
+    if (JdkCheck.hosts(plan)) {
+      // Every test may host Java, but few do, and a run that hangs takes a minute to repeat.
+      allowed.add(SelfDriven.of(plan).isPresent() ? Shortcut.TUNED_JAVA : Shortcut.HOSTED_JAVA);
     }
     AtomicReference<Set<Shortcut>> used = new AtomicReference<>(allowed);
     TrialSimulator chosen = keepsClasses ? simulator.keepingClasses() : simulator;
@@ -127,7 +128,7 @@ record ShortcutCheck(
   RunOutcome onOwnJvms(Sample sample, RunOutcome seen, Running running, SearchListener listener)
       throws TrialException {
     return sample.hasUsed(Shortcut.HOSTED_JAVA)
-            && !(seen.failure().isPresent() && isFixed.test(ImageJava.SETTING))
+            && seen.failure().filter(listener::isExpected).isEmpty()
         ? new JdkCheck(this, sample.trial(), listener).outcome(seen, running)
         : seen;
   }

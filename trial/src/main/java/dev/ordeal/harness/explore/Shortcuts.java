@@ -201,6 +201,9 @@ public final class Shortcuts {
       probe = Optional.of(sample).filter(Sample::isValid);
     } else if (!sample.used().isEmpty()) {
       uncompared++;
+      if (sample.isValid() && !hasPassedOnOwnJvms) {
+        compared.remove(Shortcut.HOSTED_JAVA);
+      }
       next = Optional.of(BinaryOperator.maxBy(mostTelling).apply(sample, next.orElse(sample)));
       // The probe has a far larger budget than a trial, so it stands in only for a long walk.
       Sample cheapest =

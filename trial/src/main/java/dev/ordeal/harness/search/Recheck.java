@@ -190,6 +190,14 @@ public record Recheck(
               .telling(
                   new SearchListener() {
                     @Override
+                    public boolean isExpected(Failure failure) {
+                      return scenario
+                          .expectedFailure()
+                          .filter(each -> each.isShownBy(failure))
+                          .isPresent();
+                    }
+
+                    @Override
                     public void ended(SeedPath path, RunOutcome outcome) {
                       if (!isEnough.test(soFar.get())) {
                         soFar.set(soFar.get().with(variants.variant(path), outcome));

@@ -58,7 +58,7 @@ public enum ImageJava {
   public static boolean isIn(Target target) {
     return ComposeTarget.of(target)
         .map(ComposeTarget::images)
-        .orElseGet(() -> NodeImages.chosen(target).stream().toList())
+        .orElseGet(() -> NodeImages.decide(target).stream().toList())
         .stream()
         .map(CachedImage::files)
         .anyMatch(

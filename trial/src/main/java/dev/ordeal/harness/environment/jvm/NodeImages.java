@@ -72,6 +72,18 @@ final class NodeImages {
     return named(target).flatMap(image -> KNOWN.getOrDefault(image, Optional.empty()));
   }
 
+  /** The same, and chooses first if that is still open. */
+  static synchronized Optional<CachedImage> decide(Target target) {
+    try {
+      if (named(target).filter(image -> !KNOWN.containsKey(image)).isPresent()) {
+        LaunchCheck.run(target);
+      }
+      return chosen(target);
+    } catch (EnvironmentException reportedByLaunch) {
+      return Optional.empty();
+    }
+  }
+
   /** Says that the nodes do not run their image, if that is so. */
   static Optional<String> note(Target target) {
     return named(target)
