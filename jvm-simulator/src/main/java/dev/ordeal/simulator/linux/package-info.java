@@ -33,6 +33,8 @@
  *       {@code RouteSocket}; {@code SocketCalls}
  *   <li>Containers and mounts: {@code Container}, {@code ContainerMounts}, {@code Mounts}, {@code
  *       ImageFiles}, {@code Layer}, {@code Volume}, {@code Exec}
+ *   <li>Java programs that the JVM simulator runs: {@code JavaProcess}, {@code JavaCall}, {@code
+ *       JavaFiles}, {@code JavaSignals}, {@code JavaResolver}
  *   <li>Busy and stalled threads: {@code Progress}, {@code GoMonitors}, {@code ProcessorBudget},
  *       {@code ThreadStall}
  * </ul>
