@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 
 /**
  * Makes the own JVMs of one simulation's containers start faster. A program's first starts list
- * their classes, a later one dumps them into an archive, and the rest use that. All of this happens
- * within the trial, so a seed needs no cache.
+ * their classes, its first restart dumps them into an archive, and the rest use that. All of this
+ * happens within the trial, so a seed needs no cache.
  */
 final class JvmTuning {
   private static final Pattern COMPILER_OPTION =
@@ -29,8 +29,21 @@ final class JvmTuning {
   private static final Pattern ARCHIVE_OPTION =
       Pattern.compile("-Xshare.*|-XX:.*(SharedSpaces|Archive|AOT|ClassList).*");
 
-  /** A dump costs about two starts, so a trial with one restart goes without. */
-  private static final int EXITS_BEFORE_DUMP = 2;
+  /**
+   * A dump takes none of the program's options. Without padding, its heap would grow page by page.
+   */
+  private static final Map<String, String> DUMP_VARIABLES =
+      Map.of(
+          "JAVA_TOOL_OPTIONS",
+          "",
+          "JDK_JAVA_OPTIONS",
+          "",
+          "_JAVA_OPTIONS",
+          "",
+          "MALLOC_ARENA_MAX",
+          "1",
+          "MALLOC_TOP_PAD_",
+          "16000000");
 
   private static final int FIRST_JDK_WITH_ARCHIVES = 11;
 
@@ -40,7 +53,7 @@ final class JvmTuning {
   private final class Archive {
     private final String name = ".ordeal-classes-" + archives.size();
     private String classList = "";
-    private int exits;
+
     private boolean hasTriedDump;
     private Optional<Path> file = Optional.empty();
   }
@@ -85,7 +98,7 @@ final class JvmTuning {
       process.mount("/" + archive.name + ".jsa", archive.file.get());
       return List.of("-XX:SharedArchiveFile=/" + archive.name + ".jsa", "-Xlog:cds=off");
     }
-    if (archive.exits >= EXITS_BEFORE_DUMP) {
+    if (!archive.classList.isEmpty()) {
       if (!archive.hasTriedDump) {
         dump(container, start, key, archive);
       }
@@ -94,7 +107,6 @@ final class JvmTuning {
     String list = "/dev/shm/" + archive.name + "-" + process.id();
     process.atExit(
         () -> {
-          archive.exits++;
           String text =
               read(container, list)
                   .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
@@ -122,10 +134,9 @@ final class JvmTuning {
             "-XX:SharedArchiveFile=" + dumped,
             "-Djava.class.path="
                 + key.jars().stream().map(Path::toString).collect(Collectors.joining(":")));
-    Map<String, String> plain =
-        Map.of("JAVA_TOOL_OPTIONS", "", "JDK_JAVA_OPTIONS", "", "_JAVA_OPTIONS", "");
+
     container.exec(
-        new Exec(command, plain, Optional.empty(), Optional.empty()),
+        new Exec(command, DUMP_VARIABLES, Optional.empty(), Optional.empty()),
         code -> {
           archive.hasTriedDump = code != SimulatedProcess.KILLED;
           archive.file =
