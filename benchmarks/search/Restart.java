@@ -7,12 +7,13 @@ import dev.ordeal.harness.scenario.Scenario;
 import dev.ordeal.harness.scenario.ScenarioReader;
 
 /**
- * Measures a restart for {@code compare}: the difference between a trial with restarts and one that
- * only waits. Each gets a new worker.
+ * Measures a restart for {@code compare}: the difference between a trial with many restarts and one
+ * that waits instead. Each gets a new worker.
  */
 public final class Restart {
   private static final int RESTARTS = 8;
   private static final String WAIT = "wait 3s\n";
+  private static final String RESTART = "kill n2\nback n2\n" + WAIT;
 
   private Restart() {}
 
@@ -22,10 +23,12 @@ public final class Restart {
     String head =
         "target %s\nseed %s\nworld %s shortcuts=true failover=\"60s\"\nnodes 3\nclients 6\n"
             .formatted(args[0], args[1], java);
+    // The first restart of a JVM also dumps its class archive, so both trials have it.
+    head += RESTART;
     double waiting = seconds(head + WAIT.repeat(RESTARTS));
-    double restarting = seconds(head + ("kill n2\nback n2\n" + WAIT).repeat(RESTARTS));
-    System.out.println("seconds for a trial without faults=" + waiting);
-    System.out.println("seconds for a restart=" + (restarting - waiting) / RESTARTS);
+    double restarting = seconds(head + RESTART.repeat(RESTARTS));
+    System.out.println("seconds for a trial with one restart=" + waiting);
+    System.out.println("seconds for a later restart=" + (restarting - waiting) / RESTARTS);
   }
 
   private static double seconds(String text) throws Exception {
