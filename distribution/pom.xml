@@ -161,6 +161,16 @@
                     <exclude>org/HdrHistogram/packedarray/**</exclude>
                     <exclude>ch/qos/logback/core/testUtil/**</exclude>
                     <exclude>io/netty/handler/ipfilter/**</exclude>
+                    <exclude>org/apache/commons/io/monitor/**</exclude>
+                    <exclude>org/apache/commons/compress/changes/**</exclude>
+                    <exclude>org/intellij/lang/annotations/**</exclude>
+                    <exclude>**/zerodep/**/core5/http2/protocol/**</exclude>
+                    <exclude>org/testcontainers/shaded/org/hamcrest/io/**</exclude>
+                    <exclude>io/netty/channel/oio/**</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/primitives/Floats*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/primitives/Shorts*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/primitives/Booleans*</exclude>
+                    <exclude>org/testcontainers/shaded/com/google/common/primitives/Chars*</exclude>
                     <exclude>io/netty/handler/codec/marshalling/**</exclude>
                     <exclude>META-INF/maven/**/pom.xml</exclude>
                     <exclude>META-INF/resources/webjars/uplot/*/dist/uPlot.cjs.js</exclude>
