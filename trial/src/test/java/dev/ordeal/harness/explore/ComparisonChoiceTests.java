@@ -90,13 +90,13 @@ class ComparisonChoiceTests {
       String walk, Shortcut used, String compared) {
     addValid("p1", Shortcut.WORLD);
     assertThat(shortcuts.hasUnchecked()).isFalse();
-    addValid(walk, used);
+    addValid(walk, used, Shortcut.REUSED_CLASSES);
 
     assertThat(shortcuts.cheapest().orElseThrow().trial().path()).hasToString(compared);
     assertThat(shortcuts.hasUnchecked()).isFalse();
   }
 
-  private void addValid(String seed, Shortcut used) {
+  private void addValid(String seed, Shortcut... used) {
     SeedPath path = SeedPath.parse(seed);
     TrialPlan plan = path.plan(space);
     RunOutcome valid = RunOutcome.of(plan, run(1, 1).judged(new Verdict.Valid("It is empty.")));
