@@ -88,7 +88,7 @@ public final class ProgramClasses extends URLClassLoader {
     return of(host, host, ClassFiles.of(classPath));
   }
 
-  /** The same for one among several programs of a host, each of which keeps its classes. */
+  /** Returns the loader for one of a host's programs. Each program keeps its own classes. */
   static ProgramClasses of(String host, String program, ClassFiles files) {
     // A lambda that captures nothing is the same object each time.
     return new Source(files, null, className -> false).loader(host, program);

@@ -91,15 +91,19 @@ class ImageJavaTests {
   }
 
   private Run run(Path compose, ImageJava mode) throws Exception {
+    return run(compose, mode, "pause app");
+  }
+
+  private Run run(Path compose, ImageJava mode, String steps) throws Exception {
     String text =
         """
         target test-commands compose="%s" services="app" client-services="app" tests="app: sh /app/tests"
         workload test-commands
         world imageJava="%s"
         nodes 1
-        pause app
+        %s
         """
-            .formatted(compose, mode);
+            .formatted(compose, mode, steps);
     Scenario read = ScenarioReader.read(text, Registry.load(), new SimEnvironment());
     TrialResult result =
         ScenarioTrial.store(
@@ -149,6 +153,16 @@ class ImageJavaTests {
     }
     assertThat(Files.readAttributes(planted.get(1), stamp)).isEqualTo(before);
     assertThat(run(compose, ImageJava.HOSTED).result().trace()).isEqualTo(hosted.result().trace());
+  }
+
+  @Test
+  void a_name_is_cached_for_thirty_seconds_and_then_fails_with_the_name_server() throws Exception {
+    List<String> lines =
+        run(script(PROGRAM + " names & sleep 1"), ImageJava.HOSTED, "fail-dns app\nwait 60s")
+            .lines();
+
+    assertThat(lines).startsWith("hosted: true");
+    assertThat(lines.indexOf("app: Temporary failure in name resolution")).isEqualTo(31);
   }
 
   @Test

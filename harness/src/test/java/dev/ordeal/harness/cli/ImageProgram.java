@@ -5,11 +5,13 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.StandardProtocolFamily;
 import java.net.URLClassLoader;
 import java.net.UnixDomainSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ public final class ImageProgram {
               .bind(UnixDomainSocketAddress.of(args[1]));
       case "image" -> ImageIO.setUseCache(true);
       case "close" -> new FileOutputStream(FileDescriptor.err).close();
+      case "names" -> lookUp();
       case "removed" -> throw new NoSuchMethodError("gone");
       case "options" ->
           System.out.println("> " + ManagementFactory.getRuntimeMXBean().getInputArguments());
@@ -64,6 +67,17 @@ public final class ImageProgram {
           Files.copy(note, caller.getOutputStream());
         }
       }
+    }
+  }
+
+  private static void lookUp() throws InterruptedException {
+    while (true) {
+      try {
+        System.out.println("> " + InetAddress.getAllByName("app")[0].getHostName());
+      } catch (UnknownHostException e) {
+        System.out.println("> " + e.getMessage());
+      }
+      Thread.sleep(1000);
     }
   }
 }

@@ -87,7 +87,7 @@ final class ImageClassPath {
         add(other);
       }
     } catch (ZipException e) {
-      // A JVM skips a file that is no jar.
+      // A JVM skips a file that is not a jar.
     }
   }
 
